@@ -38,7 +38,8 @@ def owner_uids(obj: Obj) -> Iterable[str]:
 
 
 def own_uid(obj: Obj) -> Iterable[str]:
-    return (obj["metadata"]["uid"],)
+    uid = obj["metadata"].get("uid")  # manifests have none
+    return (uid,) if uid else ()
 
 
 def pod_node(pod: Obj) -> Iterable[str]:

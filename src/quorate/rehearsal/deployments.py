@@ -21,7 +21,7 @@ def with_rehearsed_deployments(manifests: Sequence[Manifest], running: Collectio
     objects = [m.obj for m in manifests]
     sets = {title_of(o) for o in objects if o["kind"] == "StatefulSet"}  # reports name workloads without their kind
     deployments = [o for o in objects if o["kind"] == "Deployment" and title_of(o) not in sets]
-    chosen = [o for o in deployments if _holds_data(o, objects)]
+    chosen = [o for o in deployments if holds_data(o, objects)]
     if not any(map(replicas_of, chosen)) and not any(o["kind"] == "StatefulSet" and replicas_of(o) for o in objects):
         chosen += [o for o in deployments if _claim(o)]
     ids = {id(o) for o in chosen}
@@ -32,7 +32,7 @@ def with_rehearsed_deployments(manifests: Sequence[Manifest], running: Collectio
     )
 
 
-def _holds_data(deployment: Obj, objects: Sequence[Obj]) -> bool:
+def holds_data(deployment: Obj, objects: Sequence[Obj]) -> bool:
     """Whether its software is known and holds data; of unknown software, whether it mounts a claim."""
     with suppress(KeyError, TypeError, AttributeError):  # the API server reports invalid manifests
         if JUDGED_AS in (deployment["metadata"].get("annotations") or {}):
@@ -55,6 +55,11 @@ def _claim(deployment: Obj) -> bool:
     with suppress(KeyError, TypeError, AttributeError):
         return bool(shared_claim(deployment))
     return False
+
+
+def as_rehearsed(workload: Obj) -> Obj:
+    """Return a StatefulSet as it is, and a Deployment with the annotation that makes its pods members."""
+    return _annotated(workload) if workload["kind"] == "Deployment" else workload
 
 
 def _annotated(deployment: Obj) -> Obj:

@@ -38,7 +38,7 @@ def to_manifests(objects: Sequence[Manifest]) -> tuple[tuple[Manifest, ...], lis
         ):
             omitted_kinds.append(manifest.obj["kind"])
         else:
-            manifests.append(Manifest(manifest.source, _without_server_fields(manifest.obj)))
+            manifests.append(Manifest(manifest.source, without_server_fields(manifest.obj)))
     if not omitted_kinds:
         return tuple(manifests), []
     counts = ", ".join(f"{omitted_kinds.count(kind)} {kind}" for kind in sorted(set(omitted_kinds)))
@@ -85,7 +85,8 @@ def _is_template_claim(obj: Obj, claim_prefixes: set[tuple[str, str]]) -> bool:
     return ordinal.isdecimal() and (namespace_of(obj), base + dash) in claim_prefixes
 
 
-def _without_server_fields(obj: Obj) -> Obj:
+def without_server_fields(obj: Obj) -> Obj:
+    """Return a live object as a manifest: without its status, its owners, and what was allocated or bound for it."""
     meta = _without(obj["metadata"], *SERVER_FIELDS, "finalizers", "ownerReferences")
     out = {k: v for k, v in {**obj, "metadata": meta}.items() if k != "status"}
     spec = obj.get("spec")

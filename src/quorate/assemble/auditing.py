@@ -1,0 +1,44 @@
+"""Audit manifests, a dump or a live cluster, using all cores of the machine."""
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from quorate.assemble.dump_evidence import read_repaired
+from quorate.assemble.simulator import WorldSimulator
+from quorate.audit.audit_input import AuditInput, input_of_manifests
+from quorate.audit.checks import Check, load
+from quorate.audit.engine import audit
+from quorate.audit.result import AuditResult
+from quorate.edge.dump import DumpFiles
+from quorate.edge.manifests import Manifest as ManifestDocument
+from quorate.edge.parallel import ParallelMap
+from quorate.rehearsal.manifests import Manifest
+
+
+def _ignore(text: str) -> None:
+    """Ignore progress messages."""
+
+
+def input_of_documents(
+    documents: Sequence[ManifestDocument], source: str, *, namespace: str = "", version: str = ""
+) -> AuditInput:
+    """Return the input for what `quorate.edge.manifests.read_manifests` has read."""
+    manifests = [Manifest(d.source, d.obj) for d in documents if not d.skipped]
+    warnings = [warning for d in documents for warning in d.warnings]
+    return input_of_manifests(manifests, source, namespace=namespace, version=version, warnings=warnings)
+
+
+def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = "") -> AuditInput:
+    """`namespace` "": all. Raises DumpError."""
+    evidence = read_repaired(DumpFiles(paths))
+    namespaces = (namespace,) if namespace else None
+    return AuditInput("dump", evidence.source, evidence, namespaces, version=version, warnings=evidence.remarks)
+
+
+def run_audit(
+    given: AuditInput, checks: Sequence[Check] | None = None, *, jobs: int | None = None,
+    on_progress: Callable[[str], None] = _ignore,
+) -> AuditResult:  # fmt: skip
+    """Run these checks, by default all. Raises WorkerError."""
+    with ParallelMap(jobs) as mapper:
+        return audit(given, load() if checks is None else checks, WorldSimulator, mapper, on_progress)

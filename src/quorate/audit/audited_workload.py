@@ -1,0 +1,145 @@
+"""A stateful workload with what belongs to it: its application, pods, budgets, Services and configuration."""
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from quorate.audit.changes import ObjectRef
+from quorate.contract.plan import Obj
+from quorate.diagnosis.external_owners import owner_of_object
+from quorate.objects.config_references import config_references
+from quorate.objects.selectors import matches
+from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec
+from quorate.rehearsal.applications import application_specs
+from quorate.rehearsal.deployments import as_rehearsed, holds_data
+from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.operator_sets import with_equivalent_sets
+from quorate.rehearsal.workload import AnnotationError, Workload, title_of
+from quorate.software.recognition import SettingError
+
+if TYPE_CHECKING:
+    from quorate.audit.scope import Scope
+
+SETS_OF_OPERATORS = ("statefulsets.apps.kruise.io", "petsets.apps.k8s.appscode.com", "strimzipodsets.core.strimzi.io")
+
+
+class AuditedWorkload:
+    """A StatefulSet, or a Deployment that holds data. `obj` has a selector and containers; manifests lack the defaults.
+
+    is_equivalent   whether `obj` only stands for pods that an operator makes without a StatefulSet
+    application     the software and the group to which its pods belong; None at 0 replicas, and if `problem` says why not
+    peers           the workloads of that application, with this one
+    """
+
+    def __init__(self, scope: "Scope", obj: Obj, is_equivalent: bool) -> None:
+        self.scope, self.obj, self.is_equivalent = scope, obj, is_equivalent
+        self.ref, self.title = ObjectRef.of(obj), title_of(obj)
+        self.application: ApplicationSpec | None = None
+        self.problem = ""
+        self.peers: tuple[AuditedWorkload, ...] = (self,)
+
+    @property
+    def replicas(self) -> int:
+        replicas = self.obj["spec"].get("replicas")
+        return 1 if replicas is None else int(replicas)
+
+    @property
+    def pod_spec(self) -> Obj:
+        spec: Obj = self.obj["spec"]["template"]["spec"]
+        return spec
+
+    @property
+    def pod_labels(self) -> dict[str, str]:
+        return (self.obj["spec"]["template"].get("metadata") or {}).get("labels") or {}
+
+    @property
+    def rehearsed(self) -> Workload | None:
+        """What a rehearsal knows about it: its quorum, what its probe tells, the Service of its peers."""
+        workloads = self.application.workloads if self.application is not None else ()
+        return next((w for w in workloads if w.title == self.title), None)
+
+    @cached_property
+    def operator(self) -> str:
+        """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if people write it."""
+        owner = owner_of_object(self.pods[0] if self.is_equivalent and self.pods else self.obj, self.scope.evidence)
+        return owner.label if owner is not None and owner.label else "its custom resource" if self.is_equivalent else ""
+
+    @cached_property
+    def pods(self) -> Sequence[Obj]:
+        """Its pods in a cluster; none for manifests."""
+        if not self.scope.is_live:
+            return ()
+        if self.ref.kind == "StatefulSet" and not self.is_equivalent:
+            return self.scope.evidence.owned("pods", self.obj)
+        selector, prefix = self.obj["spec"]["selector"], f"{self.ref.name}-"
+        named = (p for p in self.scope.list("pods") if p["metadata"]["name"].startswith(prefix))
+        return [p for p in named if matches(selector, p["metadata"].get("labels"))]
+
+    @cached_property
+    def budgets(self) -> Sequence[Obj]:
+        """The PodDisruptionBudgets that select the labels of its template."""
+        return self.scope.budget_index.matching(self.pod_labels)
+
+    @cached_property
+    def services(self) -> Sequence[Obj]:
+        """The Services that select the labels of its template."""
+        return self.scope.service_index.matching(self.pod_labels)
+
+    @property
+    def governing_service(self) -> Obj | None:
+        """The Service that spec.serviceName names; None if there is none."""
+        return self.scope.get("services", self.obj["spec"].get("serviceName") or "")
+
+    @cached_property
+    def configuration(self) -> Sequence[Obj]:
+        """The ConfigMaps and Secrets to which its template refers, as far as they were read."""
+        names = dict.fromkeys((f"{kind.lower()}s", name) for kind, name, _, _ in config_references(self.pod_spec))
+        return [obj for resource, name in names if (obj := self.scope.get(resource, name)) is not None]
+
+
+def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:
+    """Return the stateful workloads of a namespace, each with its application."""
+    context = [o for resource in ("services", "configmaps", "secrets") for o in scope.list(resource)]
+    sets = list(filter(_is_complete, scope.list("statefulsets.apps")))
+    workloads = [AuditedWorkload(scope, s, False) for s in sets]
+    workloads += [AuditedWorkload(scope, s, True) for s in _equivalent_sets(scope, sets)]
+    titles = {w.title for w in workloads}  # rehearsals name workloads without their kind
+    deployments = (d for d in scope.list("deployments.apps") if _is_complete(d) and title_of(d) not in titles)
+    workloads += [AuditedWorkload(scope, d, False) for d in deployments if holds_data(d, context)]
+    _find_applications(workloads, context)
+    return workloads
+
+
+def _is_complete(obj: Obj) -> bool:
+    """Whether it has what the API server requires, as far as checks rely on it. The check "schema" reports the others."""
+    spec = obj.get("spec") or {}
+    containers = ((spec.get("template") or {}).get("spec") or {}).get("containers")
+    has_names = all(
+        (t.get("metadata") or {}).get("name") and t.get("spec") for t in spec.get("volumeClaimTemplates") or ()
+    )
+    return bool(spec.get("selector") and containers and has_names)
+
+
+def _equivalent_sets(scope: "Scope", sets: Sequence[Obj]) -> Iterator[Obj]:
+    resources = ("pods", "persistentvolumeclaims", *SETS_OF_OPERATORS)
+    objects = [*sets, *(o for resource in resources for o in scope.list(resource))]
+    known = set(map(id, sets))
+    found = (m.obj for m in with_equivalent_sets([Manifest("", o) for o in objects])[0])
+    return (o for o in found if o["kind"] == "StatefulSet" and id(o) not in known and _is_complete(o))
+
+
+def _find_applications(workloads: Sequence[AuditedWorkload], context: Sequence[Obj]) -> None:
+    try:
+        specs = application_specs([as_rehearsed(w.obj) for w in workloads], context, NO_JUDGEMENT)
+    except (AnnotationError, SettingError) as error:
+        if len(workloads) == 1:
+            workloads[0].problem = str(error)
+            return
+        for workload in workloads:
+            _find_applications([workload], context)
+        return _find_applications([w for w in workloads if not w.problem], context)
+    by_title = {w.title: w for w in workloads}
+    for spec in specs:
+        peers = tuple(by_title[w.title] for w in spec.workloads)
+        for workload in peers:
+            workload.application, workload.peers = spec, peers

@@ -1,0 +1,112 @@
+"""The main path of an audit: detect, play, judge."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.checks import Check, check_named
+from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
+from quorate.audit.playing import Suspicion, play_all
+from quorate.audit.resources import SETS, is_namespaced
+from quorate.audit.result import AuditResult
+from quorate.audit.scope import Scope, scopes_of
+from quorate.audit.trial import Simulator
+from quorate.contract.plan import Obj
+from quorate.rehearsal.ports import Mapper
+from quorate.rehearsal.workload import REHEARSED
+
+NEEDS_CLUSTER = "needs a cluster or a dump"
+MALFORMED = "an object is not as the API defines it"
+
+
+def _ignore_progress(message: str) -> None:
+    pass
+
+
+def audit(
+    given: AuditInput, checks: Sequence[Check], new_simulator: Callable[[], Simulator], mapper: Mapper = map,
+    on_progress: Callable[[str], None] = _ignore_progress,
+) -> AuditResult:  # fmt: skip
+    """Run the checks, and play what they find. `new_simulator` must be picklable."""
+    skipped = {c.id: NEEDS_CLUSTER for c in checks if c.live and not given.is_live}
+    checks = [c for c in checks if c.id not in skipped]
+    scopes = scopes_of(given)
+    suspicions: dict[str, Suspicion] = {}
+    undecided: list[Undecided] = []
+    for number, scope in enumerate(scopes):
+        on_progress(f"{number} of {len(scopes) - 1} namespaces checked")
+        for found in (f for check in checks for f in _detect(check, scope)):
+            if isinstance(found, Undecided):
+                undecided.append(found)
+            else:
+                suspicions.setdefault(found.key, Suspicion(found, scope))
+    proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
+    findings = [f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None]
+    return AuditResult(
+        given.kind, given.source, tuple(sorted(findings, key=_worst_first)), tuple(dict.fromkeys(undecided)),
+        tuple(c.id for c in checks), skipped, tuple(w.ref for s in scopes for w in s.workloads), given.warnings,
+    )  # fmt: skip
+
+
+def _detect(check: Check, scope: Scope) -> Iterator[Finding | Undecided]:
+    if scope.is_live and (unread := [r for r in check.needs if not scope.was_read(r)]):
+        if scope.namespace and (scope.workloads or not scope.was_read(SETS)):
+            yield _unread(check, scope, unread[0])
+        return
+    try:
+        yield from check.detect(scope)
+    except (AttributeError, IndexError, KeyError, TypeError, ValueError) as error:
+        yield Undecided(check.id, scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})")
+
+
+def _unread(check: Check, scope: Scope, resource: str) -> Undecided:
+    where = f" -n {scope.namespace}" if is_namespaced(resource) else ""
+    if scope.input.kind == "dump":
+        return Undecided(
+            check.id, scope.namespace, f"{resource}: not in the dump", f"kubectl get {resource}{where} -o yaml"
+        )
+    message = next((u.message for u in scope.evidence.unread if u.resource == resource), "not read")
+    advice = f"kubectl auth can-i list {resource}{where}" if message == "forbidden" else ""
+    return Undecided(check.id, scope.namespace, f"{resource}: {message}", advice)
+
+
+def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
+    """Give a finding the severity that its proof supports; None if it does no harm."""
+    finding, scope = suspicion.finding, suspicion.scope
+    if proof.kind == "refuted" and finding.if_refuted is None:
+        return None
+    severity = mildest(
+        finding.severity, check_named(finding.check).severity, proof.at_most,
+        "error" if proof.kind == "played" else "note" if proof.kind == "refuted" else "warning",
+    )  # fmt: skip
+    given, workload = scope.input, scope.workload(finding.workload)
+    place = given.places.get(finding.object) or given.places.get(finding.workload or finding.object, "")
+    fix = replace(finding.fix, changes=tuple(_as_written(c, finding, place, given) for c in finding.fix.changes))
+    if workload is not None and workload.operator:
+        # What an operator does in a failure is not simulated, and it takes back what others write.
+        severity = mildest(severity, "warning")
+        if any(c.old is not None and ObjectRef.of(c.old) == workload.ref for c in finding.fix.changes):
+            caveat = f"an operator writes this workload: make the change in {workload.operator}. {fix.caveat}".rstrip()
+            fix, proof = replace(fix, caveat=caveat, commands=()), replace(proof, fix_helps=False)
+    return replace(finding, proof=proof, severity=severity, fix=fix, place=place)
+
+
+def _as_written(change: Change, finding: Finding, place: str, given: AuditInput) -> Change:
+    """Return the change without what the audit has added to the objects."""
+    ref = ObjectRef.of(change.old) if change.old is not None else finding.workload or finding.object
+    old, new = (o and _without_additions(o, ref in given.implicit) for o in (change.old, change.new))
+    return Change(old, new or change.new, given.places.get(ref, place) if old is not None else place)
+
+
+def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
+    meta = {k: v for k, v in obj["metadata"].items() if k != "namespace" or not without_namespace}
+    if REHEARSED in (meta.get("annotations") or {}):
+        annotations = {k: v for k, v in meta.pop("annotations").items() if k != REHEARSED}
+        meta |= {"annotations": annotations} if annotations else {}
+    return {**obj, "metadata": meta}
+
+
+def _worst_first(finding: Finding) -> tuple[int, bool, str, str, str]:
+    ref = finding.workload or finding.object
+    return SEVERITIES.index(finding.severity), finding.proven.kind != "played", ref.namespace, ref.name, finding.key

@@ -1,0 +1,1 @@
+"""An audit as a table, as data, and for other programs."""

@@ -1,0 +1,17 @@
+"""The names of the resources that checks read."""
+
+from quorate.objects.api_resources import by_resource
+
+SETS, DEPLOYMENTS, PODS, SERVICES, NODES = "statefulsets.apps", "deployments.apps", "pods", "services", "nodes"
+BUDGETS = "poddisruptionbudgets.policy"
+CLAIMS, VOLUMES, CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io"
+AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
+CLUSTER_SCOPED = frozenset(
+    {"volumesnapshotclasses.snapshot.storage.k8s.io", "volumesnapshotcontents.snapshot.storage.k8s.io"}
+)
+"""Custom resources that belong to no namespace."""
+
+
+def is_namespaced(resource: str) -> bool:
+    known = by_resource(resource)
+    return known.namespaced if known is not None else resource not in CLUSTER_SCOPED

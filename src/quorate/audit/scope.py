@@ -1,0 +1,95 @@
+"""What a check sees: one namespace with its stateful workloads, and the objects of the cluster."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from functools import cached_property
+
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
+from quorate.audit.changes import ObjectRef
+from quorate.audit.resources import BUDGETS, SERVICES, is_namespaced
+from quorate.contract.plan import Obj
+from quorate.diagnosis.evidence import Evidence
+from quorate.kernel.clock import Instant
+from quorate.objects.selector_index import SelectorIndex
+from quorate.objects.selectors import Selector, of_labels, selector
+
+
+class Scope:
+    """One namespace. Each audit also has the scope "", without workloads, for objects that belong to no namespace."""
+
+    def __init__(self, given: AuditInput, namespace: str) -> None:
+        self.input, self.namespace = given, namespace
+
+    @property
+    def evidence(self) -> Evidence:
+        return self.input.evidence
+
+    @property
+    def is_live(self) -> bool:
+        return self.input.is_live
+
+    @property
+    def now(self) -> Instant:
+        """When the objects were read; 0 for manifests."""
+        return self.evidence.now
+
+    def list(self, resource: str) -> Sequence[Obj]:
+        """Return the objects in this namespace; all if the resource is cluster-scoped. Never change them."""
+        return self.evidence.objects.list(resource, self._namespace_of(resource))
+
+    def get(self, resource: str, name: str) -> Obj | None:
+        return self.evidence.get(resource, self._namespace_of(resource), name)
+
+    def was_read(self, resource: str) -> bool:
+        """Whether an object that is not listed does not exist. Manifests are complete only for their namespaced objects."""
+        if not self.is_live:
+            return is_namespaced(resource)
+        return self.evidence.was_read(resource, self._namespace_of(resource) or None)
+
+    def _namespace_of(self, resource: str) -> str:
+        return self.namespace if is_namespaced(resource) else ""
+
+    @cached_property
+    def workloads(self) -> tuple[AuditedWorkload, ...]:
+        """The StatefulSets, also those at 0 replicas; what stands for an operator's pods; the Deployments that hold data."""
+        return tuple(audited_workloads(self)) if self.namespace else ()
+
+    @property
+    def stateful_sets(self) -> Iterator[AuditedWorkload]:
+        """The workloads that are StatefulSet objects."""
+        return (w for w in self.workloads if w.ref.kind == "StatefulSet" and not w.is_equivalent)
+
+    @property
+    def applications(self) -> Iterator[AuditedWorkload]:
+        """The first workload of each application that has members."""
+        return (w for w in self.workloads if w.application is not None and w.application.title == w.title)
+
+    def workload(self, ref: ObjectRef | None) -> AuditedWorkload | None:
+        return self._by_ref.get(ref)
+
+    @cached_property
+    def _by_ref(self) -> dict[ObjectRef | None, AuditedWorkload]:
+        return {w.ref: w for w in self.workloads}
+
+    @cached_property
+    def budget_index(self) -> SelectorIndex:
+        return SelectorIndex(_with_selectors(self.list(BUDGETS)))
+
+    @cached_property
+    def service_index(self) -> SelectorIndex:
+        selectors = (((s.get("spec") or {}).get("selector"), s) for s in self.list(SERVICES))
+        return SelectorIndex((of_labels(labels), service) for labels, service in selectors if labels)
+
+
+def _with_selectors(budgets: Sequence[Obj]) -> Iterator[tuple[Selector, Obj]]:
+    for budget in budgets:
+        with suppress(KeyError, ValueError):  # the check "schema" reports invalid selectors
+            yield selector((budget.get("spec") or {}).get("selector")), budget
+
+
+def scopes_of(given: AuditInput) -> list[Scope]:
+    """Return a scope for each namespace that is audited, then the one for the cluster."""
+    objects = given.evidence.objects
+    present = {o["metadata"].get("namespace") or "" for resource in objects.resources() for o in objects.list(resource)}
+    return [Scope(given, namespace) for namespace in (*(given.namespaces or sorted(present - {""})), "")]

@@ -1,0 +1,138 @@
+"""Playing a finding: the objects of its application, with and without its fix, in simulated clusters."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Protocol
+
+from quorate.audit.changes import Change, with_changes
+from quorate.audit.finding import AuditProof
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.rehearsal.application_spec import ApplicationSpec
+from quorate.rehearsal.deploy import DeployedWorld
+from quorate.rehearsal.drill import Drill, drill_named
+from quorate.rehearsal.durations import short_duration
+from quorate.rehearsal.ports import RehearsalError, World
+from quorate.rehearsal.severity import severity, verdict_texts
+from quorate.rehearsal.verdict import Outcome
+
+
+class Simulator(Protocol):
+    """Makes simulated clusters. `quorate.assemble` provides it. It deploys and plays nothing twice."""
+
+    def deploy(self, objects: Sequence[Obj]) -> DeployedWorld:
+        """Deploy as `quorate rehearse` does: what is missing is assumed, the placement is the worst. Raises RehearsalError."""
+        ...
+
+    def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
+        """Play a drill against the application of the workload with this title. Raises RehearsalError."""
+        ...
+
+    def running(self, objects: Sequence[Obj]) -> World:
+        """Return a world of one's own in which the objects are deployed and serve. Raises RehearsalError."""
+        ...
+
+    def prepared(self, objects: Sequence[Obj]) -> tuple[World, tuple[Obj, ...]]:
+        """Return (a world with the nodes that the objects need, the objects to create in it with what they refer to).
+
+        This world has endpoints and all events. Raises RehearsalError.
+        """
+        ...
+
+    def empty(self, nodes: int = 0, zones: int = 3) -> World:
+        """Return a new cluster. Its storage classes are standard (the default), topology-aware and retained."""
+        ...
+
+    def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
+        """Return a world with these objects of a cluster, by resource, as they are: nodes, pods, claims, volumes."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """What a Play gets.
+
+    objects         the workloads of the application with their budgets, Services, configuration, claims and classes, as manifests.
+                    Empty if the finding has no workload
+    workload        the title of the finding's workload
+    changes         those of the finding's fix
+    other_changes   those of the application's other findings
+    """
+
+    simulator: Simulator
+    objects: tuple[Obj, ...]
+    workload: str
+    changes: tuple[Change, ...]
+    other_changes: tuple[Change, ...] = ()
+
+    @property
+    def fixed(self) -> tuple[Obj, ...]:
+        return with_changes(self.objects, self.changes)
+
+    def application(self, objects: Sequence[Obj]) -> ApplicationSpec:
+        """Return the workload's application as it is deployed. Raises RehearsalError."""
+        specs = self.simulator.deploy(objects).workloads
+        return next(s for s in specs if any(w.title == self.workload for w in s.workloads))
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """A Play: the finding matters if one of these drills has a worse verdict without the fix than with it.
+
+    drills   (drill or its name, what happens in it: "a drain of two nodes at once"), the most telling first
+    setup    changes for both sides, such as a slow start
+    """
+
+    drills: tuple[tuple[Drill | str, str], ...]
+    setup: tuple[Change, ...] = ()
+
+    def __call__(self, trial: Trial) -> AuditProof:
+        """One mistake can hide another. So what shows no harm is played again with the other mistakes fixed."""
+        objects = with_changes(trial.objects, self.setup)
+        others_fixed = with_changes(objects, trial.other_changes)
+        if others_fixed == objects:
+            return self._compare(trial, objects, "")
+        proof = None
+        with suppress(RehearsalError):
+            proof = self._compare(trial, objects, "")
+        if proof is not None and (proof.kind == "played" or proof.before == "pass"):
+            return proof
+        try:
+            return self._compare(trial, others_fixed, "with the other findings fixed, ")
+        except RehearsalError:
+            if proof is None:
+                raise
+            return proof
+
+    def _compare(self, trial: Trial, objects: Sequence[Obj], condition: str) -> AuditProof:
+        fixed, worst = with_changes(objects, trial.changes), "pass"
+        for given, situation in self.drills:
+            drill = drill_named(given) if isinstance(given, str) else given
+            assert drill is not None, given
+            before = trial.simulator.outcome(objects, trial.workload, drill)
+            if not severity(before):
+                continue
+            worst = before.verdict
+            after = trial.simulator.outcome(fixed, trial.workload, drill)
+            if severity(after) < severity(before):
+                application = trial.application(objects)
+                is_certain = application.is_known or before.verdict == "fail"
+                return AuditProof(
+                    "played", f"{condition}{situation} {consequence(before, application)}", drill.name,
+                    *verdict_texts(before, after), before.why, fix_helps=True, at_most="error" if is_certain else "warning",
+                )  # fmt: skip
+        names = [d if isinstance(d, str) else d.name for d, _ in self.drills]
+        return AuditProof("refuted", f"{' and '.join(names)} went no worse than with the fix", names[0], worst, worst)
+
+
+def consequence(outcome: Outcome, application: ApplicationSpec) -> str:
+    """Return the harm of a drill as a predicate: "stops writes for 16s"."""
+    duration = short_duration(outcome.longest_outage)
+    if outcome.lost_writes:
+        return f"loses {outcome.lost_writes} acknowledged writes" if application.is_known else "loses data"
+    if outcome.longest_outage and outcome.recovery is not None:
+        if not application.is_known:
+            return f"leaves no member running for {duration}"
+        return f"stops {'writes' if application.holds_data else 'the service'} for {duration}"
+    return f'ends in "{outcome.verdict}": {outcome.why}'

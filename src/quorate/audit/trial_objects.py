@@ -1,0 +1,65 @@
+"""The objects with which a finding is played: its application, and no more, so that the effort does not grow with the namespace."""
+
+from collections.abc import Callable, Iterable, Iterator
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.resources import BUDGETS, CLAIMS, CLASSES, DEPLOYMENTS, SETS, VOLUMES
+from quorate.contract.plan import Obj
+from quorate.objects.claims import storage_class_name
+from quorate.rehearsal.deployments import as_rehearsed
+from quorate.rehearsal.fixes import Fix as RehearsedFix
+from quorate.rehearsal.live_objects import without_server_fields
+from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.workload import named_claims
+
+Proposer = Callable[[tuple[Manifest, ...], int], RehearsedFix | None]
+
+
+def trial_objects(workload: AuditedWorkload, changes: Iterable[Change] = ()) -> tuple[Obj, ...]:
+    """Return the application of a workload as manifests, with all objects that these changes concern."""
+    workloads = _sharing_a_budget(workload)
+    objects = [*(o for w in workloads for o in _parts(w)), *(c.old for c in changes if c.old is not None)]
+    by_ref: dict[ObjectRef, Obj] = {}
+    for obj in objects:
+        by_ref.setdefault(ObjectRef.of(obj), obj)
+    return tuple(without_server_fields(o) if "uid" in o["metadata"] else o for o in by_ref.values())
+
+
+def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:
+    """Return the peers, and the workloads whose pods their budgets count, too."""
+    budgets = {id(b) for peer in workload.peers for b in peer.budgets}
+    others = (w for w in workload.scope.workloads if budgets and w not in workload.peers)
+    return [*workload.peers, *(w for w in others if not budgets.isdisjoint(map(id, w.budgets)))]
+
+
+def _parts(workload: AuditedWorkload) -> Iterator[Obj]:
+    scope = workload.scope
+    yield as_rehearsed(workload.obj)
+    yield from (*workload.budgets, *workload.services, *workload.configuration)
+    if workload.governing_service is not None:
+        yield workload.governing_service
+    claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
+    yield from claims
+    names = {storage_class_name(c) for c in (*claims, *(workload.obj["spec"].get("volumeClaimTemplates") or ()))}
+    yield from (c for c in scope.list(CLASSES) if c["metadata"]["name"] in names)
+    if names and not scope.is_live:
+        yield from (v for v in scope.list(VOLUMES) if storage_class_name(v) in names)
+
+
+def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Change, ...]:
+    """Return the changes that a module of quorate.rehearsal.fixes proposes for the workload; none if it has no fix."""
+    scope = workload.scope
+    own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer)}
+    # A new selector must not select other pods, and a new budget needs a name of its own. As ReplicaSets the other workloads
+    # have their labels, but their software is not recognised again.
+    others = [
+        o for resource in (SETS, DEPLOYMENTS, BUDGETS) for o in scope.list(resource) if ObjectRef.of(o) not in own
+    ]
+    objects = [
+        *own.values(),
+        *({**o, "kind": "ReplicaSet"} if "template" in o["spec"] else o for o in others if o.get("spec")),
+    ]
+    fix = propose(tuple(Manifest("", o) for o in objects), list(own).index(workload.ref))
+    changes = fix.changes if fix is not None else ()
+    return tuple(Change(None if c.position is None else objects[c.position], c.new) for c in changes)

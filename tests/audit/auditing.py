@@ -1,0 +1,53 @@
+"""What the tests of the audit share."""
+
+from collections.abc import Iterable
+from pathlib import Path
+
+from quorate.assemble.auditing import input_of_documents, input_of_dump, run_audit
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.checks import check_named
+from quorate.audit.engine import MALFORMED
+from quorate.audit.result import AuditResult
+from quorate.contract.plan import Obj
+from quorate.diagnosis.evidence import Evidence, collect
+from quorate.edge.manifests import Manifest, read_manifests
+from quorate.kernel.clock import EPOCH, Instant
+
+EXAMPLES = Path(__file__).parents[2] / "examples" / "audit"
+
+
+def example(check: str, name: str = "found") -> list[Obj]:
+    """Return the objects of an example, to be changed at will."""
+    return [m.obj for m in read_manifests([str(example_file(check, name))])]
+
+
+def example_file(check: str, name: str) -> Path:
+    """Return examples/audit/CHECK/NAME.yaml, or NAME.dump.yaml if it has the objects of a cluster."""
+    (file,) = (EXAMPLES / check).glob(f"{name}.*")
+    return file
+
+
+def input_of_file(file: Path) -> AuditInput:
+    """A first line that ends in "--kubernetes-version 1.36" gives the version."""
+    version = file.read_text().partition("\n")[0].partition("--kubernetes-version ")[2].strip()
+    if ".dump." in file.name:
+        return input_of_dump([file], version=version)
+    return input_of_documents(read_manifests([str(file)]), str(file), version=version)
+
+
+def manifests(objects: Iterable[Obj], version: str = "") -> AuditInput:
+    return input_of_documents(
+        [Manifest(f"test.yaml:{i}", o) for i, o in enumerate(objects, 1)], "test.yaml", version=version
+    )
+
+
+def cluster(objects: Iterable[Obj], now: Instant = EPOCH, version: str = "") -> AuditInput:
+    """A cluster of which everything was read."""
+    return AuditInput("cluster", "test", Evidence(collect(objects), now), version=version)
+
+
+def audited(given: AuditInput, *checks: str) -> AuditResult:
+    """Run these checks, by default all, in this process. None of them may fail."""
+    result = run_audit(given, [check_named(c) for c in checks] or None, jobs=1)
+    assert not [u for u in result.undecided if u.reason.startswith(MALFORMED)]
+    return result

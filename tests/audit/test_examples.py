@@ -1,0 +1,35 @@
+"""Each check has a manifest that it finds, one that it must not, and a proof."""
+
+import pytest
+from tests.audit.auditing import audited, example_file, input_of_file, manifests
+
+from quorate.audit.changes import with_changes
+from quorate.audit.checks import Check, load
+
+CHECKS = pytest.mark.parametrize("check", load(), ids=lambda check: check.id)
+
+
+@CHECKS
+def test_its_example_is_found_with_a_proof_and_the_played_fix_ends_it(check: Check) -> None:
+    given = input_of_file(example_file(check.id, "found"))
+    result = audited(given, check.id)
+    assert result.findings and not result.undecided
+    finding = result.findings[0]
+    assert finding.check == check.id and finding.message and finding.evidence and finding.fix.title
+    assert finding.severity == check.severity
+    assert finding.severity != "error" or finding.proven.kind == "played"
+    if finding.has_played_fix and not given.is_live:
+        changes = [c for f in result.findings for c in f.fix.changes]
+        fixed = with_changes([m.obj for m in given.manifests], changes)
+        assert not audited(manifests(fixed, given.version), check.id).findings
+
+
+@CHECKS
+def test_its_other_example_passes(check: Check) -> None:
+    result = audited(input_of_file(example_file(check.id, "silent")), check.id)
+    assert result.status(check.id) == "passed"
+
+
+@CHECKS
+def test_its_id_is_the_name_of_its_file(check: Check) -> None:
+    assert check.detect.__module__.rpartition(".")[2] == check.id.replace("-", "_")
