@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from quorate.assemble.audit_cluster import input_of_cluster as input_of_cluster
 from quorate.assemble.dump_evidence import read_repaired
 from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.audit_input import AuditInput, input_of_manifests

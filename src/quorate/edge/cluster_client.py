@@ -4,6 +4,7 @@ At most MAX_REQUESTS requests are made, unless the user allows more.
 The diagnosis reports those that fail or exceed the limit, and goes on without.
 """
 
+import re
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -95,6 +96,13 @@ class ClusterClient:
                 item["metadata"].pop("managedFields", None)
         return items
 
+    def version(self) -> str:
+        """Return the server's version of Kubernetes, e.g. "1.35.2". Raises StatusError."""
+        found = re.search(rb'"gitVersion":\s*"v(\d+\.\d+\.\d+)', self._request("/version"))
+        if found is None:
+            raise StatusError("the server does not name its version")
+        return found[1].decode()
+
     def custom_resource(self, name: str) -> APIResource | None:
         """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises StatusError."""
         if self._custom is None:
@@ -133,7 +141,7 @@ class ClusterClient:
 
     def _request(self, path: str, headers: dict[str, str] | None = None) -> bytes:
         if self.requests_left <= 0:
-            raise StatusError(f"skipped: a diagnosis makes at most {self.max_requests} requests")
+            raise StatusError(f"skipped: at most {self.max_requests} requests are made")
         if self._failed >= MAX_FAILED:
             raise StatusError("skipped: the server did not respond to others")
         self.requests += 1
