@@ -10,6 +10,7 @@ from quorate.cli.help import Command, Group
 
 GROUPS = {
     "Try changes and failures on your manifests": {
+        "audit": "Find the known mistakes, each proven by playing it.",
         "rehearse": "Run drills against manifests.",
         "sweep": "Rehearse with many seeds and several parameters.",
         "replay": "Step through the drills of a rehearsal.",

@@ -21,6 +21,7 @@ from importlib import import_module, resources
 
 from quorate.audit.finding import Finding, Severity, Undecided
 from quorate.audit.scope import Scope
+from quorate.diagnosis.suggestions import nearest
 from quorate.kernel.dataclass import dataclass
 
 
@@ -59,3 +60,10 @@ def load() -> tuple[Check, ...]:
 def check_named(id: str) -> Check:
     """Raises KeyError."""
     return {check.id: check for check in load()}[id]
+
+
+def no_such_check(id: str) -> str:
+    """Return the message for an id that does not exist, with those that are similar."""
+    similar = nearest(id, (check.id for check in load()))
+    hint = f"did you mean {' or '.join(similar)}?" if similar else "quorate audit --list shows them"
+    return f"no such check: {id} ({hint})"

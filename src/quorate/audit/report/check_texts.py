@@ -1,0 +1,40 @@
+"""What the audit says about its checks: their list, and the explanation of one."""
+
+from collections.abc import Sequence
+from textwrap import fill
+from typing import Any
+
+from quorate.audit.checks import Check
+
+
+def check_data(check: Check) -> dict[str, Any]:
+    return {
+        "id": check.id, "title": check.title, "description": description(check), "severity": check.severity,
+        "evidence": check.evidence, "proof": check.proof, "fix": check.fix, "silent": check.silent,
+        "needs": list(check.needs), "needsCluster": check.live,
+    }  # fmt: skip
+
+
+def check_list(checks: Sequence[Check]) -> str:
+    rows = [("CHECK", "AT WORST", "FINDS"), *((c.id + " *" * c.live, c.severity, c.title) for c in checks)]
+    width = max(len(id) for id, _, _ in rows)
+    lines = [f"{id:{width}}  {severity:8}  {title}" for id, severity, title in rows]
+    return "\n".join((*lines, "", "* needs a cluster or a dump. quorate audit --explain CHECK says more about one."))
+
+
+def description(check: Check) -> str:
+    """Return what is wrong and why it matters, in one paragraph."""
+    return " ".join(check.description.split())
+
+
+def facts(check: Check) -> list[tuple[str, str]]:
+    """Return what else there is to know about a check, each with its heading."""
+    pairs = (("Reads", check.evidence), ("Proof", check.proof), ("Fix", check.fix), ("Silent", check.silent))
+    return [(heading, text) for heading, text in pairs if text.strip(" -")]
+
+
+def explanation(check: Check, width: int) -> str:
+    worst = check.severity + ("; needs a cluster or a dump" if check.live else "")
+    rows = (("At worst", worst), *facts(check))
+    lines = (fill(t, width, initial_indent=f"{h}:".ljust(10), subsequent_indent=" " * 10) for h, t in rows)
+    return "\n".join((f"{check.id}: {check.title}", "", fill(description(check), width), "", *lines))

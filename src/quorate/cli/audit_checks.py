@@ -1,0 +1,57 @@
+"""Which checks `quorate audit` runs: the options, and their completion."""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from quorate.cli.errors import UsageError
+
+if TYPE_CHECKING:
+    from quorate.audit.checks import Check
+
+
+def complete_check(incomplete: str) -> list[str]:
+    from quorate.audit.checks import load
+
+    return [check.id for check in load() if check.id.startswith(incomplete)]
+
+
+Only = Annotated[
+    list[str] | None,
+    typer.Option("--check", help="Only this check (repeatable).", metavar="ID", autocompletion=complete_check),
+]
+Skip = Annotated[
+    list[str] | None,
+    typer.Option("--skip", help="Not this check (repeatable).", metavar="ID", autocompletion=complete_check),
+]
+ListChecks = Annotated[bool, typer.Option("--list", help="List the checks and exit.")]
+Explain = Annotated[
+    str | None,
+    typer.Option(
+        help="Say what a check finds and how it proves it, and exit.", metavar="ID", autocompletion=complete_check
+    ),
+]
+
+
+def named_check(id: str) -> "Check":
+    """Raises UsageError."""
+    from quorate.audit.checks import check_named, no_such_check
+
+    try:
+        return check_named(id)
+    except KeyError:
+        raise UsageError(no_such_check(id)) from None
+
+
+def chosen_checks(only: Sequence[str], skip: Sequence[str]) -> "list[Check]":
+    """Each value is an id, or several with commas between them. Raises UsageError."""
+    from quorate.audit.checks import load
+
+    wanted, unwanted = (
+        {named_check(id.strip()).id for ids in given for id in ids.split(",")} for given in (only, skip)
+    )
+    chosen = [check for check in load() if (check.id in wanted or not wanted) and check.id not in unwanted]
+    if not chosen:
+        raise UsageError("--skip leaves no check to run")
+    return chosen

@@ -1,0 +1,137 @@
+"""What an audit looks at: the options that choose it, and reading it."""
+
+import re
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from shlex import join
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from quorate.cli import diagnose_complete, rehearse_input
+from quorate.cli.errors import UsageError
+
+if TYPE_CHECKING:
+    from quorate.audit.audit_input import AuditInput
+    from quorate.edge.cluster_client import ClusterClient
+
+Paths = rehearse_input.Paths
+Kustomize = rehearse_input.Kustomize
+ChartPath = rehearse_input.ChartPath
+Values = rehearse_input.Values
+SetValues = rehearse_input.SetValues
+Release = rehearse_input.Release
+Namespace = Annotated[
+    str | None,
+    typer.Option(
+        "--namespace", "-n", autocompletion=diagnose_complete.namespace,
+        help="This namespace of the cluster or the dump. For manifests: that of the objects that name none.",
+    ),
+]  # fmt: skip
+Everywhere = Annotated[bool, typer.Option("--all-namespaces", "-A", help="All namespaces of the cluster.")]
+Dump = Annotated[
+    list[Path] | None,
+    typer.Option(help="Read this folder, archive or file instead of a cluster (repeatable); - is standard input."),
+]
+Kubeconfig = Annotated[Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")]
+Context = Annotated[
+    str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
+]
+KubernetesVersion = Annotated[
+    str, typer.Option(help="The version of Kubernetes to judge by, e.g. 1.36; by default the cluster's.", metavar="X.Y")
+]
+
+
+@dataclass(frozen=True)
+class Source:
+    """The options that say what to read. Without manifests and dumps it is kubectl's current cluster.
+
+    command   the name of the command, for messages
+    """
+
+    paths: tuple[str, ...] = ()
+    kustomize: tuple[str, ...] = ()
+    chart: str | None = None
+    values: tuple[str, ...] = ()
+    settings: tuple[str, ...] = ()
+    release: str | None = None
+    namespace: str | None = None
+    everywhere: bool = False
+    dump: tuple[Path, ...] = ()
+    kubeconfig: Path | None = None
+    context: str | None = None
+    version: str = ""
+    command: str = "audit"
+
+    @property
+    def has_manifests(self) -> bool:
+        return bool(self.paths or self.kustomize or self.chart)
+
+    @property
+    def is_cluster(self) -> bool:
+        return not (self.has_manifests or self.dump)
+
+    @cached_property
+    def cluster(self) -> "ClusterClient":
+        """The connection, made once. Raises ClusterError."""
+        from quorate.edge.connect import connect
+
+        return connect(self.kubeconfig, self.context)
+
+    def check(self) -> None:
+        """Raise UsageError if options contradict each other, or lack the one that they belong to."""
+        if self.values and not self.has_manifests:
+            raise UsageError(
+                f"-f is for the values of a chart. Give manifests without it: quorate {self.command} {join(self.values)}"
+            )
+        if not self.chart and (self.values or self.settings or self.release):
+            raise UsageError("--values, --set-values and --release belong to --chart")
+        if self.has_manifests and self.dump:
+            raise UsageError("give manifests or --dump, not both")
+        if self.everywhere and self.has_manifests:
+            raise UsageError("-A is for a cluster: manifests are read with all their namespaces")
+        if self.everywhere and self.namespace:
+            raise UsageError("give -A or -n, not both")
+        if not self.is_cluster and (self.kubeconfig or self.context):
+            raise UsageError("--context and --kubeconfig are for a cluster, not for manifests or a dump")
+        if self.version and not re.fullmatch(r"v?1\.\d+(\.\d+)?", self.version):
+            raise UsageError(f"--kubernetes-version {self.version}: write it like 1.36 or 1.35.2")
+
+    def read(self, on_progress: Callable[[str], None]) -> "AuditInput":
+        """Check the options, and read. Raises UsageError."""
+        from quorate.assemble import auditing
+
+        self.check()
+        on_progress("reading")
+        namespace, version = self.namespace or "", self.version.removeprefix("v")
+        with usage_errors(self.command):
+            if self.dump:
+                return auditing.input_of_dump(self.dump, namespace=namespace, version=version)
+            if self.is_cluster:
+                chosen = None if self.everywhere else namespace or self.cluster.namespace
+                return auditing.input_of_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
+            documents = rehearse_input.read_input(
+                rehearse_input.Input(
+                    list(self.paths), list(self.kustomize), self.chart, self.values, self.settings, self.release,
+                    namespace=self.namespace,
+                )
+            )  # fmt: skip
+            source = " ".join((*self.paths, *self.kustomize, *([self.chart] if self.chart else [])))
+            return auditing.input_of_documents(documents, source, namespace=namespace, version=version)
+
+
+@contextmanager
+def usage_errors(command: str = "audit") -> Iterator[None]:
+    """Raise the errors of reading and playing as UsageError. The commands that they suggest become this one."""
+    from quorate.edge.api_connection import ClusterError
+    from quorate.edge.dump import DumpError
+    from quorate.edge.manifests import ManifestError
+    from quorate.edge.parallel import WorkerError
+
+    try:
+        yield
+    except (ClusterError, DumpError, ManifestError, WorkerError) as error:
+        raise UsageError(str(error).replace("quorate rehearse ", f"quorate {command} ")) from None
