@@ -41,7 +41,11 @@ def started_at(backup: Obj) -> Instant:
 
 
 def _contains_claims(backup: Obj, namespace: str) -> bool:
-    spec = backup["spec"]
+    return (backup.get("status") or {}).get("phase") == "Completed" and includes_claims(backup["spec"], namespace)
+
+
+def includes_claims(spec: Obj, namespace: str) -> bool:
+    """Whether the spec of a Backup, or the template of a Schedule, includes the claims of a namespace. Labels are not looked at."""
 
     def has(kind: str, names: Sequence[str]) -> bool:
         included, excluded = spec.get(f"included{kind}") or ["*"], spec.get(f"excluded{kind}") or ()
@@ -49,8 +53,7 @@ def _contains_claims(backup: Obj, namespace: str) -> bool:
             fnmatch(n, p) for p in excluded for n in names
         )
 
-    complete = (backup.get("status") or {}).get("phase") == "Completed"
-    return complete and has("Namespaces", [namespace]) and has("Resources", CLAIM_NAMES[:-1])
+    return has("Namespaces", [namespace]) and has("Resources", CLAIM_NAMES[:-1])
 
 
 def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) -> tuple[Ref, Obj]:

@@ -1,0 +1,118 @@
+"""The CronJobs that back up a workload, and the signs of backup tools whose results cannot be seen."""
+
+import re
+from collections.abc import Iterator
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.resources import CLAIMS, CLASSES, DEPLOYMENTS
+from quorate.audit.scope import Scope
+from quorate.change.view import ordinals
+from quorate.contract.plan import Obj
+from quorate.controllers.statefulset.names import claim_name
+from quorate.kernel.lazy_regex import lazy_regex
+from quorate.nodes.csi.snapshotter import names as snapshots
+from quorate.objects.claims import storage_class_name
+from quorate.software.configuration import configuration_of, image_name
+
+CRON_JOBS = "cronjobs.batch"
+TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"
+BACKS_UP = lazy_regex(rf"(?i)back-?up|dump|snapshot|\b(?:{TOOLS})|--rdb\b|\bbgsave\b")
+TIDIES_UP = lazy_regex(r"restore|clean|prune|purge|expire|verify|retention|rotate")
+"""In the name of a CronJob that handles backups without taking one."""
+SIDECAR = lazy_regex(rf"back-?up|dump|\b(?:{TOOLS})")
+ARCHIVES = r"^(?:WAL[GE]_|PGBACKREST_|BACKUP_SCHEDULE=)\S+|^\s*archive_command\b|--objstore\.config|\bs3\.client\."
+"""In the configuration of software that sends its data to an object store itself."""
+MARK = lazy_regex(r"backup|snapshot-?sched|kasten\.io|k8up\.io|stash\.appscode|recurring-?job|volsync|trilio")
+"""In the key of a label, an annotation or a parameter."""
+CONTROLLER = lazy_regex(r"backup|kasten|\bk10\b|k8up|\b(?:kube)?stash\b|volsync|trilio|kanister|snapscheduler")
+
+
+def member_claims(workload: AuditedWorkload) -> list[list[str]]:
+    """Return the names of the claims of each member."""
+    if workload.is_equivalent and workload.pods:
+        return [_mounted_claims(pod["spec"]) for pod in workload.pods]
+    templates = [t["metadata"]["name"] for t in workload.obj["spec"].get("volumeClaimTemplates") or ()]
+    if not templates:
+        return [_mounted_claims(workload.pod_spec)]
+    return [[claim_name(t, workload.ref.name, i) for t in templates] for i in ordinals(workload.obj)]
+
+
+def _mounted_claims(pod_spec: Obj) -> list[str]:
+    sources = (volume.get("persistentVolumeClaim") for volume in pod_spec.get("volumes") or ())
+    return [source["claimName"] for source in sources if source and source.get("claimName")]
+
+
+def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
+    """Yield the CronJobs that take backups and name a Service, a member or a claim of the workload's application."""
+    jobs = _backup_jobs(workload.scope)
+    names = {w.ref.name for w in workload.peers} | {s["metadata"]["name"] for w in workload.peers for s in w.services}
+    names |= {claim for w in workload.peers for claims in member_claims(w) for claim in claims}
+    name, namespace = rf"(?:{'|'.join(map(re.escape, names))})(?:-\d+)?", re.escape(workload.scope.namespace)
+    near = rf"(?:(?<![\w-])|(?<=\s-h)){name}(?![\w-])"
+    far = rf"(?<![\w-]){name}\.{namespace}(?![\w-])"
+    for job, text in jobs:
+        if re.search(near if job["metadata"]["namespace"] == workload.scope.namespace else far, text):
+            yield job
+
+
+def _backup_jobs(scope: Scope) -> list[tuple[Obj, str]]:
+    """Return the CronJobs of all namespaces that take backups, each with its commands, environment, scripts and claims."""
+    cache, found = scope.evidence.cache, []
+    for job in scope.evidence.list(CRON_JOBS) if "backup jobs" not in cache else ():
+        template = (((job.get("spec") or {}).get("jobTemplate") or {}).get("spec") or {}).get("template") or {}
+        meta, pod_spec = job["metadata"], template.get("spec") or {}
+        files = [o for resource in ("configmaps", "secrets") for o in scope.evidence.list(resource, meta["namespace"])]
+        configuration = configuration_of({"metadata": meta, "spec": {"template": template}}, files)
+        text = "\n".join((*(t.text for t in configuration.texts[:-1] if t.own), *_mounted_claims(pod_spec)))
+        if BACKS_UP.search(" ".join((meta["name"], *configuration.images, text))) and not TIDIES_UP.search(
+            meta["name"]
+        ):
+            found.append((job, text))
+    jobs: list[tuple[Obj, str]] = cache.setdefault("backup jobs", found)
+    return jobs
+
+
+def other_tool(workload: AuditedWorkload) -> tuple[str, str] | None:
+    """Return (why a backup may exist that no object shows, the command that would tell); None if nothing suggests one."""
+    return next((sign for peer in workload.peers for sign in _signs(peer)), None)
+
+
+def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
+    scope, where = workload.scope, f"-n {workload.scope.namespace}"
+    if workload.operator:
+        yield f"the operator of {workload.operator} may take backups", "kubectl api-resources | grep -i backup"
+    for container in (*workload.pod_spec["containers"][1:], *(workload.pod_spec.get("initContainers") or ())):
+        runs_beside = container in workload.pod_spec["containers"] or container.get("restartPolicy") == "Always"
+        if runs_beside and SIDECAR.search(f"{container.get('name')} {image_name(container)}"):
+            name = container.get("name")
+            yield f"its container {name} may take backups", f"kubectl logs {workload.ref.label} -c {name} {where}"
+    application = workload.application
+    if application is not None and (found := application.recognised.configuration.find(ARCHIVES, own=True)):
+        yield f"it may send its data elsewhere itself: see {found[1]}", ""
+    claims = [c for names in member_claims(workload) for name in names if (c := scope.get(CLAIMS, name)) is not None]
+    classes = [c for name in sorted(set(map(storage_class_name, claims))) if (c := scope.get(CLASSES, name))]
+    for obj in (workload.obj, workload.obj["spec"]["template"], *claims, *classes, *scope.list(snapshots.CLASSES)):
+        meta = obj.get("metadata") or {}
+        keys = (*(meta.get("labels") or ()), *(meta.get("annotations") or ()), *(obj.get("parameters") or ()))
+        for key in (k for k in keys if MARK.search(k.lower()) and "velero.io" not in k and "quorate.dev" not in k):
+            yield f"{key} is the mark of a backup tool whose backups are not read", ""
+    yield from _signs_beside(scope)
+
+
+def _signs_beside(scope: Scope) -> list[tuple[str, str]]:
+    """Return the signs that are the same for all workloads of a namespace."""
+    key = f"backup tools of {scope.namespace}"
+    if key not in scope.evidence.cache:
+        assigned = {id(job) for workload in scope.workloads for job in backup_jobs_of(workload)}
+        jobs = [job for job, _ in _backup_jobs(scope) if id(job) not in assigned]
+        deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
+        tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {d['metadata']['name']}")]
+        scope.evidence.cache[key] = [
+            (
+                f"{o['kind']} {o['metadata']['namespace']}/{o['metadata']['name']} may take backups, but does not say of what",
+                f"kubectl describe {o['kind'].lower()}/{o['metadata']['name']} -n {o['metadata']['namespace']}",
+            )
+            for o in (*(j for j in jobs if j["metadata"]["namespace"] == scope.namespace), *tools)
+        ]
+    signs: list[tuple[str, str]] = scope.evidence.cache[key]
+    return signs

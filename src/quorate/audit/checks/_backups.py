@@ -1,0 +1,110 @@
+"""The newest backup of a workload's data: there is one, there is none, or that is not known."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Literal
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.checks._backup_sources import Backup, BackupSchedule, backups_of, schedules_of
+from quorate.audit.checks._backup_tools import CRON_JOBS, other_tool
+from quorate.change.velero import BACKUPS
+from quorate.kernel.clock import DAY, HOUR, Duration, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.nodes.csi.snapshotter.names import SNAPSHOTS
+from quorate.objects import cron
+from quorate.objects.ages import human_duration
+
+FRESH_WITHOUT_SCHEDULE: Duration = 8 * DAY
+"""A tool that is not seen may take backups once a week."""
+ALWAYS_FRESH: Duration = 6 * HOUR
+"""A backup may take longer than the interval of its schedule."""
+
+
+@dataclass(frozen=True, slots=True)
+class BackupStatus:
+    """What is known about the backups of a workload.
+
+    state       fresh       there is a recent backup
+                scheduled   there is no recent one, but a schedule has not yet had two turns; all that manifests can show
+                stale       the newest is too old
+                none        there is none, although all that could show one was read
+                unknown     there may be a recent one that cannot be seen: `reason` says why, `advice` what would tell
+    backup      the newest that was seen, also if the state is "unknown"; `age`: its age
+    schedules   those that cover the workload, also suspended ones
+    """
+
+    state: Literal["fresh", "scheduled", "stale", "none", "unknown"]
+    backup: Backup | None = None
+    age: Duration | None = None
+    schedules: tuple[BackupSchedule, ...] = ()
+    reason: str = ""
+    advice: str = ""
+
+    @property
+    def text(self) -> str:
+        """Return e.g. "VolumeSnapshot/nightly, 3h old", "no backup", "not known: cronjobs.batch: forbidden"."""
+        if self.state == "unknown":
+            return f"not known: {self.reason}"
+        if self.backup is not None and self.age is not None:
+            return f"{self.backup.label}, {human_duration(self.age)} old"
+        return f"scheduled by {self.schedules[0].label}" if self.state == "scheduled" else "no backup"
+
+
+def needs_backup(workload: AuditedWorkload) -> bool:
+    """Whether its application has members with volumes whose data matter; a cache has none."""
+    return workload.application is not None and workload.application.holds_data and workload.application.has_volumes
+
+
+def newest_backup(workload: AuditedWorkload) -> BackupStatus:
+    """Return the state of the backups of a workload's application."""
+    cache, key = workload.scope.evidence.cache, f"backup of {workload.peers[0].ref}"
+    if key not in cache:
+        cache[key] = _status(workload.peers[0])
+    status: BackupStatus = cache[key]
+    return status
+
+
+def _status(workload: AuditedWorkload) -> BackupStatus:
+    scope = workload.scope
+    schedules = tuple(sorted(schedules_of(workload), key=lambda s: s.is_suspended))
+    active = [s for s in schedules if not s.is_suspended]
+    if not scope.is_live:
+        if active:
+            return BackupStatus("scheduled", schedules=schedules)
+        reason, advice = other_tool(workload) or ("manifests do not show backups", "")
+        return BackupStatus("unknown", None, None, schedules, reason, advice)
+    backups = list(backups_of(workload, schedules))
+    newest = max(backups, key=lambda b: b.taken, default=None)
+    age = None if newest is None else max(0, scope.now - newest.taken)
+    if newest is not None and scope.now <= max(_deadlines(newest.taken, active), default=0):
+        return BackupStatus("fresh", newest, age, schedules)
+    if any(s.created and scope.now <= max(_deadlines(s.created, [s])) for s in active):
+        return BackupStatus("scheduled", newest, age, schedules)
+    if obstacle := next(_unread(workload), None) or other_tool(workload):
+        return BackupStatus("unknown", newest, age, schedules, *obstacle)
+    return BackupStatus("none" if newest is None else "stale", newest, age, schedules)
+
+
+def _deadlines(since: Instant, schedules: list[BackupSchedule]) -> Iterator[Instant]:
+    """Yield the times until which a backup is recent: one missed turn of a schedule is forgiven."""
+    yield since + (ALWAYS_FRESH if schedules else FRESH_WITHOUT_SCHEDULE)
+    for schedule in schedules:
+        with suppress(cron.ScheduleError):
+            turns = cron.parse(schedule.cron, schedule.time_zone)
+            if (first := turns.next(since)) and (second := turns.next(first)):
+                yield second + HOUR
+
+
+def _unread(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
+    """Yield (reason, advice) for each resource that could show a backup and was not read."""
+    scope, evidence = workload.scope, workload.scope.evidence
+    for resource in (SNAPSHOTS, CRON_JOBS, BACKUPS):
+        is_read = evidence.was_read(BACKUPS) if resource == BACKUPS else scope.was_read(resource)
+        message = next((u.message for u in evidence.unread if u.resource == resource), "not read")
+        where = "-A" if resource == BACKUPS else f"-n {scope.namespace}"
+        if is_read or message == "not served":
+            continue
+        if scope.input.kind == "dump":
+            yield f"{resource}: not in the dump", f"kubectl get {resource} {where} -o yaml"
+        else:
+            yield f"{resource}: {message}", f"kubectl auth can-i list {resource} {where}"

@@ -1,0 +1,58 @@
+"""Small objects for the tests of backups, alerts, checklists and the inventory."""
+
+from typing import Any
+
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import DAY, EPOCH, Duration
+from quorate.objects.times import time_text
+
+NOW = EPOCH + 100 * DAY
+
+
+def ago(age: Duration) -> str:
+    return time_text(NOW - age)
+
+
+def obj(
+    api_version: str, kind: str, name: str, namespace: str = "shop", age: Duration = 50 * DAY, **fields: Any
+) -> Obj:
+    meta = {"name": name, "creationTimestamp": ago(age), **({"namespace": namespace} if namespace else {})}
+    return {"apiVersion": api_version, "kind": kind, "metadata": meta, **fields}
+
+
+def database(image: str = "postgres:17", replicas: int = 1, name: str = "db", **container: Any) -> Obj:
+    claim = {
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "ssd",
+        "resources": {"requests": {"storage": "10Gi"}},
+    }
+    main = {"name": "main", "image": image, "volumeMounts": [{"name": "data", "mountPath": "/data"}], **container}
+    spec = {
+        "replicas": replicas, "serviceName": name, "selector": {"matchLabels": {"app": name}},
+        "template": {"metadata": {"labels": {"app": name}}, "spec": {"containers": [main]}},
+        "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
+    }  # fmt: skip
+    return obj("apps/v1", "StatefulSet", name, spec=spec)
+
+
+def volume_snapshot(age: Duration, claim: str = "data-db-0", ready: bool = True) -> Obj:
+    spec, status = {"source": {"persistentVolumeClaimName": claim}}, {"readyToUse": ready}
+    return obj("snapshot.storage.k8s.io/v1", "VolumeSnapshot", f"of-{claim}", age=age, spec=spec, status=status)
+
+
+def cron_job(
+    command: str = "pg_dump -h db", succeeded: Duration | None = None, name: str = "nightly", **spec: Any
+) -> Obj:
+    container = {"name": "job", "image": "postgres:17", "command": ["sh", "-c", command]}
+    job = {"spec": {"template": {"spec": {"containers": [container], "restartPolicy": "Never"}}}}
+    status = {} if succeeded is None else {"lastSuccessfulTime": ago(succeeded)}
+    return obj("batch/v1", "CronJob", name, spec={"schedule": "0 2 * * *", "jobTemplate": job, **spec}, status=status)
+
+
+def velero_backup(age: Duration, volumes: int = 1, phase: str = "Completed", **spec: Any) -> Obj:
+    status = {"phase": phase, "startTimestamp": ago(age), "progress": {}, "csiVolumeSnapshotsCompleted": volumes}
+    return obj("velero.io/v1", "Backup", "daily-1", "velero", age, spec=spec, status=status)
+
+
+def velero_schedule(age: Duration = 50 * DAY, **template: Any) -> Obj:
+    return obj("velero.io/v1", "Schedule", "daily", "velero", age, spec={"schedule": "@daily", "template": template})
