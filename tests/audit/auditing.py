@@ -6,7 +6,7 @@ from pathlib import Path
 from quorate.assemble.auditing import input_of_documents, input_of_dump, run_audit
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.checks import check_named
-from quorate.audit.engine import MALFORMED
+from quorate.audit.playing import MALFORMED
 from quorate.audit.result import AuditResult
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence, collect
@@ -50,4 +50,5 @@ def audited(given: AuditInput, *checks: str) -> AuditResult:
     """Run these checks, by default all, in this process. None of them may fail."""
     result = run_audit(given, [check_named(c) for c in checks] or None, jobs=1)
     assert not [u for u in result.undecided if u.reason.startswith(MALFORMED)]
+    assert not [f for f in result.findings if f.proven.text.startswith(MALFORMED)]
     return result

@@ -10,7 +10,7 @@ from quorate.diagnosis.external_owners import owner_of_object
 from quorate.objects.config_references import config_references
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec
-from quorate.rehearsal.applications import application_specs
+from quorate.rehearsal.applications import applications_of, software_set
 from quorate.rehearsal.deployments import as_rehearsed, holds_data
 from quorate.rehearsal.manifests import Manifest
 from quorate.rehearsal.operator_sets import with_equivalent_sets
@@ -96,17 +96,23 @@ class AuditedWorkload:
         names = dict.fromkeys((f"{kind.lower()}s", name) for kind, name, _, _ in config_references(self.pod_spec))
         return [obj for resource, name in names if (obj := self.scope.get(resource, name)) is not None]
 
+    @cached_property
+    def context(self) -> Sequence[Obj]:
+        """The objects that tell how its software is set up: its configuration and its Services."""
+        governing = self.governing_service
+        services = [*self.services, *([governing] if governing is not None and governing not in self.services else ())]
+        return [*services, *self.configuration]
+
 
 def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:
     """Return the stateful workloads of a namespace, each with its application."""
-    context = [o for resource in ("services", "configmaps", "secrets") for o in scope.list(resource)]
     sets = list(filter(_is_complete, scope.list("statefulsets.apps")))
     workloads = [AuditedWorkload(scope, s, False) for s in sets]
     workloads += [AuditedWorkload(scope, s, True) for s in _equivalent_sets(scope, sets)]
     titles = {w.title for w in workloads}  # rehearsals name workloads without their kind
     deployments = (d for d in scope.list("deployments.apps") if _is_complete(d) and title_of(d) not in titles)
-    workloads += [AuditedWorkload(scope, d, False) for d in deployments if holds_data(d, context)]
-    _find_applications(workloads, context)
+    workloads += [w for d in deployments if holds_data(d, (w := AuditedWorkload(scope, d, False)).context)]
+    _find_applications(workloads)
     return workloads
 
 
@@ -128,18 +134,15 @@ def _equivalent_sets(scope: "Scope", sets: Sequence[Obj]) -> Iterator[Obj]:
     return (o for o in found if o["kind"] == "StatefulSet" and id(o) not in known and _is_complete(o))
 
 
-def _find_applications(workloads: Sequence[AuditedWorkload], context: Sequence[Obj]) -> None:
-    try:
-        specs = application_specs([as_rehearsed(w.obj) for w in workloads], context, NO_JUDGEMENT)
-    except (AnnotationError, SettingError) as error:
-        if len(workloads) == 1:
-            workloads[0].problem = str(error)
-            return
-        for workload in workloads:
-            _find_applications([workload], context)
-        return _find_applications([w for w in workloads if not w.problem], context)
+def _find_applications(workloads: Sequence[AuditedWorkload]) -> None:
+    found = []
+    for workload in workloads:
+        try:
+            found.append(software_set(as_rehearsed(workload.obj), workload.context, NO_JUDGEMENT))
+        except (AnnotationError, SettingError) as error:
+            workload.problem = str(error)
     by_title = {w.title: w for w in workloads}
-    for spec in specs:
+    for spec in applications_of(found, NO_JUDGEMENT):
         peers = tuple(by_title[w.title] for w in spec.workloads)
         for workload in peers:
             workload.application, workload.peers = spec, peers

@@ -7,7 +7,7 @@ from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks import Check, check_named
 from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
-from quorate.audit.playing import Suspicion, play_all
+from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
 from quorate.audit.resources import SETS, is_namespaced
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope, scopes_of
@@ -17,7 +17,6 @@ from quorate.rehearsal.ports import Mapper
 from quorate.rehearsal.workload import REHEARSED
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
-MALFORMED = "an object is not as the API defines it"
 
 
 def _ignore_progress(message: str) -> None:
@@ -56,7 +55,7 @@ def _detect(check: Check, scope: Scope) -> Iterator[Finding | Undecided]:
         return
     try:
         yield from check.detect(scope)
-    except (AttributeError, IndexError, KeyError, TypeError, ValueError) as error:
+    except MALFORMED_ERRORS as error:
         yield Undecided(check.id, scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})")
 
 

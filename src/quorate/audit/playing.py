@@ -1,8 +1,10 @@
 """Plays the findings of an audit, application by application, perhaps in several processes."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.equal_trials import fingerprinter
 from quorate.audit.finding import AuditProof, Finding, Play
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Simulator, Trial
@@ -11,6 +13,10 @@ from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.rehearsal.ports import Mapper, RehearsalError
+
+MALFORMED = "an object is not as the API defines it"
+MALFORMED_ERRORS = (AttributeError, IndexError, KeyError, TypeError, ValueError)
+"""What an object with a wrong shape causes in a check. One such object must not end the audit of all others."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,49 +31,80 @@ class Suspicion:
 class Task:
     """The findings of one application. Plain data, as another process may play them.
 
-    plays   (what plays it, the title of its workload, the changes of its fix) for each
+    changes   those of each finding's fix
+    plays     (position in `changes`, what plays the finding, the title of its workload) for those that are to be played
     """
 
     new_simulator: Callable[[], Simulator]
     objects: tuple[Obj, ...]
-    plays: tuple[tuple[Play, str, tuple[Change, ...]], ...]
+    changes: tuple[tuple[Change, ...], ...]
+    plays: tuple[tuple[int, Play, str], ...]
 
 
 def play_all(
     suspicions: Sequence[Suspicion], new_simulator: Callable[[], Simulator], mapper: Mapper, on_progress: Callable[[str], None]
 ) -> dict[str, AuditProof]:  # fmt: skip
-    """Return the proof of each finding, by its key."""
+    """Return the proof of each finding, by its key. Of trials that differ in names only, the first stands for all."""
     proofs = {s.finding.key: s.finding.proof for s in suspicions if isinstance(s.finding.proof, AuditProof)}
-    groups: dict[ObjectRef | str, list[Suspicion]] = {}
-    for suspicion in (s for s in suspicions if s.finding.key not in proofs):
-        workload = suspicion.scope.workload(suspicion.finding.workload)
-        groups.setdefault(workload.peers[0].ref if workload is not None else suspicion.finding.check, []).append(
-            suspicion
-        )
-    tasks = [_task(group, new_simulator) for group in groups.values()]
+    first: dict[str, Finding] = {}
+    represented: dict[str, Finding] = {}
+    tasks: list[Task] = []
+    played: list[list[Finding]] = []
+    for group in _by_application([s for s in suspicions if s.finding.key not in proofs]):
+        task = _task(group, new_simulator)
+        for suspicion, fingerprint in zip(group, _fingerprints(group, task), strict=True):
+            if first.setdefault(fingerprint, suspicion.finding) is not suspicion.finding:
+                represented[suspicion.finding.key] = first[fingerprint]
+        if plays := tuple(play for play in task.plays if group[play[0]].finding.key not in represented):
+            tasks.append(replace(task, plays=plays))
+            played.append([group[position].finding for position, _, _ in plays])
     on_progress(f"0 of {len(tasks)} workloads played")
-    for number, (group, results) in enumerate(zip(groups.values(), mapper(play_task, tasks), strict=True), 1):
-        proofs.update((s.finding.key, proof) for s, proof in zip(group, results, strict=True))
+    for number, (findings, results) in enumerate(zip(played, mapper(play_task, tasks), strict=True), 1):
+        proofs.update((f.key, proof) for f, proof in zip(findings, results, strict=True))
         on_progress(f"{number} of {len(tasks)} workloads played")
+    for key, finding in represented.items():
+        proof = proofs[finding.key]
+        proofs[key] = replace(proof, text=f"{proof.text} (with {finding.workload}, which differs in names only)")
     return proofs
+
+
+def _by_application(suspicions: Sequence[Suspicion]) -> list[list[Suspicion]]:
+    groups: dict[ObjectRef | str, list[Suspicion]] = {}
+    for suspicion in suspicions:
+        workload = suspicion.scope.workload(suspicion.finding.workload)
+        groups.setdefault(workload.peers[0].ref if workload else suspicion.finding.check, []).append(suspicion)
+    return list(groups.values())
 
 
 def _task(group: Sequence[Suspicion], new_simulator: Callable[[], Simulator]) -> Task:
     workloads = [s.scope.workload(s.finding.workload) for s in group]
-    changes = [c for s in group for c in s.finding.fix.changes]
+    changes = tuple(s.finding.fix.changes for s in group)
     plays = tuple(
-        (s.finding.proof, w.title if w is not None else "", s.finding.fix.changes)
-        for s, w in zip(group, workloads, strict=True) if not isinstance(s.finding.proof, AuditProof)
+        (position, s.finding.proof, w.title if w is not None else "")
+        for position, (s, w) in enumerate(zip(group, workloads, strict=True)) if not isinstance(s.finding.proof, AuditProof)
     )  # fmt: skip
-    return Task(new_simulator, trial_objects(workloads[0], changes) if workloads[0] is not None else (), plays)
+    objects = trial_objects(workloads[0], (c for own in changes for c in own)) if workloads[0] is not None else ()
+    return Task(new_simulator, objects, changes, plays)
+
+
+def _fingerprints(group: Sequence[Suspicion], task: Task) -> list[str]:
+    """Return a text for each finding that is the same for findings with equal trials."""
+    workload = group[0].scope.workload(group[0].finding.workload)
+    if workload is None:
+        return [s.finding.key for s in group]
+    fingerprint = fingerprinter(workload.peers)
+    shared = fingerprint((task.objects, [[c.patch for c in own] for own in task.changes]))
+    return [shared + fingerprint(play) for play in task.plays]
 
 
 def play_task(task: Task) -> list[AuditProof]:
     simulator, proofs = task.new_simulator(), []
-    for number, (play, workload, changes) in enumerate(task.plays):
-        others = tuple(c for i, (_, _, own) in enumerate(task.plays) if i != number and workload for c in own)
+    for position, play, workload in task.plays:
+        others = tuple(c for i, own in enumerate(task.changes) if i != position and workload for c in own)
         try:
-            proofs.append(play(Trial(simulator, task.objects, workload, changes, others)))
+            proofs.append(play(Trial(simulator, task.objects, workload, task.changes[position], others)))
         except (RehearsalError, StatusError) as error:
             proofs.append(AuditProof("not played", str(error)))
+        except MALFORMED_ERRORS as error:
+            proofs.append(AuditProof("not played", f"{MALFORMED} ({type(error).__name__}: {error})"))
     return proofs

@@ -36,9 +36,7 @@ def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:
 def _parts(workload: AuditedWorkload) -> Iterator[Obj]:
     scope = workload.scope
     yield as_rehearsed(workload.obj)
-    yield from (*workload.budgets, *workload.services, *workload.configuration)
-    if workload.governing_service is not None:
-        yield workload.governing_service
+    yield from (*workload.budgets, *workload.context)
     claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
     yield from claims
     names = {storage_class_name(c) for c in (*claims, *(workload.obj["spec"].get("volumeClaimTemplates") or ()))}

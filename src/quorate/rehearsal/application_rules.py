@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from functools import cached_property
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration
@@ -10,6 +11,7 @@ from quorate.rehearsal.application_spec import ApplicationSpec, Member
 from quorate.rehearsal.models.rules import GroupRules, Range
 from quorate.rehearsal.models.sharded import shards_of
 from quorate.rehearsal.workload import Workload
+from quorate.software.configuration import SET_NAME
 from quorate.software.entry import Loss, Wait
 from quorate.software.recognition import Recognised, number_of
 
@@ -22,7 +24,7 @@ MIN_SHARDS = 3
 """A group in shards needs so many primaries: with fewer, no majority could decide on a takeover."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class SoftwareSet:
     """A StatefulSet with its software.
 
@@ -44,6 +46,20 @@ class SoftwareSet:
         """Whether the configuration or the name shows that its members have the role that the pattern describes."""
         found = self.recognised.configuration.find(pattern, own=True) if pattern else None
         return bool(pattern) and (found is not None or re.search(pattern, self.workload.name) is not None)
+
+    @cached_property
+    def own_text(self) -> str:
+        """All that its pod template has or mentions, in lower case."""
+        return "\n".join(t.text for t in self.recognised.configuration.texts if t.own).lower()
+
+    @cached_property
+    def cluster_name(self) -> tuple[str, bool]:
+        """The name of its cluster, and whether the configuration gives it, not only the name of the StatefulSet."""
+        pattern, find = self.recognised.software.groups_by, self.recognised.configuration.find
+        found = (find(pattern, own=True) or find(pattern)) if pattern else None
+        if found is None:
+            return "", False
+        return next((g for g in found[0].groups() if g), ""), found[1] != SET_NAME
 
     @property
     def is_arbiter(self) -> bool:

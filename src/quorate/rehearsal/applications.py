@@ -8,9 +8,9 @@ from quorate.contract.plan import Obj
 from quorate.rehearsal.application_rules import START, TAKEOVER, SoftwareSet, spec_of
 from quorate.rehearsal.application_spec import ApplicationSpec, Judgement
 from quorate.rehearsal.workload import missing_service, services_of, workload_of
-from quorate.software.configuration import SET_NAME, configuration_of, names_server
+from quorate.software.configuration import configuration_of, names_server
 from quorate.software.entry import Software, catalogue
-from quorate.software.recognition import UNKNOWN, Recognised, SettingError, as_software, recognise
+from quorate.software.recognition import UNKNOWN, SettingError, as_software, recognise
 
 JUDGED_AS = "quorate.dev/judged-as"
 """Annotation on a StatefulSet: its software, an id of the catalogue."""
@@ -28,7 +28,11 @@ def application_specs(
 
     Raises AnnotationError and SettingError.
     """
-    found = [_software_set(s, objects, judgement) for s in stateful_sets]
+    return applications_of([software_set(s, objects, judgement) for s in stateful_sets], judgement)
+
+
+def applications_of(found: Sequence[SoftwareSet], judgement: Judgement) -> list[ApplicationSpec]:
+    """Return the applications that these sets form. Raises SettingError."""
     unknown = set(judgement.settings) - {TAKEOVER, START} - {name for f in found for name in f.recognised.settings}
     if unknown:
         known = sorted({TAKEOVER, START} | {name for f in found for name in f.recognised.settings})
@@ -41,7 +45,8 @@ def application_specs(
 # -- software
 
 
-def _software_set(stateful_set: Obj, objects: Sequence[Obj], judgement: Judgement) -> SoftwareSet:
+def software_set(stateful_set: Obj, objects: Sequence[Obj], judgement: Judgement) -> SoftwareSet:
+    """Recognise the software of a StatefulSet or Deployment. Raises AnnotationError and SettingError."""
     workload = workload_of(stateful_set, judgement.quorum, objects)
     configuration = configuration_of(stateful_set, objects)
     annotations = stateful_set["metadata"].get("annotations") or {}
@@ -153,7 +158,7 @@ def _belong_together(one: SoftwareSet, other: SoftwareSet) -> bool:
         return False
     if one.workload.namespace != other.workload.namespace:
         return False
-    (name, is_given), (other_name, other_is_given) = _cluster_name(one.recognised), _cluster_name(other.recognised)
+    (name, is_given), (other_name, other_is_given) = one.cluster_name, other.cluster_name
     if is_given and other_is_given and name != other_name:
         return False  # such as the shards of a database, which know each other's members
     if _names_members(one, other) or _names_members(other, one):
@@ -170,18 +175,11 @@ def _names_members(one: SoftwareSet, other: SoftwareSet) -> bool:
     """Whether the configuration of one contains the host name of a member, or of a Service, of the other."""
     own = {one.obj["spec"].get("serviceName"), *one.services}
     services = {other.obj["spec"].get("serviceName") or other.workload.name, *other.services} - own
+    if not any(name.lower() in one.own_text for name in (*services, f"{other.workload.name}-")):
+        return False  # as for most pairs of a large namespace; a pattern for each would take seconds to compile
     names = "|".join(map(re.escape, sorted(services)))
     pattern = rf"(?<![\w.-]){re.escape(other.workload.name)}-\d+\.|[=@/\s\"',](?:{names})(?=[.:\"',\s]|$)"
     return bool(services) and one.recognised.configuration.find(pattern, own=True) is not None
-
-
-def _cluster_name(recognised: Recognised) -> tuple[str, bool]:
-    """Return the name of its cluster, and whether the configuration gives it, not only the name of the StatefulSet."""
-    pattern, find = recognised.software.groups_by, recognised.configuration.find
-    found = (find(pattern, own=True) or find(pattern)) if pattern else None
-    if found is None:
-        return "", False
-    return next((g for g in found[0].groups() if g), ""), found[1] != SET_NAME
 
 
 def _same_instance(one: SoftwareSet, other: SoftwareSet) -> bool:

@@ -1,0 +1,109 @@
+"""How findings get their severity, and what is played only once."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+
+import pytest
+from tests.audit.auditing import audited, example, manifests
+
+from quorate.assemble.simulator import WorldSimulator
+from quorate.audit.changes import Change, merge_three, with_changes
+from quorate.audit.checks import check_named
+from quorate.audit.engine import audit
+from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.result import AuditResult
+from quorate.audit.scope import Scope
+from quorate.audit.trial import Trial
+from quorate.contract.plan import Obj
+from quorate.rehearsal.ports import RehearsalError
+
+CHECK = check_named("budget-missing")
+
+
+def etcd(name: str, **spec: object) -> Obj:
+    (obj,) = example("budget-missing")
+    obj["metadata"]["name"] = obj["spec"]["selector"]["matchLabels"]["app"] = name
+    obj["spec"]["template"]["metadata"]["labels"]["app"] = name
+    obj["spec"].update(spec)
+    return obj
+
+
+def answer(result: AuditProof | Exception, trial: Trial) -> AuditProof:
+    if isinstance(result, Exception):
+        raise result
+    return result
+
+
+def audited_with(result: AuditProof | Exception, objects: list[Obj]) -> AuditResult:
+    def detect(scope: Scope) -> Iterator[Finding]:
+        for workload in scope.workloads:
+            yield Finding(
+                CHECK.id, workload.ref, "spec", "wrong", (), partial(answer, result), Fix("fix it"), workload.ref
+            )
+
+    return audit(manifests(objects), [replace(CHECK, detect=detect)], WorldSimulator)
+
+
+@pytest.mark.parametrize(
+    ("result", "severities"),
+    [
+        (AuditProof("played", "harm"), ["error"]),
+        (AuditProof("played", "perhaps harm", at_most="warning"), ["warning"]),
+        (AuditProof("observed", "a fact"), ["warning"]),
+        (RehearsalError("never became ready"), ["warning"]),
+        (KeyError("spec"), ["warning"]),
+        (AuditProof("refuted", "no harm"), []),
+    ],
+)
+def test_only_what_was_played_is_an_error(result: AuditProof | Exception, severities: list[str]) -> None:
+    assert [f.severity for f in audited_with(result, [etcd("db")]).findings] == severities
+
+
+def test_what_an_operator_runs_is_no_error_as_the_operator_is_not_simulated() -> None:
+    obj = etcd("db")
+    obj["metadata"]["ownerReferences"] = [
+        {"apiVersion": "x.io/v1", "kind": "Db", "name": "db", "uid": "1", "controller": True}
+    ]
+    assert [f.severity for f in audited_with(AuditProof("played", "harm"), [obj]).findings] == ["warning"]
+
+
+def test_a_check_that_fails_could_not_tell() -> None:
+    def detect(scope: Scope) -> Iterator[Finding]:
+        yield from (w.obj["no such field"] for w in scope.workloads)
+
+    result = audit(manifests([etcd("db")]), [replace(CHECK, detect=detect)], WorldSimulator)
+    assert result.status(CHECK.id) == "could not tell" and result.exit_code("error") == 2
+
+
+def test_workloads_that_differ_in_names_only_are_played_once() -> None:
+    findings = audited(manifests([etcd("blue"), etcd("green"), etcd("xl", replicas=5)]), CHECK.id).findings
+    assert [f.object.name for f in findings] == ["blue", "green", "xl"]
+    assert "names only" not in findings[2].proven.text
+    assert (
+        findings[1].proven.text
+        == f"{findings[0].proven.text} (with StatefulSet default/blue, which differs in names only)"
+    )
+    assert findings[1].fix.changes[0].new["spec"]["selector"] == {"matchLabels": {"app": "green"}}
+
+
+def test_a_fix_names_no_namespace_if_the_manifest_names_none() -> None:
+    (finding,) = audited(manifests([etcd("db")]), CHECK.id).findings
+    assert finding.fix.changes[0].new["metadata"] == {"name": "db"} and finding.place == "test.yaml:1"
+
+
+@pytest.mark.parametrize(
+    ("current", "old", "new", "merged"),
+    [
+        ({"a": 1, "b": 2}, {"a": 1}, {"c": 3}, {"b": 2, "c": 3}),
+        ({"x": {"a": 1}}, {}, {"x": {"b": 2}}, {"x": {"a": 1, "b": 2}}),
+        ([{"name": "a", "p": 1}], [{"name": "a"}], [{"name": "a", "q": 2}], [{"name": "a", "p": 1, "q": 2}]),
+        ([1, 2, 3], [1, 2], [2, 4], [2, 3, 4]),
+    ],
+)
+def test_changes_of_one_object_combine(current: object, old: object, new: object, merged: object) -> None:
+    assert merge_three(current, old, new) == merged
+
+
+def test_a_new_object_is_added() -> None:
+    assert [o["metadata"]["name"] for o in with_changes([etcd("a")], [Change(None, etcd("b"))])] == ["a", "b"]
