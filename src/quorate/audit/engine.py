@@ -8,7 +8,7 @@ from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks import Check, check_named
 from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
 from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
-from quorate.audit.resources import SETS, is_namespaced
+from quorate.audit.resources import SETS
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
@@ -51,23 +51,12 @@ def audit(
 def _detect(check: Check, scope: Scope) -> Iterator[Finding | Undecided]:
     if scope.is_live and (unread := [r for r in check.needs if not scope.was_read(r)]):
         if scope.namespace and (scope.workloads or not scope.was_read(SETS)):
-            yield _unread(check, scope, unread[0])
+            yield scope.unread(check.id, unread[0])
         return
     try:
         yield from check.detect(scope)
     except MALFORMED_ERRORS as error:
         yield Undecided(check.id, scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})")
-
-
-def _unread(check: Check, scope: Scope, resource: str) -> Undecided:
-    where = f" -n {scope.namespace}" if is_namespaced(resource) else ""
-    if scope.input.kind == "dump":
-        return Undecided(
-            check.id, scope.namespace, f"{resource}: not in the dump", f"kubectl get {resource}{where} -o yaml"
-        )
-    message = next((u.message for u in scope.evidence.unread if u.resource == resource), "not read")
-    advice = f"kubectl auth can-i list {resource}{where}" if message == "forbidden" else ""
-    return Undecided(check.id, scope.namespace, f"{resource}: {message}", advice)
 
 
 def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:

@@ -7,6 +7,7 @@ from functools import cached_property
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
 from quorate.audit.changes import ObjectRef
+from quorate.audit.finding import Undecided
 from quorate.audit.resources import BUDGETS, SERVICES, is_namespaced
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence
@@ -46,6 +47,16 @@ class Scope:
         if not self.is_live:
             return is_namespaced(resource)
         return self.evidence.was_read(resource, self._namespace_of(resource) or None)
+
+    def unread(self, check: str, resource: str) -> Undecided:
+        """Return that a check could not tell, as this resource was not read: why not, and what to do."""
+        where = f" -n {self.namespace}" if is_namespaced(resource) else ""
+        if self.input.kind == "dump":
+            advice = f"kubectl get {resource}{where} -o yaml"
+            return Undecided(check, self.namespace, f"{resource}: not in the dump", advice)
+        message = next((u.message for u in self.evidence.unread if u.resource == resource), "not read")
+        advice = f"kubectl auth can-i list {resource}{where}" if message == "forbidden" else ""
+        return Undecided(check, self.namespace, f"{resource}: {message}", advice)
 
     def _namespace_of(self, resource: str) -> str:
         return self.namespace if is_namespaced(resource) else ""

@@ -168,7 +168,7 @@ def check_repository(view: SetView, obj: Obj) -> None:
             f"what {owner.name} applies does not say replicas: if it creates {view.ref.label} again before this command "
             f"does, that has one member, and the others are deleted. Commit `replicas: {len(ordinals(obj))}` until this is done"
         )
-    applied = _last_applied(obj).get("replicas")
+    applied = last_applied(obj).get("replicas")
     if owner is not None and isinstance(applied, int) and applied < len(ordinals(obj)):
         raise RefusedError(
             f"what {owner.name} applies says `replicas: {applied}`: if it creates {view.ref.label} again before this command "
@@ -188,14 +188,14 @@ def check_strategy(view: SetView, obj: Obj) -> None:
 
 def applied_fields(obj: Obj) -> set[str]:
     """Return the fields of the spec in the manifest that was applied last, as far as the object tells; empty if it does not."""
-    fields = set(_last_applied(obj))
+    fields = set(last_applied(obj))
     for write in spec_writes(obj):
         if write.operation == "Apply":
             fields |= {f.partition(".")[0].partition("[")[0] for f in write.fields}
     return fields
 
 
-def _last_applied(obj: Obj) -> Obj:
+def last_applied(obj: Obj) -> Obj:
     """Return the spec that kubectl or Argo CD applied last; empty if the object does not tell."""
     try:
         return dict(orjson.loads((obj["metadata"].get("annotations") or {}).get(LAST_APPLIED) or "{}")["spec"])

@@ -84,7 +84,7 @@ def leaders_among(view: SetView, leads: Callable[[str], bool], by: str) -> Leade
 
 def _claims_to_lead(writer: ClusterWriter, view: SetView) -> Iterator[tuple[str, set[str]]]:
     """Yield (source, names of pods), the most reliable source first: a Lease may be that of a sidecar."""
-    yield "by its label", {p["metadata"]["name"] for p in view.pods.values() if _has_leading_label(p)}
+    yield "by its label", {p["metadata"]["name"] for p in view.pods.values() if has_leading_label(p)}
     for resource in ("endpoints", CONFIG_MAPS):
         notes = (o["metadata"].get("annotations") or {} for o in listed_if_allowed(writer, resource, view.namespace))
         # Patroni's objects SCOPE-sync and SCOPE-failover name a leader too, but only the lock is renewed.
@@ -96,7 +96,7 @@ def _claims_to_lead(writer: ClusterWriter, view: SetView) -> Iterator[tuple[str,
     yield "by a Lease", {re.split("[_.:]", s.get("holderIdentity") or "")[0] for s in held}
 
 
-def _has_leading_label(pod: Obj) -> bool:
+def has_leading_label(pod: Obj) -> bool:
     return any(
         (key.lower().endswith("role") and value.lower() in LEADING) or (key, value) == ("vault-active", "true")
         for key, value in (pod["metadata"].get("labels") or {}).items()
