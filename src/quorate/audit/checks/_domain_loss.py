@@ -1,0 +1,106 @@
+"""The loss of a node or a zone: whether an application survives it, and the drills that show it."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from quorate.audit.changes import Change, patched_pod_spec, with_changes
+from quorate.audit.finding import AuditProof
+from quorate.audit.trial import Comparison, Trial
+from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
+from quorate.objects import quantity
+from quorate.objects.pod_resources import totals
+from quorate.rehearsal.application_spec import ApplicationSpec
+from quorate.rehearsal.cluster_size import CPU, MEMORY
+from quorate.rehearsal.conditions import DOWN
+from quorate.rehearsal.drill import Drill, Step, drill_named
+from quorate.rehearsal.drill_runner import DrillRunner
+from quorate.rehearsal.workload import is_rehearsed
+
+
+def by_domain(domains: Mapping[str, str]) -> dict[str, list[str]]:
+    """Turn member -> domain into domain -> members."""
+    out: dict[str, list[str]] = {}
+    for member, domain in domains.items():
+        out.setdefault(domain, []).append(member)
+    return out
+
+
+def are_too_many(application: ApplicationSpec, members: Collection[str]) -> bool:
+    """Whether the loss of these members together stops what survives the loss of any one of them."""
+    if len(members) < 2:
+        return False
+    if len(members) == application.replicas and (application.has_copies_to_promote or not application.is_known):
+        return True
+    tests = (application.are_enough_without, application.can_decide_without) if application.is_known else ()
+    return any(not survives(members) and all(survives([m]) for m in members) for survives in tests)
+
+
+def crowded_domain(application: ApplicationSpec, domains: Mapping[str, str]) -> str | None:
+    """Return a domain with too many members. `domains`: member -> its domain."""
+    return next((d for d, members in by_domain(domains).items() if d and are_too_many(application, members)), None)
+
+
+def node_crash(first: Step | None = None) -> Drill:
+    """Return the drill node-crash with another first step. By default it hits the worst node, as zone-loss does with zones."""
+    drill = drill_named("node-crash")
+    assert drill is not None
+    return replace(drill, steps=(first or Step("crash", _crash_worst_node, {}), *drill.steps[1:]))
+
+
+def _crash_worst_node(run: DrillRunner) -> None:
+    """Turn off the leader's node, unless only the loss of another one leaves too few members."""
+    nodes = {name: pod["spec"]["nodeName"] for name, pod in run.member_pods().items()}
+    leader_first = {name: nodes[name] for name in run.select("all")}
+    power_off(run, crowded_domain(run.application.spec, leader_first) or run.nodes_of("leader")[0])
+
+
+def power_off(run: DrillRunner, node: str) -> None:
+    run.annotate("nodes", node, DOWN, "true")
+    run.crashed_nodes.append(node)
+
+
+@dataclass(frozen=True, slots=True)
+class DomainLoss:
+    """A Play: a drill with the worst placement that the rules allow, without and with a stricter rule.
+
+    situation   what happens: "with all on one node, its loss"
+    rule        the changes that are played; the fix lacks them where the live cluster could not schedule them
+    harmless    the text of the proof if the rule changes nothing
+    """
+
+    drill: Drill | str
+    situation: str
+    rule: tuple[Change, ...]
+    harmless: str
+    setup: tuple[Change, ...] = ()
+
+    def __call__(self, trial: Trial) -> AuditProof:
+        objects = with_changes(trial.objects, self.setup)
+        setup = (*self.setup, *_without_large_requests([o for o in objects if is_rehearsed(o)]))
+        proof = Comparison(((self.drill, self.situation),), setup)(replace(trial, changes=self.rule))
+        if proof.kind == "refuted":
+            return replace(proof, text=self.harmless)
+        text = f"{proof.text} and leaves no copy to promote" if "no copy" in proof.before else proof.text
+        return replace(proof, text=text, fix_helps=proof.fix_helps and bool(trial.changes))
+
+
+def _without_large_requests(workloads: list[Obj]) -> list[Change]:
+    """Requests keep pods apart on the small simulated nodes, but real nodes may have room for all of them."""
+    specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
+    amounts = [
+        (w["spec"].get("replicas") or 1, {**totals(spec, "limits"), **totals(spec, "requests")}) for w, spec in specs
+    ]
+    room = {"cpu": CPU, "memory": MEMORY}
+    names = {name for _, own in amounts for name in own}
+    needs = {name: sum(n * quantity.milli(own.get(name, "0")) for n, own in amounts) for name in names}
+    if all(need <= quantity.milli(room.get(name, "0")) for name, need in needs.items()):
+        return []
+    return [
+        patched_pod_spec(w, {f: list(map(_without_resources, spec[f])) for f in ("containers", "initContainers") if spec.get(f)})
+        for w, spec in specs
+    ]  # fmt: skip
+
+
+def _without_resources(container: Obj) -> Obj:
+    return {k: v for k, v in container.items() if k != "resources"}

@@ -1,0 +1,200 @@
+"""No required rule keeps the members on different nodes, so the loss of one node can take several of them, or all.
+
+A preferred rule is not enough: the scheduler passes over it when the other nodes are full or cordoned, as during an upgrade,
+and nothing moves the members apart afterwards. As it mostly works, it makes a warning, not an error.
+"""
+
+from collections.abc import Iterator
+from math import ceil
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.changes import Change, patched_pod_spec
+from quorate.audit.checks._domain_loss import DomainLoss, crowded_domain, node_crash
+from quorate.audit.checks._idle_rules import idle_rules
+from quorate.audit.checks._live_nodes import (
+    are_apart_by_volumes,
+    domains_of,
+    has_nodes,
+    rolled_out,
+    running_pods,
+    usable_nodes,
+)
+from quorate.audit.checks._spread_rules import (
+    ANTI_AFFINITY,
+    CONSTRAINTS,
+    REQUIRED,
+    MemberGroup,
+    SpreadRule,
+    allowed_values,
+    is_zone,
+    member_groups,
+)
+from quorate.audit.finding import Finding, Fix, Severity
+from quorate.audit.resources import CLAIMS, NODES, SETS
+from quorate.audit.scope import Scope
+from quorate.objects.node_labels import HOSTNAME, ZONE
+from quorate.rehearsal.judged_as import who_must_serve
+
+ID = "spread-missing"
+TITLE = "Members may share a node"
+SEVERITY = "error"
+SOURCES = ("r3", "b2")
+EVIDENCE = "pod anti-affinity and topology spread constraints; in a cluster also the nodes and the volumes"
+PROOF = "the drill node-crash, with the worst placement that the rules allow"
+FIX = "required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members"
+SILENT = (
+    "one member; one usable node; members that are tied to one node, or kept apart by a host port; a preferred rule for "
+    "interchangeable members without data"
+)
+NEEDS = (SETS,)
+
+TITLE_OF_FIX = "require anti-affinity per node"
+
+
+def detect(scope: Scope) -> Iterator[Finding]:
+    for group in filter(may_share_a_node, member_groups(scope)):
+        if not any(r.key == HOSTNAME for w in group.workloads for r in idle_rules(w)):
+            yield _finding(group)
+
+
+def may_share_a_node(group: MemberGroup) -> bool:
+    scope, rules = group.first.scope, _effective_rules(group)
+    strict = [r for r in rules if r.is_required and (not r.is_constraint or (r.key, r.max_skew) == (HOSTNAME, 1))]
+    if group.is_covered_by(strict) or any(map(_is_tied_to_a_node, group.workloads)) or _has_host_port(group):
+        return False
+    if rules and _are_interchangeable(group):
+        return False
+    if not has_nodes(scope):
+        return True
+    nodes = len({n["metadata"]["name"] for w in group.workloads for n in usable_nodes(scope, w.pod_spec)})
+    limits = [
+        r for r in rules if r.is_required and r.key == HOSTNAME and r.max_skew <= ceil(group.size / max(1, nodes))
+    ]
+    return nodes > 1 and not group.is_covered_by(limits)
+
+
+def _effective_rules(group: MemberGroup) -> list[SpreadRule]:
+    """Anti-affinity over a label that no node has keeps no pod from any node."""
+    scope = group.first.scope
+    return [r for r in group.rules if r.is_constraint or not has_nodes(scope) or domains_of(scope.list(NODES), r.key)]
+
+
+def _are_interchangeable(group: MemberGroup) -> bool:
+    return group.application.rules.leadership == "separate" and not group.application.holds_data
+
+
+def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
+    """Whether its pods name their node, must be beside other pods, or share a volume that only one node can have."""
+    spec, rehearsed = workload.pod_spec, workload.rehearsed
+    if workload.replicas < 2:
+        return False
+    beside = ((spec.get("affinity") or {}).get("podAffinity") or {}).get(REQUIRED) or ()
+    if spec.get("nodeName") or len(allowed_values(spec, HOSTNAME) or ()) == 1:
+        return True
+    if rehearsed is not None and rehearsed.shared_claim:
+        claim = workload.scope.get(CLAIMS, rehearsed.shared_claim)
+        return claim is None or "ReadWriteMany" not in (claim["spec"].get("accessModes") or ())
+    return any(term.get("topologyKey") == HOSTNAME for term in beside)
+
+
+def _has_host_port(group: MemberGroup) -> bool:
+    """Whether all members take the same port of their node."""
+    taken = (
+        {
+            port.get("hostPort") or (port.get("containerPort") if w.pod_spec.get("hostNetwork") else None)
+            for container in w.pod_spec["containers"] for port in container.get("ports") or ()
+        }
+        for w in group.workloads
+    )  # fmt: skip
+    return bool(set.intersection(*taken) - {None})
+
+
+def _finding(group: MemberGroup) -> Finding:
+    application, rules = group.application, _effective_rules(group)
+    is_required = any(r.is_required for r in rules)
+    message = f"nothing keeps {group.text} on different nodes"
+    severity: Severity = "warning" if _are_interchangeable(group) or application.has_copies_to_promote else "error"
+    if is_required:
+        message = f"its rules let some of {group.text} share a node"
+    elif rules:
+        message, severity = f"keeping {group.text} apart is only preferred", "warning"
+    if are_apart_by_volumes(group, HOSTNAME):
+        message, severity = f"only their present volumes keep {group.text} on different nodes", "note"
+    evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule selects its own pods"]
+    evidence += [f"no node has the label {r.key} of its {r.kind}" for r in group.rules if r not in rules]
+    rule, fix = _fix(group)
+    how_many = "several" if is_required else "both" if group.size == 2 else "all"
+    harmless = "with one copy of the data, the loss of any member stops writes to part of it"
+    return Finding(
+        ID, group.first.ref, f"spec.template.spec.{ANTI_AFFINITY}", message, (*evidence, who_must_serve(application)),
+        DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, _as_in_one_zone(group)),
+        fix, group.first.ref, severity, "note" if not is_required and _needs_every_member(group) else None,
+    )  # fmt: skip
+
+
+def _needs_every_member(group: MemberGroup) -> bool:
+    """Whether software that can keep copies is set to keep one. Users often ask for more, per topic or collection."""
+    return group.application.can_take_over and group.application.rules.copies == 1
+
+
+def _as_in_one_zone(group: MemberGroup) -> tuple[Change, ...]:
+    """The simulated cluster has three zones. In a live one with a single zone, a constraint over zones does nothing."""
+    scope = group.first.scope
+    if not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1:
+        return ()
+    return tuple(
+        patched_pod_spec(w.obj, {CONSTRAINTS: [c for c in constraints if not is_zone(c["topologyKey"])]})
+        for w in group.workloads
+        if (constraints := w.pod_spec.get(CONSTRAINTS))
+    )
+
+
+def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
+    """Return (the rule to play, the fix). For a cluster the fix has the rule only if each member finds a node with it."""
+    scope, rule = group.first.scope, group.with_anti_affinity(HOSTNAME)
+    needed = group.size + (group.first.ref.kind == "Deployment")
+    zones = (
+        ""
+        if any(r.is_required and r.key != HOSTNAME for r in group.rules)
+        else ". With several zones, spread over them too"
+    )
+    if not scope.is_live:
+        volumes = ", or if its volume is bound to another member's node" if group.application.has_volumes else ""
+        return rule, Fix(
+            TITLE_OF_FIX, rule, caveat=f"a member stays Pending with fewer than {needed} nodes{volumes}{zones}"
+        )
+    costs = (
+        f"the members restart one by one; from then on one stays Pending while fewer than {needed} nodes can take them"
+    )
+    if not has_nodes(scope):
+        if len({p["spec"]["nodeName"] for w in group.workloads for p in running_pods(w)}) >= needed:
+            return rule, Fix(TITLE_OF_FIX, rule, caveat=costs)
+        return rule, Fix(
+            TITLE_OF_FIX,
+            caveat=f"the nodes were not read: first see that {needed} of them can take a member and its volume",
+        )
+    pending = rolled_out(group.workloads, rule)
+    if not isinstance(pending, str):
+        return rule, Fix(
+            TITLE_OF_FIX, rule, caveat=costs + (zones if len(domains_of(scope.list(NODES), ZONE)) > 1 else "")
+        )
+    nodes = len(usable_nodes(scope, group.first.pod_spec))
+    if nodes >= needed:
+        caveat = f"with the rule {pending} would stay Pending now: no node without a member has room for it and can use its volume"
+        return rule, Fix(f"give {pending} a node of its own, then {TITLE_OF_FIX}", caveat=caveat)
+    if (constraint := _even_spread(group, nodes)) is not None:
+        caveat = f"{nodes} nodes cannot give each member its own. The members restart one by one; one may wait while a node is away"
+        return constraint, Fix("add a spread constraint per node", constraint, caveat=caveat)
+    caveat = f"{nodes} nodes can take its pods: with the rule {pending} would stay Pending"
+    return rule, Fix(f"provide {needed} nodes, then {TITLE_OF_FIX}", caveat=caveat)
+
+
+def _even_spread(group: MemberGroup, nodes: int) -> tuple[Change, ...] | None:
+    """Return a constraint with which all members find a node, and none of the nodes has too many."""
+    for max_skew in range(1, ceil(group.size / max(1, nodes)) + 1):
+        changes = group.with_constraint(HOSTNAME, max_skew)
+        placement = rolled_out(group.workloads, changes)
+        if not isinstance(placement, str):
+            names = {member: node["metadata"]["name"] for member, node in placement.items()}
+            return changes if crowded_domain(group.application, names) is None else None
+    return None
