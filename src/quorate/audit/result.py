@@ -1,26 +1,45 @@
 """The result of an audit."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import field
+from itertools import chain
 from typing import Literal
 
 from quorate.audit.changes import ObjectRef
 from quorate.audit.checks import check_named
-from quorate.audit.finding import Finding, Severity, Undecided, is_at_least
+from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided, is_at_least
 from quorate.kernel.dataclass import dataclass
 
-Status = Literal["found", "could not tell", "passed", "skipped"]
+Status = Literal["found", "could not tell", "ignored", "passed", "skipped"]
+
+
+@dataclass(frozen=True, slots=True)
+class Ignored:
+    """A finding that the user has accepted, or what a check could not tell and need not.
+
+    by   the annotated object, or the place of the rule in the configuration file
+    """
+
+    what: Finding | Undecided
+    reason: str
+    by: ObjectRef | str
 
 
 @dataclass(frozen=True, slots=True)
 class AuditResult:
     """The findings, the worst first.
 
-    kind        "manifests", "cluster" or "dump"
-    checks      the ids of those that ran
-    skipped     id -> why it does not apply to this input, e.g. "needs a cluster"
-    workloads   the stateful workloads that were audited
-    warnings    what was left out or assumed
+    kind         "manifests", "cluster" or "dump"
+    checks       the ids of those that ran
+    skipped      id -> why it does not apply to this input, e.g. "needs a cluster"
+    workloads    the stateful workloads that were audited
+    warnings     what was left out or assumed
+    unread       why files could not be read; no check can tell anything about them
+    severities   id -> the severity that the configuration gives to a check
+    ignored      what is neither in `findings` nor in `undecided`, as the user ignores it
+    baselined    the findings that the baseline has; they are not in `findings`
+    worsened     key -> the milder severity that a finding has in the baseline
+    gone         the keys of the baseline that were not found again
     """
 
     kind: str
@@ -31,13 +50,25 @@ class AuditResult:
     skipped: Mapping[str, str] = field(default_factory=dict)
     workloads: tuple[ObjectRef, ...] = ()
     warnings: tuple[str, ...] = ()
+    unread: tuple[str, ...] = ()
+    severities: Mapping[str, Severity] = field(default_factory=dict)
+    ignored: tuple[Ignored, ...] = ()
+    baselined: tuple[Finding, ...] = ()
+    worsened: Mapping[str, Severity] = field(default_factory=dict)
+    gone: tuple[str, ...] = ()
 
     def status(self, check: str) -> Status:
-        if any(f.check == check for f in self.findings):
+        if any(f.check == check for f in (*self.findings, *self.baselined)):
             return "found"
-        if any(u.check == check for u in self.undecided):
+        if check not in self.checks:
+            return "skipped"
+        if self.unread or any(u.check == check for u in self.undecided):
             return "could not tell"
-        return "passed" if check in self.checks else "skipped"
+        return "ignored" if any(i.what.check == check for i in self.ignored) else "passed"
+
+    def could_fail(self, check: str, fail_on: Severity | None) -> bool:
+        """Whether the check can have findings of this severity or worse."""
+        return fail_on is not None and is_at_least(self.severities.get(check, check_named(check).severity), fail_on)
 
     def exit_code(self, fail_on: Severity | None) -> int:
         """Return 1 for a finding of this severity or worse, else 2 if a check that can find one could not tell, else 0."""
@@ -45,4 +76,24 @@ class AuditResult:
             return 0
         if any(is_at_least(f.severity, fail_on) for f in self.findings):
             return 1
-        return 2 if any(is_at_least(check_named(u.check).severity, fail_on) for u in self.undecided) else 0
+        return 2 if self.unread or any(self.could_fail(u.check, fail_on) for u in self.undecided) else 0
+
+
+def by_severity(findings: Sequence[Finding]) -> tuple[Finding, ...]:
+    """Sort the worst first; keep the order of the rest."""
+    return tuple(sorted(findings, key=lambda f: SEVERITIES.index(f.severity)))
+
+
+def combined(results: Sequence[AuditResult], source: str, unread: Sequence[str] = ()) -> AuditResult:
+    """Return one result for several audits of manifests, to which no baseline has been applied yet."""
+    findings = {(f.key, f.place): f for r in results for f in r.findings}
+    return AuditResult(
+        "manifests", source, by_severity(list(findings.values())),
+        tuple(dict.fromkeys(u for r in results for u in r.undecided)),
+        tuple(dict.fromkeys(c for r in results for c in r.checks)),
+        {id: why for r in results for id, why in r.skipped.items()},
+        tuple(chain.from_iterable(r.workloads for r in results)),
+        tuple(dict.fromkeys(w for r in results for w in r.warnings)), tuple(unread),
+        {id: severity for r in results for id, severity in r.severities.items()},
+        tuple(chain.from_iterable(r.ignored for r in results)),
+    )  # fmt: skip

@@ -1,14 +1,20 @@
 """quorate audit: find the known mistakes of stateful workloads, and prove each by playing it."""
 
 import sys
+from contextlib import ExitStack
+from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from quorate.cli import audit_checks, audit_input
+from quorate.cli import audit_accepted, audit_checks, audit_input
 from quorate.cli.complete import one_of
+from quorate.cli.errors import UsageError
 
 EPILOG = """\
+A finding is an error only if its harm was played in a simulated cluster. To ignore one, annotate its object with
+audit.quorate.dev/ignore.CHECK: REASON, or add a rule to .quorate.yaml.
+
 Examples:
   quorate audit k8s/                            manifests
   quorate audit -k k8s/overlays/prod            a kustomization
@@ -17,6 +23,10 @@ Examples:
   quorate audit -A                              the whole cluster
   quorate audit --dump ./dump                   a dump: folder, archive or file
   quorate audit --explain budget-missing        what a check finds, and how it proves it
+  quorate audit k8s/ -o sarif > audit.sarif     for code scanning; -o junit for a CI server
+  quorate audit -A --report audit.html          also a page to show
+  quorate audit k8s/ --write-baseline known.json
+  quorate audit k8s/ --baseline known.json      only new findings count
 
 Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 the audit could not tell.
 """
@@ -35,14 +45,38 @@ def audit(
     kubeconfig: audit_input.Kubeconfig = None,
     context: audit_input.Context = None,
     kubernetes_version: audit_input.KubernetesVersion = "",
+    changed: Annotated[
+        bool,
+        typer.Option(
+            "--changed", help="The paths are changed files, as a pre-commit hook gets them: audit what they belong to."
+        ),
+    ] = False,
     only: audit_checks.Only = None,
     skip: audit_checks.Skip = None,
     list_checks: audit_checks.ListChecks = False,
     explain: audit_checks.Explain = None,
     output: Annotated[
         str,
-        typer.Option("--output", "-o", help="table, json or yaml.", autocompletion=one_of("table", "json", "yaml")),
+        typer.Option(
+            "--output",
+            "-o",
+            help="table, json, yaml, sarif, junit, markdown or html.",
+            autocompletion=one_of("table", "json", "yaml", "sarif", "junit", "markdown", "html"),
+        ),
     ] = "table",
+    reports: Annotated[
+        list[Path] | None,
+        typer.Option(
+            "--report",
+            help="Also write the report to this .html, .md, .sarif, .xml or .json file (repeatable).",
+            metavar="FILE",
+        ),
+    ] = None,
+    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Show the evidence, and every fix.")] = False,
+    config: audit_accepted.ConfigFile = None,
+    baseline: audit_accepted.BaselineFile = None,
+    write_baseline: audit_accepted.WriteBaseline = None,
+    show_ignored: audit_accepted.ShowIgnored = False,
     fail_on: Annotated[
         str,
         typer.Option(
@@ -53,8 +87,13 @@ def audit(
     ] = "error",
 ) -> None:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
+    from quorate.assemble.audit_changed import audit_changed
     from quorate.assemble.auditing import run_audit
+    from quorate.audit.ignoring import configured
+    from quorate.audit.report.owners import writers_of
+    from quorate.audit.report.report import Report
     from quorate.cli import audit_output
+    from quorate.cli.output_file import OutputFile
     from quorate.cli.progress import shown_progress
     from quorate.cli.signals import exit_on_signals
 
@@ -69,8 +108,31 @@ def audit(
         tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release,
         namespace, everywhere, tuple(dump or ()), kubeconfig, context, kubernetes_version,
     )  # fmt: skip
-    with exit_on_signals(), shown_progress() as tell, audit_input.usage_errors():
-        given = source.read(tell)
-        result = run_audit(given, checks, on_progress=tell)
-    audit_output.print_result(result, output)
+    source.check()
+    if changed and (not paths or kustomize or chart or write_baseline):
+        raise UsageError("--changed takes the changed files, and neither -k, --chart nor --write-baseline")
+    audit_output.check_files(reports or (), [*source.paths, *source.dump, config, baseline, write_baseline])
+    configuration = audit_accepted.read_configuration(config)
+    known = audit_accepted.read_baseline(baseline, write_baseline)
+    with exit_on_signals(), shown_progress() as tell, audit_input.usage_errors(), ExitStack() as opened:
+        baseline_file = opened.enter_context(OutputFile(write_baseline, "baseline"))
+        report_files = {file: opened.enter_context(OutputFile(file, "report")) for file in reports or ()}
+        if changed:
+            given = None
+            result = audit_changed(
+                source.paths, checks, configuration, namespace=namespace or "",
+                version=kubernetes_version.removeprefix("v"), on_progress=tell,
+            )  # fmt: skip
+        else:
+            given = source.read(tell)
+            result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
+        namespaces = given.namespaces if given is not None else ()
+        result = audit_accepted.compared(result, known, namespaces, baseline_file)
+        report = Report(
+            result, threshold, namespaces, writers_of(result.findings, given) if given is not None else {},
+            audit_output.kubeconfig_options(source), show_ignored, verbose,
+        )  # fmt: skip
+        for file, opened_file in report_files.items():
+            opened_file.write(audit_output.file_content(report, file))
+    audit_output.print_report(report, output)
     sys.exit(result.exit_code(threshold))

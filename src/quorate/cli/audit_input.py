@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from shlex import join
@@ -113,14 +113,27 @@ class Source:
             if self.is_cluster:
                 chosen = None if self.everywhere else namespace or self.cluster.namespace
                 return auditing.input_of_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
-            documents = rehearse_input.read_input(
-                rehearse_input.Input(
-                    list(self.paths), list(self.kustomize), self.chart, self.values, self.settings, self.release,
-                    namespace=self.namespace,
-                )
-            )  # fmt: skip
-            source = " ".join((*self.paths, *self.kustomize, *([self.chart] if self.chart else [])))
-            return auditing.input_of_documents(documents, source, namespace=namespace, version=version)
+            return self._read_manifests(version)
+
+    def _read_manifests(self, version: str) -> "AuditInput":
+        """Input without objects, such as the output of a program that has failed, is an error and no pass."""
+        from quorate.assemble.auditing import input_of_documents
+        from quorate.edge.manifests import check_complete
+
+        documents = rehearse_input.read_input(
+            rehearse_input.Input(
+                list(self.paths), list(self.kustomize), self.chart, self.values, self.settings, self.release,
+                namespace=self.namespace,
+            )
+        )  # fmt: skip
+        check_complete(documents)
+        source = " ".join((*self.paths, *self.kustomize, *([self.chart] if self.chart else [])))
+        if all(d.skipped for d in documents):
+            raise UsageError(f"no Kubernetes object in {'standard input' if source == '-' else source}")
+        given = input_of_documents(documents, source, namespace=self.namespace or "", version=version)
+        skipped = [d.skipped for d in documents if d.skipped]
+        more = f" (and {len(skipped) - 1} more)" if len(skipped) > 1 else ""
+        return replace(given, warnings=(*(first + more for first in skipped[:1]), *given.warnings))
 
 
 @contextmanager

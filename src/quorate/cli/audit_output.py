@@ -1,23 +1,42 @@
-"""The output of quorate audit: the report, and what it says about its checks."""
+"""The output of quorate audit: the report in each format, and what it says about its checks."""
 
+import os
+import shutil
 import sys
 from collections.abc import Sequence
+from pathlib import Path
+
+import orjson
 
 from quorate.audit.checks import Check
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.audit.report.check_texts import check_data, check_list, explanation
-from quorate.audit.report.data import result_data
-from quorate.audit.result import AuditResult
+from quorate.audit.report.commands import KubeconfigOptions
+from quorate.audit.report.report import Report
+from quorate.cli.audit_input import Source
 from quorate.cli.errors import UsageError
 from quorate.cli.rehearse_output import print_data
 
-FORMATS = ("table", "json", "yaml")
+FORMATS = ("table", "json", "yaml", "sarif", "junit", "markdown", "html")
+SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
+"""The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""
 
 
 def check_format(output: str) -> None:
     """Raises UsageError if the format does not exist."""
     if output not in FORMATS:
         raise UsageError(f"no such output format: {output} (there are {', '.join(FORMATS)})")
+
+
+def check_files(reports: Sequence[Path], others: Sequence[Path | str | None]) -> None:
+    """Raise UsageError if the format of a report is not known, or if it would replace one of the other files."""
+    taken = {Path(other).resolve() for other in others if other is not None}
+    for file in reports:
+        if file.suffix not in SUFFIXES:
+            raise UsageError(f"--report {file}: its name must end in one of {', '.join(SUFFIXES)}")
+        if file.resolve() in taken:
+            raise UsageError(f"--report {file}: the command has this file twice")
+        taken.add(file.resolve())
 
 
 def threshold(fail_on: str) -> Severity | None:
@@ -28,27 +47,64 @@ def threshold(fail_on: str) -> Severity | None:
     return found
 
 
+def kubeconfig_options(source: Source) -> KubeconfigOptions:
+    return (
+        KubeconfigOptions(source.cluster.context, str(source.kubeconfig or ""))
+        if source.is_cluster
+        else KubeconfigOptions()
+    )
+
+
+def _width() -> int | None:
+    """Return the columns of the terminal; None in a file, a pipe or the log of a CI server."""
+    return shutil.get_terminal_size().columns if sys.stdout.isatty() or "COLUMNS" in os.environ else None
+
+
 def print_checks(checks: Sequence[Check], output: str) -> None:
     if output in ("json", "yaml"):
         print_data([check_data(check) for check in checks], output)
     else:
-        print(check_list(checks))
+        print(check_list(checks, _width()))
 
 
 def print_explanation(check: Check, output: str) -> None:
     if output in ("json", "yaml"):
         print_data(check_data(check), output)
     else:
-        print(explanation(check, 80))
+        print(explanation(check, max(40, min(_width() or 100, 100))))
 
 
-def print_result(result: AuditResult, output: str) -> None:
+def print_report(report: Report, output: str) -> None:
     """Print the report on stdout and warnings on stderr, so that they are visible if stdout is a file."""
-    for warning in result.warnings:
-        print(f"warning: {warning}", file=sys.stderr)
-    if output != "table":
-        return print_data(result_data(result), output)
-    for f in result.findings:
-        print(f"{f.severity}  {f.check}  {f.object}: {f.message}; {f.proven.line}\n  fix: {f.fix.title}")
-    for u in result.undecided:
-        print(f"could not tell  {u.check}  {u.object or u.namespace}: {u.reason}")
+    from rich.console import Console
+    from rich.text import Text
+
+    from quorate.audit.report.terminal import printable, terminal_text
+
+    errors = Console(stderr=True, highlight=False)
+    for warning in report.result.warnings:
+        errors.print(Text.assemble(("warning:", "yellow"), " ", printable(warning)), soft_wrap=True)
+    if output == "table":
+        Console(highlight=False).print(terminal_text(report, _width()), soft_wrap=True)
+    else:
+        print(formatted(report, output), end="")
+
+
+def file_content(report: Report, file: Path) -> list[bytes]:
+    return [formatted(report, SUFFIXES[file.suffix]).encode()]
+
+
+def formatted(report: Report, output: str) -> str:
+    """Return the report in any format but the table."""
+    from quorate.audit.report import data, junit, markdown, page, sarif
+    from quorate.edge.repository import folders_up_to_root
+    from quorate.objects import go_yaml
+
+    if output in ("json", "sarif"):
+        value = (
+            data.report_data(report) if output == "json" else sarif.sarif(report, Path.cwd(), folders_up_to_root()[-1])
+        )
+        return orjson.dumps(value, option=orjson.OPT_INDENT_2).decode() + "\n"
+    if output == "yaml":
+        return go_yaml.dump(data.report_data(report))
+    return {"junit": junit.junit, "markdown": markdown.markdown, "html": page.html}[output](report)

@@ -43,7 +43,7 @@ def contents_of(folder: Path) -> FolderContents:
     paths = [p for p in sorted(folder.rglob("*")) if not _is_hidden(p, folder) and p.is_file()]
     charts = _outermost([p.parent for p in paths if p.name == CHART])
     paths = [p for p in paths if not _is_below(p, charts)]
-    kustomizations = {p.parent: _references(p) for p in paths if p.name in KUSTOMIZATIONS}
+    kustomizations = {p.parent: references_of(p) for p in paths if p.name in KUSTOMIZATIONS}
     referenced = {path.resolve() for references in kustomizations.values() for path in references}
     files = tuple(
         p for p in paths
@@ -122,7 +122,7 @@ def _outermost(folders: Sequence[Path]) -> list[Path]:
     return [f for f in folders if not _is_below(f, folders)]
 
 
-def _references(file: Path) -> list[Path]:
+def references_of(file: Path) -> list[Path]:
     """Return the files and folders that a kustomization reads; a Component itself is only read by others."""
     try:
         content = load(yaml_documents.decode(file.read_bytes()))
@@ -138,16 +138,17 @@ def _references(file: Path) -> list[Path]:
 
 
 def _share_a_base(overlays: Sequence[Path], references: Mapping[Path, Sequence[Path]]) -> bool:
-    by_path = {folder.resolve(): paths for folder, paths in references.items()}
+    return any(read_by(a, references) & read_by(b, references) for a, b in combinations(overlays, 2))
 
-    def closure(folder: Path) -> set[Path]:
-        found: set[Path] = set()
-        waiting = [folder]
-        while waiting:
-            for path in (p.resolve() for p in by_path.get(waiting.pop().resolve(), ())):
-                if path not in found:
-                    found.add(path)
-                    waiting.append(path)
-        return found
 
-    return any(closure(a) & closure(b) for a, b in combinations(overlays, 2))
+def read_by(folder: Path, references: Mapping[Path, Sequence[Path]]) -> set[Path]:
+    """Return all that a kustomization reads, also through others, resolved. `references` has those of each kustomization."""
+    by_path = {other.resolve(): paths for other, paths in references.items()}
+    found: set[Path] = set()
+    waiting = [folder]
+    while waiting:
+        for path in (p.resolve() for p in by_path.get(waiting.pop().resolve(), ())):
+            if path not in found:
+                found.add(path)
+                waiting.append(path)
+    return found

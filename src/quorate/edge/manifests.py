@@ -15,6 +15,7 @@ from quorate.edge.rendering import Chart, RenderError, build_kustomization, rend
 from quorate.kernel.dataclass import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import yaml_documents
+from quorate.objects.api_resources import built_in_resources
 from quorate.objects.go_yaml import YamlError
 
 TEMPLATE = lazy_regex(r"^# Source: (\S+/templates/\S+)$", re.MULTILINE)
@@ -34,6 +35,7 @@ class Manifest:
     warnings   what kubectl accepts but the author hardly meant, such as a key that is written twice
     template   the template of a chart from which helm rendered it, e.g. "shop/charts/redis/templates/set.yaml"; else ""
     chart      the chart, if it was rendered here
+    is_broken  whether a skipped document was meant to be an object, but lacks its name or the like
     """
 
     source: str
@@ -42,6 +44,7 @@ class Manifest:
     warnings: tuple[str, ...] = ()
     template: str = ""
     chart: Chart | None = None
+    is_broken: bool = False
 
 
 class _NotAnObjectError(Exception):
@@ -139,9 +142,16 @@ def with_values(manifests: Sequence[Manifest], chart: Chart, values: Obj) -> lis
         raise ManifestError(str(error)) from None
 
 
-def manifests_in(text: str, source: str = "<text>") -> list[Manifest]:
-    """Return the documents of a text. Raises ManifestError."""
-    return list(_documents(source, text, True))
+def manifests_in(text: str, source: str = "<text>", *, strict: bool = True) -> list[Manifest]:
+    """Return the documents of a text. Raises ManifestError; unless `strict`, not for documents that are no objects."""
+    return list(_documents(source, text, strict))
+
+
+def check_complete(manifests: Sequence[Manifest]) -> None:
+    """Raise ManifestError for a document that was skipped although it is meant to be an object."""
+    for manifest in manifests:
+        if manifest.is_broken:
+            raise ManifestError(manifest.skipped.removesuffix(": skipped"))
 
 
 def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
@@ -160,11 +170,18 @@ def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
             except _NotAnObjectError as error:
                 if strict:
                     raise ManifestError(str(error)) from None
-                yield Manifest(f"{file}:{document.line}", {}, f"{error}: skipped")
+                yield Manifest(f"{file}:{document.line}", {}, f"{error}: skipped", is_broken=_is_meant(document.value))
     except YamlError as error:
         at = f":{error.line}" if error.line else ""
         hint = " (a Helm template? helm template CHART | quorate rehearse -)" if "{{" in text else ""
         raise ManifestError(f"{file}{at}: {error}{hint}") from None
+
+
+def _is_meant(value: Any) -> bool:
+    """Whether a document is meant to be an object of Kubernetes. The values of a chart may have a kind, but no spec."""
+    if not isinstance(value, dict) or not value.keys() & {"metadata", "spec", "items"}:
+        return False
+    return any(r.kind == value.get("kind") or r.api_version == value.get("apiVersion") for r in built_in_resources())
 
 
 def _objects(source: str, obj: Any, list_of: Obj | None = None) -> Iterator[Manifest]:

@@ -65,7 +65,7 @@ def parse_drill(text: str, source: str, name: str) -> Drill:
         raise DrillFileError(f"{source}{f':{error.line}' if error.line else ''}: {error}") from None
     except _InvalidError as error:
         root = go_yaml.compose(text)
-        lines = [f"{source}:{_line(root, path)}: {message}" for path, message in error.mistakes]
+        lines = [f"{source}:{line_of(root, path)}: {message}" for path, message in error.mistakes]
         raise DrillFileError("\n".join(lines)) from None
 
 
@@ -159,7 +159,7 @@ def _guess(name: str, known: Any) -> str:
     return f"{name}: did you mean {similar[0]}?" if similar else f"{name} (there are {', '.join(known) or 'none'})"
 
 
-def _line(node: Any, path: Path) -> int:
+def line_of(node: Any, path: Path) -> int:
     """Return the line of the value at `path`, of its key if it has one."""
     line = node.start_mark.line + 1 if node is not None else 1
     for part in path:

@@ -15,11 +15,16 @@ def check_data(check: Check) -> dict[str, Any]:
     }  # fmt: skip
 
 
-def check_list(checks: Sequence[Check]) -> str:
+def check_list(checks: Sequence[Check], width: int | None) -> str:
+    """`width` None: no line is broken."""
     rows = [("CHECK", "AT WORST", "FINDS"), *((c.id + " *" * c.live, c.severity, c.title) for c in checks)]
-    width = max(len(id) for id, _, _ in rows)
-    lines = [f"{id:{width}}  {severity:8}  {title}" for id, severity, title in rows]
-    return "\n".join((*lines, "", "* needs a cluster or a dump. quorate audit --explain CHECK says more about one."))
+    column = max(len(id) for id, _, _ in rows)
+    heads = [f"{id:{column}}  {severity:8}  " for id, severity, _ in rows]
+    lines = [
+        fill(title, max(width, len(head) + 20), initial_indent=head, subsequent_indent=" " * len(head)) if width else head + title
+        for head, (_, _, title) in zip(heads, rows, strict=True)
+    ]  # fmt: skip
+    return "\n".join((*lines, "", "* needs a cluster or a dump. More about a check: quorate audit --explain CHECK"))
 
 
 def description(check: Check) -> str:

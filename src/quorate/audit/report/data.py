@@ -3,32 +3,53 @@
 from typing import Any
 
 from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import Finding, Undecided
-from quorate.audit.result import AuditResult
+from quorate.audit.finding import SEVERITIES, Finding, Undecided
+from quorate.audit.report.commands import changed_fields
+from quorate.audit.report.fix_steps import fix_steps
+from quorate.audit.report.places import shown_place
+from quorate.audit.report.report import Report
+from quorate.audit.result import Ignored
 
 Data = dict[str, Any]
 
 
-def result_data(result: AuditResult) -> Data:
+def report_data(report: Report) -> Data:
+    result = report.result
     return {
         "apiVersion": "quorate.dev/v1", "kind": "AuditReport", "input": result.kind, "source": result.source,
-        "findings": [_finding(f) for f in result.findings],
+        "verdict": report.verdict, "exitCode": result.exit_code(report.fail_on),
+        "counts": {
+            **{severity: sum(f.severity == severity for f in result.findings) for severity in SEVERITIES},
+            "couldNotTell": len(result.undecided) + len(result.unread), "ignored": len(result.ignored),
+            "inBaseline": len(result.baselined), "goneFromBaseline": len(result.gone),
+        },
+        "findings": [_finding(f, report) for f in result.findings],
         "couldNotTell": [_undecided(u) for u in result.undecided],
+        "unread": list(result.unread),
+        "ignored": [_ignored(i, report) for i in result.ignored],
+        "inBaseline": [_finding(f, report) for f in result.baselined],
+        "goneFromBaseline": list(result.gone),
         "checks": {id: result.status(id) for id in sorted((*result.checks, *result.skipped))},
         "workloads": [_ref(w) for w in result.workloads],
         "warnings": list(result.warnings),
     }  # fmt: skip
 
 
+def _ignored(ignored: Ignored, report: Report) -> Data:
+    what = ignored.what
+    found = {"finding": _finding(what, report)} if isinstance(what, Finding) else {"couldNotTell": _undecided(what)}
+    return {"reason": ignored.reason, "by": str(ignored.by), **found}
+
+
 def _ref(ref: ObjectRef | None) -> Data | None:
     return None if ref is None else {"kind": ref.kind, "namespace": ref.namespace, "name": ref.name}
 
 
-def _finding(finding: Finding) -> Data:
+def _finding(finding: Finding, report: Report) -> Data:
     proof, fix = finding.proven, finding.fix
     return {
         "key": finding.key, "check": finding.check, "severity": finding.severity, "object": _ref(finding.object),
-        "workload": _ref(finding.workload), "field": finding.field, "place": finding.place, "message": finding.message,
+        "workload": _ref(finding.workload), "field": finding.field, "place": shown_place(finding.place), "message": finding.message,
         "evidence": list(finding.evidence),
         "proof": {
             "kind": proof.kind, "text": proof.text, "drill": proof.drill, "before": proof.before, "after": proof.after,
@@ -37,6 +58,9 @@ def _finding(finding: Finding) -> Data:
         "fix": {
             "title": fix.title, "played": proof.fix_helps, "caveat": fix.caveat, "immutable": fix.immutable,
             "changes": [_change(c) for c in fix.changes], "commands": list(fix.commands),
+            "steps": [
+                {"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in fix_steps(finding, report)
+            ],
         },
     }  # fmt: skip
 
@@ -45,8 +69,8 @@ def _change(change: Change) -> Data:
     return {
         "object": _ref(ObjectRef.of(change.new)),
         "new": change.old is None,
-        "place": change.place,
-        "patch": change.patch,
+        "place": shown_place(change.place),
+        "patch": changed_fields(change),
     }
 
 

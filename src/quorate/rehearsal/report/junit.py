@@ -19,9 +19,9 @@ def junit(report: Report, failing: Collection[str]) -> str:
     for workload in report.workloads:
         own = [o for o in report.outcomes if o.workload == workload.title]
         counts = {**_counts(own, failing), "skipped": str(sum(o.verdict == "skipped" for o in own))}
-        suite = SubElement(suites, "testsuite", {"name": _text(workload.title), **counts})
+        suite = SubElement(suites, "testsuite", {"name": xml_text(workload.title), **counts})
         properties = SubElement(suite, "properties")
-        SubElement(properties, "property", name="judged as", value=_text(workload.judged_as))
+        SubElement(properties, "property", name="judged as", value=xml_text(workload.judged_as))
         SubElement(properties, "property", name="seed", value=str(report.seed))
         for outcome in own:
             _add_case(suite, outcome, report, failing)
@@ -34,17 +34,17 @@ def _counts(outcomes: Collection[Outcome], failing: Collection[str]) -> dict[str
 
 
 def _add_case(suite: Element, outcome: Outcome, report: Report, failing: Collection[str]) -> None:
-    case = SubElement(suite, "testcase", classname=_text(outcome.workload), name=_text(outcome.drill))
+    case = SubElement(suite, "testcase", classname=xml_text(outcome.workload), name=xml_text(outcome.drill))
     if outcome.verdict == "skipped":
-        SubElement(case, "skipped", message=_text(outcome.why))
+        SubElement(case, "skipped", message=xml_text(outcome.why))
         return
     fixes = [f"Fix: {evaluated.fix.title}" for evaluated in fixes_of(outcome, report)]
-    details = _text("\n".join((f"{outcome.verdict}: {outcome.why}", *outcome.facts, *fixes)))
+    details = xml_text("\n".join((f"{outcome.verdict}: {outcome.why}", *outcome.facts, *fixes)))
     if outcome.verdict in failing:
-        SubElement(case, "failure", type=outcome.verdict, message=_text(outcome.why)).text = details
+        SubElement(case, "failure", type=outcome.verdict, message=xml_text(outcome.why)).text = details
     else:
         SubElement(case, "system-out").text = details
 
 
-def _text(text: str) -> str:
+def xml_text(text: str) -> str:
     return FORBIDDEN.sub("\ufffd", text)

@@ -34,32 +34,32 @@ def _lines(report: Obj, to_do: str) -> Iterator[str]:
         drills = [drill for drill in report["drills"] if drill["workload"] == _name(workload)]
         verdicts = [drill["verdict"] for drill in drills]
         counts = ", ".join(f"{verdicts.count(v)} {v}" for v in SIGNS if v in verdicts)
-        yield from _folded(f"All drills of {_name(workload)}: {counts}", _table(drills))
+        yield from folded(f"All drills of {_name(workload)}: {counts}", _table(drills))
     if report.get("alerts"):
         yield from _alerts(report)
     if report["fixes"]:
-        yield from _folded("Fixes, the most effective first; each was tested with all drills", _fixes(report))
+        yield from folded("Fixes, the most effective first; each was tested with all drills", _fixes(report))
     if report["warnings"]:
         count = len(report["warnings"])
         warnings = [f"- {escaped(warning)}" for warning in report["warnings"]]
-        yield from _folded("1 warning" if count == 1 else f"{count} warnings", warnings)
+        yield from folded("1 warning" if count == 1 else f"{count} warnings", warnings)
 
 
 def _name(workload: Obj) -> str:
     return title(workload["namespace"], workload["name"])
 
 
-def _folded(summary: str, lines: Iterable[str]) -> Iterator[str]:
+def folded(summary: str, lines: Iterable[str]) -> Iterator[str]:
     """GitHub and GitLab format the lines only after an empty one."""
     yield from ("", f"<details><summary>{escaped(summary)}</summary>", "", *lines, "", "</details>")
 
 
 def _table(drills: list[Obj], with_workload: bool = False) -> Iterator[str]:
     headings = ("Application", *HEADINGS) if with_workload else HEADINGS
-    yield _row(headings)
-    yield _row(["---"] * len(headings))
+    yield table_row(headings)
+    yield table_row(["---"] * len(headings))
     for drill in drills:
-        yield _row([*([escaped(drill["workload"])] if with_workload else []), *_cells(drill)])
+        yield table_row([*([escaped(drill["workload"])] if with_workload else []), *_cells(drill)])
 
 
 def _fixes(report: Obj) -> Iterator[str]:
@@ -68,9 +68,9 @@ def _fixes(report: Obj) -> Iterator[str]:
 
 
 def _alerts(report: Obj) -> Iterator[str]:
-    yield from ("", "### Alerts", "", _row(("Drill", "Alerts that would fire")), _row(["---"] * 2))
+    yield from ("", "### Alerts", "", table_row(("Drill", "Alerts that would fire")), table_row(["---"] * 2))
     for drill, firing, missed in alert_rows(report):
-        yield _row((escaped(drill), escaped(firing) + (f": {SIGNS['fail']} {escaped(missed)}" if missed else "")))
+        yield table_row((escaped(drill), escaped(firing) + (f": {SIGNS['fail']} {escaped(missed)}" if missed else "")))
     for note in alert_notes(report["alerts"]):
         yield from ("", escaped(note))
 
@@ -90,7 +90,7 @@ def _duration(seconds: float) -> str:
     return short_duration(round(seconds * SECOND)) if seconds else "none"
 
 
-def _row(cells: Any) -> str:
+def table_row(cells: Any) -> str:
     return f"| {' | '.join(cells)} |"
 
 
@@ -110,10 +110,15 @@ def _fix(number: int, fix: Obj) -> Iterator[str]:
 
 def _yaml(title: str, data: Obj) -> Iterator[str]:
     text = go_yaml.dump(data, short=True).rstrip()
-    fence = "`" * max(3, *(len(run) + 1 for run in re.findall("`+", text) or [""]))
+    fence = fence_for(text)
     yield from ("", f"   <details><summary>{escaped(title)}</summary>", "", f"   {fence}yaml")
     yield from (f"   {line}" for line in text.splitlines())
     yield from (f"   {fence}", "", "   </details>")
+
+
+def fence_for(code: str) -> str:
+    """Return a fence that no line of the code can close."""
+    return "`" * max(3, *(len(run) + 1 for run in re.findall("`+", code) or [""]))
 
 
 def escaped(text: str) -> str:

@@ -48,7 +48,7 @@ def _result(outcome: Outcome, rule: int, report: Report, folder: PurePath) -> Ob
     return {
         "ruleId": outcome.drill, "ruleIndex": rule, "level": LEVELS[outcome.verdict],
         "message": {"text": " ".join(_sentences(outcome, report))},
-        "locations": [{"physicalLocation": _location(report.place_of(outcome.workload), folder)}],
+        "locations": [{"physicalLocation": location(report.place_of(outcome.workload), folder)}],
         # The result stays the same if lines above the manifest change.
         "partialFingerprints": {"primaryLocationLineHash": f"{hashlib.sha256(case.encode()).hexdigest()[:16]}:1"},
     }  # fmt: skip
@@ -60,7 +60,7 @@ def _sentences(outcome: Outcome, report: Report) -> Iterator[str]:
         yield f"Fix: {evaluated.fix.title}."
 
 
-def _location(source: str, folder: PurePath) -> Obj:
+def location(source: str, folder: PurePath) -> Obj:
     """Return the place of a manifest, e.g. "k8s/etcd.yaml:29"."""
     match = re.fullmatch(r"(.+):(\d+)", source)
     file, line = match.groups() if match else (source, "1")

@@ -32,8 +32,16 @@ def _hash(text: str) -> str:
     return f"sha256-{base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()}"
 
 
-def badge(verdict: str) -> Markup:
-    return tag("span", tag("span", f"{SIGNS[verdict]} ", aria_hidden="true"), verdict, class_=f"badge {verdict}")
+def badge(verdict: str, text: str = "") -> Markup:
+    return tag(
+        "span", tag("span", f"{SIGNS[verdict]} ", aria_hidden="true"), text or verdict, class_=f"badge {verdict}"
+    )
+
+
+def copyable(title: str, code: str) -> Markup:
+    """Return code with a button that copies it."""
+    button = tag("button", "Copy", type="button", hidden=True)
+    return tag("div", tag("p", f"{title} ", button), tag("pre", code, tabindex=0), class_="yaml")
 
 
 def table(headings: Sequence[str], rows: Iterable[Sequence[str]], class_: str | None = None) -> Markup:

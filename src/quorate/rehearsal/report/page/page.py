@@ -12,7 +12,7 @@ from quorate.rehearsal.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearsal.rehearse import Report
 from quorate.rehearsal.report.advice import fixes_of, snippets, what_to_do
 from quorate.rehearsal.report.data import WORST_FIRST
-from quorate.rehearsal.report.page.document import badge, document, table
+from quorate.rehearsal.report.page.document import badge, copyable, document, table
 from quorate.rehearsal.report.page.markup import Markup, join, tag
 from quorate.rehearsal.report.page.picture import Marker, alert_marks, picture, short_time, step_marks
 from quorate.rehearsal.story import Alert, story
@@ -142,6 +142,4 @@ def _effect(change: VerdictChange) -> str:
 def _yaml(title: str, data: Obj) -> Markup:
     if not data:
         return tag("p", title)
-    button = tag("button", "Copy", type="button", hidden=True)
-    text = go_yaml.dump(data, short=True).rstrip()
-    return tag("div", tag("p", f"{title} ", button), tag("pre", text, tabindex=0), class_="yaml")
+    return copyable(title, go_yaml.dump(data, short=True).rstrip())

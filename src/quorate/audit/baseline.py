@@ -1,0 +1,74 @@
+"""The baseline: the findings that a team knows about, so that only new ones fail.
+
+It has their keys and severities and no places, so it stays valid when manifests are edited or moved.
+"""
+
+import json
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from quorate.audit.finding import SEVERITIES, Finding, Severity, is_at_least
+from quorate.audit.result import AuditResult
+
+Baseline = Mapping[str, Severity]
+"""The key of a finding -> its severity."""
+API_VERSION, KIND = "quorate.dev/v1", "AuditBaseline"
+
+
+class BaselineError(ValueError):
+    """A file is no baseline. The message has its name."""
+
+
+def parse_baseline(text: str, source: str) -> Baseline:
+    """Raises BaselineError."""
+    try:
+        data = json.loads(text)
+    except json.JSONDecodeError as error:
+        raise BaselineError(f"{source}:{error.lineno}: not a baseline of quorate audit: {error.msg}") from None
+    if not isinstance(data, dict) or data.get("kind") != KIND or not isinstance(data.get("findings"), dict):
+        raise BaselineError(f"{source}: not a baseline of quorate audit")
+    if data.get("apiVersion") != API_VERSION:
+        raise BaselineError(f"{source}: a baseline of {data.get('apiVersion')}; this version reads {API_VERSION}")
+    for key, severity in data["findings"].items():
+        if key.count("/") < 4 or severity not in SEVERITIES:
+            raise BaselineError(f"{source}: {key}: expected CHECK/KIND/NAMESPACE/NAME/FIELD with a severity")
+    return dict(data["findings"])
+
+
+def baseline_text(baseline: Baseline) -> str:
+    """Return the file: JSON with a sorted line for each finding, so that a change of it can be reviewed."""
+    data = {"apiVersion": API_VERSION, "kind": KIND, "findings": dict(sorted(baseline.items()))}
+    return json.dumps(data, indent=2) + "\n"
+
+
+def baseline_of(result: AuditResult, old: Baseline, namespaces: Collection[str] | None) -> Baseline:
+    """Return the findings as a baseline. What this audit could not have found again stays from the old one.
+
+    `namespaces`: those that were audited; None: all.
+    """
+    kept = {key: severity for key, severity in old.items() if not _was_looked_for(key, result, namespaces)}
+    return kept | {f.key: f.severity for f in reversed(result.findings)}
+
+
+def with_baseline(result: AuditResult, baseline: Baseline, namespaces: Collection[str] | None) -> AuditResult:
+    """Take the known findings out of the result. One that has become worse is new."""
+
+    def is_known(finding: Finding) -> bool:
+        return finding.key in baseline and is_at_least(baseline[finding.key], finding.severity)
+
+    new = tuple(f for f in result.findings if not is_known(f))
+    found = {f.key for f in (*result.findings, *(i.what for i in result.ignored)) if isinstance(f, Finding)}
+    return replace(
+        result, findings=new, baselined=tuple(filter(is_known, result.findings)),
+        worsened={f.key: baseline[f.key] for f in new if f.key in baseline},
+        gone=tuple(key for key in baseline if key not in found and _was_looked_for(key, result, namespaces)),
+    )  # fmt: skip
+
+
+def _was_looked_for(key: str, result: AuditResult, namespaces: Collection[str] | None) -> bool:
+    check, kind, namespace, name, _ = key.split("/", 4)
+    is_undecided = any(
+        u.check == check and namespace in ("", u.namespace) and (u.object is None or (u.object.kind, u.object.name) == (kind, name))
+        for u in result.undecided
+    )  # fmt: skip
+    return check in result.checks and not is_undecided and (namespaces is None or namespace in namespaces)

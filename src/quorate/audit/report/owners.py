@@ -1,0 +1,52 @@
+"""Who writes an object of a cluster, and would take back a change by kubectl."""
+
+from collections.abc import Iterable
+
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.changes import ObjectRef
+from quorate.audit.finding import Finding
+from quorate.audit.ignoring import objects_by_ref
+from quorate.contract.plan import Obj
+from quorate.diagnosis.evidence import Evidence
+from quorate.diagnosis.external_owners import helm_release, owner_of_object
+from quorate.kernel.dataclass import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Writer:
+    """An operator, a GitOps tool or Helm.
+
+    source    where people change the object: "the repository that Argo CD applies"
+    command   that opens or shows the source; "" if there is none
+    """
+
+    source: str
+    command: str = ""
+    is_operator: bool = False
+    is_gitops: bool = False
+
+
+def writers_of(findings: Iterable[Finding], given: AuditInput) -> dict[ObjectRef, Writer]:
+    """Return the writers of the findings' objects and workloads, and of the objects that their fixes change."""
+    if not given.is_live:
+        return {}
+    objects, writers = objects_by_ref(given), {}
+    for finding in findings:
+        for ref in (finding.object, finding.workload, *(ObjectRef.of(c.old) for c in finding.fix.changes if c.old)):
+            if ref in objects and (writer := _writer(objects[ref], given.evidence)) is not None:
+                writers[ref] = writer
+    return writers
+
+
+def _writer(obj: Obj, evidence: Evidence) -> Writer | None:
+    owner, release = owner_of_object(obj, evidence), helm_release(obj)
+    if owner is not None and owner.gitops:
+        return Writer(f"the repository that {owner.name} applies", is_gitops=True)
+    if owner is not None:
+        source = f"{owner.label}, from which an operator makes it" if owner.label else owner.name
+        return Writer(source, owner.edit, is_operator=True)
+    if release is not None:
+        return Writer(
+            f"the values or the chart of the Helm release {release[0]}", "helm get values {} -n {}".format(*release)
+        )
+    return None

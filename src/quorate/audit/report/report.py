@@ -1,0 +1,170 @@
+"""What all formats show: the result, for whom it is, and the sentences about it."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import field
+
+from quorate.audit.changes import ObjectRef
+from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided
+from quorate.audit.report.commands import KubeconfigOptions, for_cluster
+from quorate.audit.report.owners import Writer
+from quorate.audit.result import AuditResult, Ignored
+from quorate.kernel.dataclass import dataclass
+from quorate.rehearsal.unavailability import join_words
+
+MAX_FIXES = 12
+"""With more findings than these, text shows one fix for each check."""
+STATEFUL = "StatefulSets, and Deployments that hold data"
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """A result, and how to show it.
+
+    namespaces   those that were audited; None: all
+    writers      the operators, Helm releases and GitOps tools that write objects of a cluster
+    kubeconfig   what commands need to reach the audited cluster
+    verbose      whether text shows every fix, and the evidence
+    """
+
+    result: AuditResult
+    fail_on: Severity | None = "error"
+    namespaces: tuple[str, ...] | None = None
+    writers: Mapping[ObjectRef, Writer] = field(default_factory=dict)
+    kubeconfig: KubeconfigOptions = field(default_factory=KubeconfigOptions)
+    show_ignored: bool = False
+    verbose: bool = False
+
+    @property
+    def subject(self) -> str:
+        """What was audited: "k8s/", "namespace prod of https://10.0.0.1 (context eu)"."""
+        within = f"namespace {', '.join(self.namespaces)} of " if self.namespaces else ""
+        context = f" (context {self.kubeconfig.context})" if self.kubeconfig.context else ""
+        return within + ("standard input" if self.result.source == "-" else self.result.source) + context
+
+    @property
+    def verdict(self) -> str:
+        """The worst severity, else "could not tell", "nothing to audit" or "passed"."""
+        result = self.result
+        if result.findings:
+            return result.findings[0].severity
+        if result.undecided or result.unread:
+            return "could not tell"
+        return "passed" if result.workloads or result.baselined or result.ignored else "nothing to audit"
+
+
+@dataclass(frozen=True, slots=True)
+class Gap:
+    """All that could not be told for one reason. `advice`: what would let the audit tell; may be ""."""
+
+    reason: str
+    concerns: str
+    advice: str = ""
+
+
+def counted(number: int, noun: str) -> str:
+    return f"{number} {noun}{'' if number == 1 else 's'}"
+
+
+def object_name(ref: ObjectRef) -> str:
+    """Return "statefulset/db in prod"."""
+    return f"{ref.label} in {ref.namespace}" if ref.namespace else ref.label
+
+
+def statement(finding: Finding, result: AuditResult) -> str:
+    """Return what is wrong, with its proof, on one line."""
+    before = result.worsened.get(finding.key)
+    worse = f" (only a {before} in the baseline)" if before else ""
+    return " ".join(f"{finding.message}; {finding.proven.line}{worse}".split())
+
+
+def evidence(finding: Finding) -> list[str]:
+    proof = finding.proven
+    verdicts = f"{proof.before} as it is, {proof.after} with the fix" if proof.before and proof.after else proof.before
+    played = [f"{proof.drill}: {'; '.join(filter(None, (verdicts, proof.detail)))}"] if proof.drill and verdicts else []
+    return [*finding.evidence, *played]
+
+
+def fixes_to_show(report: Report) -> list[tuple[int, Finding, int]]:
+    """Return (number, finding, how many further findings of its check it stands for)."""
+    numbered = list(enumerate(report.result.findings, 1))
+    if report.verbose or len(numbered) <= MAX_FIXES:
+        return [(number, finding, 0) for number, finding in numbered]
+    counts = Counter(f.check for _, f in numbered)
+    return [(number, f, counts.pop(f.check) - 1) for number, f in numbered if f.check in counts]
+
+
+def more_fixes(finding: Finding, more: int) -> str:
+    return f"{counted(more, 'more finding')} of this check; for their fixes add: --check {finding.check} -v"
+
+
+def gaps(report: Report) -> list[Gap]:
+    """Return what could not be told, by reason."""
+    by_reason: dict[str, list[Undecided]] = {}
+    for undecided in report.result.undecided:
+        by_reason.setdefault(undecided.reason, []).append(undecided)
+    found = [Gap(reason, "no check has seen it") for reason in report.result.unread]
+    for reason, group in by_reason.items():
+        checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
+        advice = for_cluster(next((u.advice for u in group if u.advice), ""), report.kubeconfig)
+        found.append(Gap(reason, f"{', '.join(checks)}, for {join_words(places)}", advice))
+    return found
+
+
+def place_of_undecided(undecided: Undecided) -> str:
+    if undecided.object is not None:
+        return object_name(undecided.object)
+    return f"namespace {undecided.namespace}" if undecided.namespace else "the cluster"
+
+
+def _distinct(texts: Iterable[str]) -> Sequence[str]:
+    return list(dict.fromkeys(texts))
+
+
+def why_ignored(ignored: Ignored) -> str:
+    by = ignored.by if isinstance(ignored.by, str) else f"annotation of {ignored.by.label}"
+    return f"{ignored.reason} ({by})"
+
+
+def accepted(result: AuditResult) -> list[tuple[str, str, str]]:
+    """Return (check, object, why it does not count) for what is ignored or in the baseline."""
+    rows = []
+    for ignored in result.ignored:
+        what = ignored.what
+        if isinstance(what, Finding):
+            rows.append((what.check, object_name(what.object), f"{what.message}; ignored: {why_ignored(ignored)}"))
+        else:
+            text = f"could not tell: {what.reason}; ignored: {why_ignored(ignored)}"
+            rows.append((what.check, place_of_undecided(what), text))
+    rows += [(f.check, object_name(f.object), f"{f.message}; in the baseline") for f in result.baselined]
+    for key in result.gone:
+        check, kind, namespace, name, _ = key.split("/", 4)
+        rows.append((check, object_name(ObjectRef(kind, namespace, name)), "in the baseline, and no longer found"))
+    return rows
+
+
+def skipped_line(result: AuditResult) -> str:
+    """Say which checks do not apply to this input; "" if all do."""
+    reasons = Counter(result.skipped.values())
+    parts = (f"{counted(n, 'check')} ({'it' if n == 1 else 'each'} {reason})" for reason, n in reasons.items())
+    return f"Skipped: {', '.join(parts)}; see quorate audit --list." if reasons and result.workloads else ""
+
+
+def summary_line(report: Report) -> str:
+    """Return the last line: the counts."""
+    result = report.result
+    severities = Counter(f.severity for f in result.findings)
+    parts = [", ".join(counted(severities[s], s) for s in SEVERITIES if severities[s])]
+    if report.verdict == "nothing to audit":
+        parts = [f"No stateful workload ({STATEFUL}): nothing to audit"]
+    elif not result.findings:
+        parts = ["No new findings" if result.baselined else "No findings"]
+    if result.workloads:
+        parts[0] += f" in {counted(len(result.workloads), 'stateful workload')}"
+    if result.undecided:
+        parts.append(f"{counted(len({u.check for u in result.undecided}), 'check')} could not tell")
+    counts = (
+        (result.unread, "could not be read"), (result.ignored, "ignored"), (result.baselined, "in the baseline"),
+        (result.gone, "of the baseline no longer found"),
+    )  # fmt: skip
+    return "; ".join((*parts, *(f"{len(items)} {text}" for items, text in counts if items))) + "."

@@ -1,0 +1,138 @@
+"""The report for a terminal: a line for each finding, the worst first; how to fix them; what could not be told; the counts."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from rich.text import Text
+
+from quorate.audit.finding import Finding
+from quorate.audit.report.fix_steps import fix_steps, fix_title
+from quorate.audit.report.places import shown_place
+from quorate.audit.report.report import (
+    Report,
+    accepted,
+    counted,
+    evidence,
+    fixes_to_show,
+    gaps,
+    more_fixes,
+    object_name,
+    skipped_line,
+    statement,
+    summary_line,
+)
+from quorate.rehearsal.report.terminal import GAP, wrap
+
+COLOURS = {"error": "bold red", "warning": "yellow", "note": "cyan", "could not tell": "yellow", "passed": "green"}
+CONTROLS = re.compile("[\x00-\x09\x0b-\x1f\x7f-\x9f]")
+"""Text from manifests must not steer the terminal."""
+MIN_TEXT_WIDTH = 70
+"""If fewer columns remain beside the names, what is wrong is printed below them."""
+MAX_COLUMN = 44
+"""A longer name moves the rest of its own line, not of all."""
+MAX_GAPS = 15
+UNLIMITED = 100_000
+
+
+def terminal_text(report: Report, width: int | None) -> Text:
+    """`width` None: no line is broken, as for grep and the logs of CI servers."""
+    columns = max(40, width or UNLIMITED)
+    last = (*_wrapped(skipped_line(report.result), columns, style="dim"),
+            *_wrapped(summary_line(report), columns, style=COLOURS.get(report.verdict, "")))  # fmt: skip
+    sections = (
+        _wrapped(f"Audit of {report.subject}", columns, style="bold"), _table(report, columns), _fixes(report, columns),
+        _gaps(report, columns), _accepted(report, columns), last,
+    )  # fmt: skip
+    return Text("\n\n").join(Text("\n").join(lines) for lines in map(list, sections) if lines)
+
+
+def printable(text: str) -> str:
+    return CONTROLS.sub("\ufffd", text)
+
+
+def _wrapped(text: str, width: int, first: str = "", rest: str | None = None, style: str = "") -> Iterator[Text]:
+    lines = wrap(" ".join(text.split()), width, initial_indent=first, subsequent_indent=first if rest is None else rest)
+    return (Text(printable(line), style=style) for line in lines)
+
+
+def _code(code: str, indent: str) -> Iterator[Text]:
+    """Code is never broken, so that it can be pasted."""
+    return (Text(printable(indent + line).rstrip()) for line in code.split("\n"))
+
+
+def _table(report: Report, width: int) -> Iterator[Text]:
+    findings = report.result.findings
+    if not findings:
+        return
+    several = len({ref.namespace for ref in (*report.result.workloads, *(f.object for f in findings))} - {""}) > 1
+    rows = [
+        (str(number), f.severity, f.check, object_name(f.object) if several else f.object.label)
+        for number, f in enumerate(findings, 1)
+    ]
+    headers = ("#", "SEVERITY", "CHECK", "OBJECT")
+    widths = [
+        max(len(cell) for cell in column if len(cell) <= MAX_COLUMN) for column in zip(headers, *rows, strict=True)
+    ]
+    start = sum(widths) + len(GAP) * len(widths)
+    is_beside = width - start >= MIN_TEXT_WIDTH
+    header = _padded(headers, widths) + "WHAT IS WRONG, AND THE PROOF"
+    yield Text(header if is_beside else header[:start].rstrip(), style="bold")
+    for row, finding in zip(rows, findings, strict=True):
+        head, text = _padded(row, widths), statement(finding, report.result)
+        if is_beside:
+            first, *rest = _wrapped(text, width, head, " " * start)
+        else:
+            names = head.rstrip() if len(head.rstrip()) <= width else _padded(row, [*widths[:2], 0, 0]).rstrip()
+            first, rest = Text(printable(names)), list(_wrapped(text, width, " " * (widths[0] + 2 * len(GAP))))
+        first.stylize(COLOURS[finding.severity], widths[0] + len(GAP), widths[0] + len(GAP) + widths[1])
+        yield from (first, *rest)
+
+
+def _padded(cells: Sequence[str], widths: Sequence[int]) -> str:
+    number, *others = cells
+    return number.rjust(widths[0]) + GAP + "".join(c.ljust(w) + GAP for c, w in zip(others, widths[1:], strict=True))
+
+
+def _fixes(report: Report, width: int) -> Iterator[Text]:
+    shown = fixes_to_show(report)
+    if shown:
+        yield Text("How to fix them" if len(report.result.findings) > 1 else "How to fix it", style="bold")
+    for number, finding, more in shown:
+        yield Text()
+        yield from _fix(f"{number}. ", finding, report, width)
+        if more:
+            yield from _wrapped(more_fixes(finding, more), width, " " * len(f"{number}. "), style="dim")
+
+
+def _fix(number: str, finding: Finding, report: Report, width: int) -> Iterator[Text]:
+    indent, steps = " " * len(number), fix_steps(finding, report)
+    yield from _wrapped(f"{finding.object.label}: {fix_title(finding)}", width, number, indent, "bold")
+    if not finding.fix.changes and (place := shown_place(finding.place)):
+        yield from _wrapped(f"In {place}", width, indent, style="dim")
+    for fact in evidence(finding) if report.verbose else ():
+        yield from _wrapped(fact, width, f"{indent}- ", f"{indent}  ", "dim")
+    for step in steps:
+        yield from _wrapped(step.text, width, indent, style="dim" if step.code else "")
+        yield from _code(step.code, indent + GAP) if step.code else ()
+
+
+def _gaps(report: Report, width: int) -> Iterator[Text]:
+    found = gaps(report)
+    shown = found if report.verbose else found[:MAX_GAPS]
+    if found:
+        yield Text("Could not tell", style="bold")
+    for gap in shown:
+        yield from _wrapped(gap.reason, width, "- ", "  ", COLOURS["could not tell"])
+        yield from _wrapped(gap.concerns, width, "  ")
+        is_command = gap.advice.startswith(("kubectl ", "quorate ", "helm ", "velero "))
+        yield from _code(gap.advice, "    ") if is_command else _wrapped(gap.advice, width, "  ")
+    if len(found) > len(shown):
+        yield Text(f"and {counted(len(found) - len(shown), 'more reason')}: add -v", style="dim")
+
+
+def _accepted(report: Report, width: int) -> Iterator[Text]:
+    rows = accepted(report.result) if report.show_ignored else []
+    if rows:
+        yield Text("Not counted", style="bold")
+    for check, where, why in rows:
+        yield from _wrapped(f"{check}, {where}: {why}", width, "- ", "  ")
