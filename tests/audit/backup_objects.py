@@ -2,6 +2,9 @@
 
 from typing import Any
 
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.checks import check_named
+from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import DAY, EPOCH, Duration
 from quorate.objects.times import time_text
@@ -56,3 +59,44 @@ def velero_backup(age: Duration, volumes: int = 1, phase: str = "Completed", **s
 
 def velero_schedule(age: Duration = 50 * DAY, **template: Any) -> Obj:
     return obj("velero.io/v1", "Schedule", "daily", "velero", age, spec={"schedule": "@daily", "template": template})
+
+
+def volumes(ordinal: int = 0, reclaim: str = "Delete", driver: str = "disk.example.org") -> list[Obj]:
+    """The bound claim of a member of `database`, and its volume."""
+    name, size = f"pv-{ordinal}", {"storage": "10Gi"}
+    request = {"storageClassName": "ssd", "volumeName": name, "resources": {"requests": size}}
+    source = {"csi": {"driver": driver}} if driver else {"hostPath": {"path": "/data"}}
+    return [
+        obj(
+            "v1",
+            "PersistentVolumeClaim",
+            f"data-db-{ordinal}",
+            spec=request,
+            status={"phase": "Bound", "capacity": size},
+        ),
+        obj("v1", "PersistentVolume", name, "", spec={"persistentVolumeReclaimPolicy": reclaim, **source}),
+    ]
+
+
+def snapshot_class(driver: str = "disk.example.org") -> Obj:
+    return obj("snapshot.storage.k8s.io/v1", "VolumeSnapshotClass", "disks", "", driver=driver, deletionPolicy="Delete")
+
+
+def alert(expr: str = "kube_statefulset_status_replicas_ready == 0", severity: str = "critical", **notes: str) -> Obj:
+    return {"alert": "Down", "expr": expr, "for": "5m", "labels": {"severity": severity}, "annotations": notes}
+
+
+def prometheus_rule(*rules: Obj, namespace: str = "monitoring") -> Obj:
+    spec = {"groups": [{"name": "all", "rules": list(rules)}]}
+    return obj("monitoring.coreos.com/v1", "PrometheusRule", "rules", namespace, spec=spec)
+
+
+def routes(*children: Obj, default: str = "null") -> Obj:
+    """The configuration of an Alertmanager with the receivers "null" and "pager"."""
+    receivers = [{"name": "null"}, {"name": "pager", "webhook_configs": [{"url": "http://pager"}]}]
+    return {"route": {"receiver": default, "routes": list(children)}, "receivers": receivers}
+
+
+def detected(check: str, given: AuditInput) -> list[Any]:
+    """What a check finds or cannot tell in namespace shop, without playing it."""
+    return list(check_named(check).detect(Scope(given, "shop")))

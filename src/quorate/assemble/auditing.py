@@ -13,6 +13,7 @@ from quorate.audit.result import AuditResult
 from quorate.edge.dump import DumpFiles
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.parallel import ParallelMap
+from quorate.objects.api_resources import by_resource
 from quorate.rehearsal.manifests import Manifest
 
 
@@ -32,6 +33,8 @@ def input_of_documents(
 def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = "") -> AuditInput:
     """`namespace` "": all. Raises DumpError."""
     evidence = read_repaired(DumpFiles(paths))
+    # The reader of dumps knows only the built-in resources as complete.
+    evidence.read = (evidence.read or frozenset()) | {r for r in evidence.objects.resources() if by_resource(r) is None}
     namespaces = (namespace,) if namespace else None
     return AuditInput("dump", evidence.source, evidence, namespaces, version=version, warnings=evidence.remarks)
 

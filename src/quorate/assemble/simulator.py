@@ -11,11 +11,15 @@ from quorate.assemble.rehearsing import PreparedManifests, prepare
 from quorate.assemble.world import World, WorldConfig, create_world
 from quorate.contract.plan import Obj
 from quorate.edge.manifests import Manifest
+from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.kernel.clock import Instant
+from quorate.rehearsal.alerts.judge_alerts import judge_alerts
+from quorate.rehearsal.alerts.report import Alert
+from quorate.rehearsal.alerts.rules import sort_rules
 from quorate.rehearsal.deploy import DeployedWorld, deploy
 from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.ports import RehearsalError
-from quorate.rehearsal.trial import NO_RECORDING, run_drill
+from quorate.rehearsal.trial import NO_RECORDING, Recording, run_drill
 from quorate.rehearsal.verdict import Outcome
 
 
@@ -41,14 +45,22 @@ class WorldSimulator:
 
     def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
         deployed = self.deploy(objects)
-        titles = [[w.title for w in application.workloads] for application in deployed.workloads]
-        index = next((i for i, own in enumerate(titles) if workload in own), None)
-        if index is None:
-            raise RehearsalError(f"{workload} has no members")
+        index = _index_of(deployed, workload)
         key = _key(objects), index, repr(drill)
         if key not in self._outcomes:
             self._outcomes[key] = run_drill((deployed.pickled, index, drill, NO_RECORDING)).outcome
         return self._outcomes[key]
+
+    def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
+        try:
+            engine, rules, deployed = Promtool(), sort_rules(groups), self.deploy(objects)
+            task = deployed.pickled, _index_of(deployed, workload), drill, Recording(scrape=rules.scrape)
+            result, key = run_drill(task), (workload, drill.name)
+            if result.samples is None:
+                raise RehearsalError(f"the drill {drill.name} does not apply: {result.outcome.why}")
+            return judge_alerts(rules, {key: result.samples}, engine).firing[key]
+        except PromtoolError as error:
+            raise RehearsalError(str(error)) from None
 
     def running(self, objects: Sequence[Obj]) -> World:
         world: World = pickle.loads(self.deploy(objects).pickled)[0]
@@ -58,11 +70,21 @@ class WorldSimulator:
         prepared = _prepare(objects)
         return replace(prepared.factory, observed=True)(prepared.manifests), tuple(m.obj for m in prepared.manifests)
 
-    def empty(self, nodes: int = 0, zones: int = 3) -> World:
-        return create_world(0, WorldConfig(nodes=nodes, zones=zones, heartbeats=False))
+    def empty(self, nodes: int = 0, zones: int = 3, volume_snapshots: bool = False) -> World:
+        return create_world(
+            0, WorldConfig(nodes=nodes, zones=zones, heartbeats=False, volume_snapshots=volume_snapshots)
+        )
 
     def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
         return copy_of_cluster({resource: list(items) for resource, items in objects.items()}, namespace, now)
+
+
+def _index_of(deployed: DeployedWorld, workload: str) -> int:
+    titles = [[w.title for w in application.workloads] for application in deployed.workloads]
+    index = next((i for i, own in enumerate(titles) if workload in own), None)
+    if index is None:
+        raise RehearsalError(f"{workload} has no members")
+    return index
 
 
 def _key(objects: Sequence[Obj]) -> bytes:

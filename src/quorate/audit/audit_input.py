@@ -5,6 +5,7 @@ from dataclasses import field
 from typing import Literal
 
 from quorate.audit.changes import ObjectRef
+from quorate.audit.monitoring import NO_MONITORING, Monitoring
 from quorate.audit.resources import is_namespaced
 from quorate.diagnosis.evidence import Evidence, resource_of
 from quorate.kernel.dataclass import dataclass
@@ -26,6 +27,7 @@ class AuditInput:
     implicit     objects whose manifest names no namespace
     version      of Kubernetes, e.g. "1.35.2" or "1.35": the server's, or the one that the user aims at; "" if not known
     warnings     what was left out or assumed in reading
+    monitoring   what Prometheus and Alertmanager have loaded
     """
 
     kind: Literal["manifests", "cluster", "dump"]
@@ -37,6 +39,7 @@ class AuditInput:
     implicit: frozenset[ObjectRef] = frozenset()
     version: str = ""
     warnings: tuple[str, ...] = ()
+    monitoring: Monitoring = NO_MONITORING
 
     @property
     def is_live(self) -> bool:

@@ -9,6 +9,7 @@ from quorate.audit.finding import AuditProof
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
+from quorate.rehearsal.alerts.report import Alert
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.deploy import DeployedWorld
 from quorate.rehearsal.drill import Drill, drill_named
@@ -29,6 +30,10 @@ class Simulator(Protocol):
         """Play a drill against the application of the workload with this title. Raises RehearsalError."""
         ...
 
+    def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
+        """Play a drill, and return the alerts of these rule groups that fire. Raises RehearsalError, also without promtool."""
+        ...
+
     def running(self, objects: Sequence[Obj]) -> World:
         """Return a world of one's own in which the objects are deployed and serve. Raises RehearsalError."""
         ...
@@ -40,7 +45,7 @@ class Simulator(Protocol):
         """
         ...
 
-    def empty(self, nodes: int = 0, zones: int = 3) -> World:
+    def empty(self, nodes: int = 0, zones: int = 3, volume_snapshots: bool = False) -> World:
         """Return a new cluster. Its storage classes are standard (the default), topology-aware and retained."""
         ...
 

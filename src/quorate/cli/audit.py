@@ -45,6 +45,8 @@ def audit(
     kubeconfig: audit_input.Kubeconfig = None,
     context: audit_input.Context = None,
     kubernetes_version: audit_input.KubernetesVersion = "",
+    prometheus: audit_input.Prometheus = None,
+    alertmanager: audit_input.Alertmanager = None,
     changed: Annotated[
         bool,
         typer.Option(
@@ -107,6 +109,7 @@ def audit(
     source = audit_input.Source(
         tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release,
         namespace, everywhere, tuple(dump or ()), kubeconfig, context, kubernetes_version,
+        prometheus=prometheus, alertmanager=alertmanager,
     )  # fmt: skip
     source.check()
     if changed and (not paths or kustomize or chart or write_baseline):

@@ -43,6 +43,20 @@ Context = Annotated[
 KubernetesVersion = Annotated[
     str, typer.Option(help="The version of Kubernetes to judge by, e.g. 1.36; by default the cluster's.", metavar="X.Y")
 ]
+Prometheus = Annotated[
+    str | None,
+    typer.Option(
+        help="Address of a Prometheus, for its alerting rules; by default those of the PrometheusRules. For a login set "
+        "PROMETHEUS_TOKEN, or PROMETHEUS_USER and PROMETHEUS_PASSWORD.",
+        metavar="URL",
+    ),
+]
+Alertmanager = Annotated[
+    str | None,
+    typer.Option(
+        help="Address of an Alertmanager, for its routes. Its login is ALERTMANAGER_TOKEN, likewise.", metavar="URL"
+    ),
+]
 
 
 @dataclass(frozen=True)
@@ -65,6 +79,8 @@ class Source:
     context: str | None = None
     version: str = ""
     command: str = "audit"
+    prometheus: str | None = None
+    alertmanager: str | None = None
 
     @property
     def has_manifests(self) -> bool:
@@ -102,6 +118,18 @@ class Source:
 
     def read(self, on_progress: Callable[[str], None]) -> "AuditInput":
         """Check the options, and read. Raises UsageError."""
+        given = self._read_objects(on_progress)
+        if not (self.prometheus or self.alertmanager):
+            return given
+        from quorate.assemble.audit_monitoring import with_monitoring
+        from quorate.edge.alerts import InputError
+
+        try:
+            return with_monitoring(given, self.prometheus, self.alertmanager)
+        except InputError as error:
+            raise UsageError(str(error)) from None
+
+    def _read_objects(self, on_progress: Callable[[str], None]) -> "AuditInput":
         from quorate.assemble import auditing
 
         self.check()

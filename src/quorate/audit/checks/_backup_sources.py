@@ -93,13 +93,20 @@ def volume_snapshots_of(workload: AuditedWorkload) -> Iterator[Backup]:
     """Yield the oldest VolumeSnapshot of the newest complete set: of one member, or of all if each has a part of the data."""
     newest = {source_claim(s): s for s in sorted(filter(is_ready, workload.scope.list(SNAPSHOTS)), key=taken_at)}
     members = [claims for peer in workload.peers for claims in member_claims(peer) if claims]
-    rules = workload.application.rules if workload.application is not None else None
-    if rules is not None and rules.leadership == "shared" and (rules.shards or 0 < rules.copies < len(members)):
+    if is_sharded(workload):
         members = [[claim for claims in members for claim in claims]]
     for claims in members:
         if all(claim in newest for claim in claims):
             oldest = min((newest[claim] for claim in claims), key=taken_at)
             yield Backup("VolumeSnapshot", oldest, taken_at(oldest))
+
+
+def is_sharded(workload: AuditedWorkload) -> bool:
+    """Whether no member of its application has all the data."""
+    application = workload.application
+    if application is None or application.rules.leadership != "shared":
+        return False
+    return bool(application.rules.shards) or 0 < application.rules.copies < application.replicas
 
 
 def velero_covers(spec: Obj, workload: AuditedWorkload) -> bool:

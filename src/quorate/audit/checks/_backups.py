@@ -7,6 +7,7 @@ from typing import Literal
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checks._backup_sources import Backup, BackupSchedule, backups_of, schedules_of
 from quorate.audit.checks._backup_tools import CRON_JOBS, other_tool
+from quorate.audit.checks._member_volumes import member_volumes
 from quorate.change.velero import BACKUPS
 from quorate.kernel.clock import DAY, HOUR, Duration, Instant
 from quorate.kernel.dataclass import dataclass
@@ -14,6 +15,7 @@ from quorate.nodes.csi.snapshotter.names import SNAPSHOTS
 from quorate.objects import cron
 from quorate.objects.ages import human_duration
 
+CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 FRESH_WITHOUT_SCHEDULE: Duration = 8 * DAY
 """A tool that is not seen may take backups once a week."""
 ALWAYS_FRESH: Duration = 6 * HOUR
@@ -64,6 +66,14 @@ def newest_backup(workload: AuditedWorkload) -> BackupStatus:
     return status
 
 
+def snapshot_command(workload: AuditedWorkload) -> str:
+    """Return the command that takes VolumeSnapshots of its application's claims; "" if some cannot have one."""
+    volumes = member_volumes(workload)
+    if not volumes or not all(v.snapshot_classes for v in volumes):
+        return ""
+    return f"quorate claims backup {' '.join(v.name for v in volumes)} -n {workload.scope.namespace}"
+
+
 def _status(workload: AuditedWorkload) -> BackupStatus:
     scope = workload.scope
     schedules = tuple(sorted(schedules_of(workload), key=lambda s: s.is_suspended))
@@ -102,7 +112,8 @@ def _unread(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
         is_read = evidence.was_read(BACKUPS) if resource == BACKUPS else scope.was_read(resource)
         message = next((u.message for u in evidence.unread if u.resource == resource), "not read")
         where = "-A" if resource == BACKUPS else f"-n {scope.namespace}"
-        if is_read or message == "not served":
+        is_undefined = resource != CRON_JOBS and evidence.list(CRDS) and not evidence.get(CRDS, "", resource)
+        if is_read or is_undefined or message == "not served":
             continue
         if scope.input.kind == "dump":
             yield f"{resource}: not in the dump", f"kubectl get {resource} {where} -o yaml"

@@ -1,0 +1,63 @@
+"""Plays a drill in which a member is away for long, and asks Prometheus' engine which alerts fire."""
+
+from collections.abc import Sequence
+
+from quorate.audit.finding import AuditProof
+from quorate.audit.trial import Trial
+from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
+from quorate.observe.alerting import rule_groups, rules
+from quorate.observe.promql import selectors
+from quorate.rehearsal.alerts.report import QUIET_SEVERITIES, Alert
+from quorate.rehearsal.drill import drill_named
+from quorate.rehearsal.durations import short_duration
+from quorate.rehearsal.ports import RehearsalError
+
+DRILL = "registry-down"
+"""It lasts longer than the 15 minutes that the usual rules wait, and no node fails in it."""
+SITUATION = "a member is away for 18m"
+
+
+def firing_alerts(trial: Trial, groups: Sequence[Obj]) -> list[Alert]:
+    """Return the alerts that would reach a person, the first one first. Raises RehearsalError, also without promtool."""
+    drill = drill_named(DRILL)
+    assert drill is not None
+    numbered = [
+        {"name": str(number), "rules": [rule for rule in group.get("rules") or () if _is_replayed(rule)]}
+        for number, group in enumerate(groups)
+    ]
+    alerts = trial.simulator.alerts(trial.objects, trial.workload, drill, numbered)
+    return [alert for alert in alerts if alert.severity not in QUIET_SEVERITIES]
+
+
+def _is_replayed(rule: Obj) -> bool:
+    """The drill cordons a node. An alert about that says nothing about the workload."""
+    try:
+        return "record" in rule or not all(s.metric.startswith("kube_node_") for s in selectors(rule["expr"]))
+    except (IndexError, KeyError, TypeError, ValueError):  # Prometheus would not load it
+        return False
+
+
+def fires(alert: Alert) -> str:
+    return f"{alert.name} fires after {short_duration(alert.after)}"
+
+
+@dataclass(frozen=True, slots=True)
+class AlertReplay:
+    """A Play: the finding matters if none of these rules fires. `observed` is the proof if that cannot be played."""
+
+    groups: tuple[Obj, ...]
+    observed: AuditProof
+
+    def __call__(self, trial: Trial) -> AuditProof:
+        try:
+            if before := firing_alerts(trial, self.groups):
+                return AuditProof("refuted", f"{SITUATION}, and {fires(before[0])}", DRILL)
+            after = firing_alerts(trial, rule_groups(rules())["groups"])
+        except RehearsalError:
+            return self.observed
+        if not after:
+            return self.observed
+        return AuditProof(
+            "played", f"{SITUATION}, and no alert fires", DRILL, "no alert", fires(after[0]), fix_helps=True
+        )

@@ -1,0 +1,81 @@
+"""The claims of a workload's members, each with its volume, class and driver, as far as they exist and were read."""
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.checks._backup_tools import member_claims
+from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
+from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
+from quorate.nodes.csi.snapshotter import names as snapshots
+from quorate.objects.claims import default_class, has_class, storage_class_name
+
+
+@dataclass(frozen=True, slots=True)
+class MemberVolume:
+    """One claim. Objects are None if they do not exist or were not read.
+
+    request            the claim, else its template
+    class_name         "" if it has none; None if that is not known, as it gets the default class
+    snapshot_classes   the VolumeSnapshotClasses with the driver of its volume
+    """
+
+    name: str
+    request: Obj | None
+    claim: Obj | None
+    volume: Obj | None
+    class_name: str | None
+    storage_class: Obj | None
+    snapshot_classes: tuple[Obj, ...]
+
+    @property
+    def driver(self) -> str:
+        """The CSI driver of its volume; "" if it has none."""
+        return _driver(self.volume)
+
+    @property
+    def is_bound(self) -> bool:
+        return self.claim is not None and (self.claim.get("status") or {}).get("phase") == "Bound"
+
+    @property
+    def size(self) -> str:
+        """Its capacity, else its request; "" if neither is known."""
+        request = self.request or {}
+        sizes = (request.get("status") or {}).get("capacity") or (request.get("spec") or {}).get("resources", {}).get(
+            "requests"
+        )
+        return str((sizes or {}).get("storage") or "")
+
+    @property
+    def reclaim_policy(self) -> str:
+        """That of its volume, or of the class if it has no volume yet; "" if it is not known."""
+        if self.volume is not None:
+            return str(self.volume["spec"].get("persistentVolumeReclaimPolicy") or "Retain")
+        if self.is_bound or self.storage_class is None:
+            return ""
+        return str(self.storage_class.get("reclaimPolicy") or "Delete")
+
+
+def _driver(volume: Obj | None) -> str:
+    return str((((volume or {}).get("spec") or {}).get("csi") or {}).get("driver") or "")
+
+
+def member_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
+    """Return those of all workloads of its application."""
+    return [volume for peer in workload.peers for volume in own_volumes(peer)]
+
+
+def own_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
+    scope, found = workload.scope, []
+    templates = workload.obj["spec"].get("volumeClaimTemplates") or ()
+    for names in member_claims(workload):
+        for position, name in enumerate(names):
+            claim = scope.get(CLAIMS, name)
+            request = claim or (templates[position] if position < len(templates) else None)
+            volume = scope.get(VOLUMES, ((claim or {}).get("spec") or {}).get("volumeName") or "")
+            class_name = storage_class_name(request) if request and (has_class(request) or volume) else None
+            if class_name is None and request is not None and (default := default_class(scope.list(CLASSES))):
+                class_name = default["metadata"]["name"]
+            fitting = tuple(c for c in scope.list(snapshots.CLASSES) if volume and c.get("driver") == _driver(volume))
+            found.append(
+                MemberVolume(name, request, claim, volume, class_name, scope.get(CLASSES, class_name or ""), fitting)
+            )
+    return found
