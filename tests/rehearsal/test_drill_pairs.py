@@ -67,6 +67,16 @@ def test_five_members_survive_a_crash_during_a_drain(etcd: Etcd, rehearse: Any) 
     assert verdicts == ["degraded", "pass"]
 
 
+@pytest.mark.parametrize(("replicas", "policy", "waits"), [(3, None, False), (1, None, True), (1, "AlwaysAllow", False)])
+def test_a_budget_below_its_minimum_keeps_a_broken_member(
+    etcd: Etcd, rehearse: Any, replicas: int, policy: str | None, waits: bool
+) -> None:
+    etcd.spec["replicas"] = replicas
+    etcd.budget["spec"] |= {"minAvailable": None, "maxUnavailable": 1, "unhealthyPodEvictionPolicy": policy}
+    (outcome,) = rehearse(etcd, "drain-broken").outcomes
+    assert ("the drain still waits" in outcome.why) is waits and (outcome.recovery is None) is waits
+
+
 def test_a_day_of_chaos_depends_on_the_seed_only(etcd: Etcd, rehearse: Any) -> None:
     first, again, other = (rehearse(etcd, "chaos", seed=seed).outcomes[0] for seed in (1, 1, 2))
     assert first == again != other

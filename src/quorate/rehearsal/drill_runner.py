@@ -41,6 +41,7 @@ class DrillRunner:
     """Runs drills against the members of one application.
 
     drained_nodes, crashed_nodes   until they are uncordoned, or have power again
+    broken_pods                    uids of the pods that stay broken until they are replaced
     old_template                   the pod template before the last update
     updates                        how many there were
     last_node                      highest number of a node that was added
@@ -55,6 +56,7 @@ class DrillRunner:
         self.log = DrillLog()
         self.drained_nodes: list[str] = []
         self.crashed_nodes: list[str] = []
+        self.broken_pods: set[str] = set()
         self.old_template: Obj | None = None
         self.revision: str | None = None
         """The revision of the last update, until it is reverted."""
@@ -109,6 +111,9 @@ class DrillRunner:
             return ranked[: max(1, len(ranked) * int(member[:-1]) // 100)]
         if member == "follower":
             return ranked[1:2] or ranked
+        if member == "broken":
+            pods = self.member_pods()
+            return [name for name in ranked if pods[name]["metadata"]["uid"] in self.broken_pods]
         if member == "random":
             return [self.rng.choice(ranked)]
         return ranked if member == "all" else ranked[:1]
@@ -176,7 +181,8 @@ class DrillRunner:
         """Do nothing if the pod's containers have restarted meanwhile."""
         meta = pod["metadata"]
         now = self.world.reader.get("pods", meta["namespace"], meta["name"])
-        if now is not None and now["metadata"]["uid"] == meta["uid"] and _started(now) == _started(pod):
+        is_same = now is not None and now["metadata"]["uid"] == meta["uid"] and _started(now) == _started(pod)
+        if is_same and meta["uid"] not in self.broken_pods:
             self.annotate("pods", meta["name"], HUNG, value, meta["namespace"])
 
     # -- the StatefulSet or Deployment

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.times import parse_duration
 
-MEMBER_NAMES = ("leader", "follower", "random", "all")
+MEMBER_NAMES = ("leader", "follower", "random", "broken", "all")
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +56,7 @@ DURATION = ArgumentType(
     _is_duration,
 )
 MEMBERS = ArgumentType(
-    "members: leader, follower, random, all, a number such as 2, a share such as 50%, or a list of these",
+    "members: leader, follower, random, broken, all, a number such as 2, a share such as 50%, or a list of these",
     {"anyOf": [_MEMBER, {"type": "array", "items": _MEMBER, "minItems": 1}]},
     _are_members,
 )

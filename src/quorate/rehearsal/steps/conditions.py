@@ -47,6 +47,13 @@ def hang(run: "DrillRunner", of: Members = "leader") -> None:
         run.annotate_pod(name, HUNG, "true")
 
 
+def break_(run: "DrillRunner", of: Members = "follower") -> None:
+    """These members answer neither peers nor probes until their pods are replaced: a restart of the container does not help."""
+    for name in run.select(of):
+        run.broken_pods.add(run.member_pods()[name]["metadata"]["uid"])
+        run.annotate_pod(name, HUNG, "true")
+
+
 def go_on(run: "DrillRunner") -> None:
     """Members that hang go on where they stopped."""
     _end(run, HUNG)
@@ -71,5 +78,6 @@ def slow_start(run: "DrillRunner", takes: Time = "5m") -> None:
 
 def _end(run: "DrillRunner", annotation: str) -> None:
     for name, pod in run.member_pods().items():
-        if annotation in (pod["metadata"].get("annotations") or {}):
+        is_broken = annotation == HUNG and pod["metadata"]["uid"] in run.broken_pods
+        if annotation in (pod["metadata"].get("annotations") or {}) and not is_broken:
             run.annotate_pod(name, annotation, None)
