@@ -67,7 +67,9 @@ def test_five_members_survive_a_crash_during_a_drain(etcd: Etcd, rehearse: Any) 
     assert verdicts == ["degraded", "pass"]
 
 
-@pytest.mark.parametrize(("replicas", "policy", "waits"), [(3, None, False), (1, None, True), (1, "AlwaysAllow", False)])
+@pytest.mark.parametrize(
+    ("replicas", "policy", "waits"), [(3, None, False), (1, None, True), (1, "AlwaysAllow", False)]
+)
 def test_a_budget_below_its_minimum_keeps_a_broken_member(
     etcd: Etcd, rehearse: Any, replicas: int, policy: str | None, waits: bool
 ) -> None:

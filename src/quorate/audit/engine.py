@@ -17,6 +17,7 @@ from quorate.rehearsal.ports import Mapper
 from quorate.rehearsal.workload import REHEARSED
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
+NEEDS_MANIFESTS = "needs manifests"
 
 
 def _ignore_progress(message: str) -> None:
@@ -29,6 +30,7 @@ def audit(
 ) -> AuditResult:  # fmt: skip
     """Run the checks, and play what they find. `new_simulator` must be picklable."""
     skipped = {c.id: NEEDS_CLUSTER for c in checks if c.live and not given.is_live}
+    skipped |= {c.id: NEEDS_MANIFESTS for c in checks if c.only_manifests and given.is_live}
     checks = [c for c in checks if c.id not in skipped]
     scopes = scopes_of(given)
     suspicions: dict[str, Suspicion] = {}

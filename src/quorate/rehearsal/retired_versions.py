@@ -16,6 +16,47 @@ NOT_CONVERTED = frozenset(
 )
 """Kinds whose old objects mostly lack what the successor requires, such as structural schemas."""
 
+_REMOVED: dict[tuple[int, int], dict[str, str]] = {
+    (1, 16): {
+        "extensions/v1beta1": "DaemonSet Deployment NetworkPolicy PodSecurityPolicy ReplicaSet",
+        "apps/v1beta1": "ControllerRevision Deployment StatefulSet",
+        "apps/v1beta2": "ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet",
+    },
+    (1, 22): {
+        "admissionregistration.k8s.io/v1beta1": "MutatingWebhookConfiguration ValidatingWebhookConfiguration",
+        "apiextensions.k8s.io/v1beta1": "CustomResourceDefinition",
+        "apiregistration.k8s.io/v1beta1": "APIService",
+        "certificates.k8s.io/v1beta1": "CertificateSigningRequest",
+        "coordination.k8s.io/v1beta1": "Lease",
+        "extensions/v1beta1": "Ingress",
+        "networking.k8s.io/v1beta1": "Ingress IngressClass",
+        "rbac.authorization.k8s.io/v1beta1": "ClusterRole ClusterRoleBinding Role RoleBinding",
+        "scheduling.k8s.io/v1beta1": "PriorityClass",
+        "storage.k8s.io/v1beta1": "CSIDriver CSINode StorageClass VolumeAttachment",
+    },
+    (1, 25): {
+        "autoscaling/v2beta1": "HorizontalPodAutoscaler",
+        "batch/v1beta1": "CronJob",
+        "discovery.k8s.io/v1beta1": "EndpointSlice",
+        "events.k8s.io/v1beta1": "Event",
+        "node.k8s.io/v1beta1": "RuntimeClass",
+        "policy/v1beta1": "PodDisruptionBudget PodSecurityPolicy",
+    },
+    (1, 26): {
+        "autoscaling/v2beta2": "HorizontalPodAutoscaler",
+        "flowcontrol.apiserver.k8s.io/v1beta1": "FlowSchema PriorityLevelConfiguration",
+    },
+    (1, 27): {"storage.k8s.io/v1beta1": "CSIStorageCapacity"},
+    (1, 29): {"flowcontrol.apiserver.k8s.io/v1beta2": "FlowSchema PriorityLevelConfiguration"},
+    (1, 32): {"flowcontrol.apiserver.k8s.io/v1beta3": "FlowSchema PriorityLevelConfiguration"},
+}
+"""The first version of Kubernetes that does not serve them -> apiVersion -> kinds."""
+
+
+def removed_in(obj: Obj) -> tuple[int, int] | None:
+    """Return the first version of Kubernetes that refuses the object's apiVersion; None if it was not removed."""
+    return next((v for v, kinds in _REMOVED.items() if obj["kind"] in kinds.get(obj["apiVersion"], "").split()), None)
+
 
 def read_as_successors(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:
     """Return (the manifests, a warning for each retired version). Objects of versions that are served stay as they are."""
@@ -94,7 +135,26 @@ def _backend(backend: Any) -> Any:
     return {"service": {"name": backend["serviceName"], "port": {"number" if isinstance(port, int) else "name": port}}}
 
 
+def _autoscaler(obj: Obj) -> Obj:
+    """In autoscaling/v2beta1 the target of a resource was a field of the metric."""
+    if not obj["spec"].get("metrics"):
+        return obj
+    metrics = [
+        {**m, "resource": _resource_metric(m["resource"])} if "resource" in m else m for m in obj["spec"]["metrics"]
+    ]
+    return {**obj, "spec": {**obj["spec"], "metrics": metrics}}
+
+
+def _resource_metric(metric: Any) -> Any:
+    for old, type, new in (
+        ("targetAverageUtilization", "Utilization", "averageUtilization"), ("targetAverageValue", "AverageValue", "averageValue")
+    ):  # fmt: skip
+        if old in metric:
+            return {"name": metric["name"], "target": {"type": type, new: metric[old]}}
+    return metric
+
+
 _CHANGES: dict[str, Callable[[Obj], Obj]] = {
     **dict.fromkeys(("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"), _workload),
-    "PodDisruptionBudget": _budget, "Ingress": _ingress,
+    "PodDisruptionBudget": _budget, "Ingress": _ingress, "HorizontalPodAutoscaler": _autoscaler,
 }  # fmt: skip

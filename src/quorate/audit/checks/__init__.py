@@ -10,6 +10,7 @@
     SILENT     when it keeps silent
     NEEDS      resources without which it cannot tell anything about a cluster
     LIVE       True if manifests cannot show the mistake
+    MANIFESTS  True if only manifests can show it
     detect     (scope) -> findings, and what it could not tell
 
 `load()` finds the files; there is no other list. examples/audit/ID has what it finds, and what it must not.
@@ -39,6 +40,7 @@ class Check:
     needs: tuple[str, ...]
     live: bool
     detect: Callable[[Scope], Iterable[Finding | Undecided]]
+    only_manifests: bool = False
 
 
 @lru_cache(maxsize=1)
@@ -50,7 +52,7 @@ def load() -> tuple[Check, ...]:
     return tuple(
         Check(
             m.ID, m.TITLE, (m.__doc__ or "").strip(), m.SEVERITY, tuple(m.SOURCES), m.EVIDENCE, m.PROOF, m.FIX, m.SILENT,
-            tuple(m.NEEDS), getattr(m, "LIVE", False), m.detect,
+            tuple(m.NEEDS), getattr(m, "LIVE", False), m.detect, getattr(m, "MANIFESTS", False),
         )
         for m in modules
     )  # fmt: skip

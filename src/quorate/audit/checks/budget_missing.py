@@ -1,13 +1,17 @@
 """No PodDisruptionBudget selects the members, so the drains of a node upgrade may evict several of them at the same time."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.checks._budget_selectors import misdirected_budgets, selector_of, with_selector
+from quorate.audit.checks._budgets import is_covered, one_at_a_time
+from quorate.audit.checks._evictions import Drains, fewest_that_stop
 from quorate.audit.finding import Finding, Fix
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Comparison
-from quorate.audit.trial_objects import proposed_changes
-from quorate.rehearsal.fixes import budget
+from quorate.objects.selectors import matches
+from quorate.rehearsal.fixes.budget import API_VERSION
 from quorate.rehearsal.judged_as import who_must_serve
 
 ID = "budget-missing"
@@ -15,22 +19,73 @@ TITLE = "Nothing limits evictions of the members"
 SEVERITY = "error"
 SOURCES = ("b2", "r1")
 EVIDENCE = "the members, the budgets and their selectors"
-PROOF = "the drill node-drain"
-FIX = "a budget with maxUnavailable: 1"
-SILENT = "one member, also if replicas is absent; an operator makes the budget"
+PROOF = "the drill node-drain; a warning if it takes more than two nodes at once, or if the software holds no data; a note if a budget changes nothing for a group with data"
+FIX = "a budget with maxUnavailable: 1; if other sets of the application have one, that one for all"
+SILENT = "one member, also if replicas is absent; an operator makes the budget; caches; a misspelt budget (budget-selects-nothing)"
 NEEDS = (SETS, BUDGETS)
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
-    for workload in scope.applications:
-        application = workload.application
-        if application is None or application.replicas < 2 or workload.budgets or workload.operator:
+    misspelt = {peer.ref for _, workload in misdirected_budgets(scope) for peer in workload.peers}
+    for first in scope.applications:
+        application = first.application
+        if application is None or first.ref in misspelt or any(peer.operator for peer in first.peers):
             continue
-        changes = proposed_changes(budget.propose, workload)
-        if changes:
-            yield Finding(
-                ID, workload.ref, "spec.replicas", f"no PodDisruptionBudget covers its {application.replicas} members",
-                (f"no budget selects the labels of its pods; {who_must_serve(application)}",),
-                Comparison((("node-drain", "a drain of two nodes at once"),)),
-                Fix("add a PodDisruptionBudget that allows one eviction at a time", changes), workload.ref,
-            )  # fmt: skip
+        # A Deployment beside the sets, such as a gateway with the image of the server, has no share in their quorum.
+        peers = [p for p in first.peers if p.ref.kind == "StatefulSet"] or first.peers
+        uncovered = [p for p in peers if not is_covered(p)]
+        is_cache = application.software.without_it or application.recognised.cache_by
+        if not uncovered or sum(p.replicas for p in peers) < 2 or is_cache:
+            continue
+        fix = _widen(peers, uncovered) or _add(uncovered)
+        if fix is None:
+            continue
+        members, total = sum(p.replicas for p in uncovered), sum(p.replicas for p in peers)
+        which = f"its {total} members" if members == total else f"{members} of the {total} members of its application"
+        evidence = [f"no budget selects the labels of its pods; {who_must_serve(application)}"]
+        if application.holds_data and not application.has_volumes:
+            evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
+        yield Finding(
+            ID, uncovered[0].ref, "spec.replicas", f"no PodDisruptionBudget covers {which}",
+            tuple(evidence), Drains(fewest_that_stop(application)), fix, uncovered[0].ref, "error" if application.holds_data else "warning",
+            if_refuted="note" if application.holds_data and application.can_take_over else None,
+        )  # fmt: skip
+
+
+def _widen(peers: Sequence[AuditedWorkload], uncovered: Sequence[AuditedWorkload]) -> Fix | None:
+    """Let the one budget of the other sets count all members: a second one would allow a second eviction."""
+    budgets = list({id(b): b for peer in peers for b in peer.budgets}.values())
+    others = (w for w in uncovered[0].scope.workloads if w not in peers)
+    if len(budgets) != 1 or any(budgets[0] in w.budgets for w in others):
+        return None
+    common = selector_of(uncovered[0])
+    if not all(matches(common, peer.pod_labels) for peer in peers):
+        return None
+    new = with_selector(one_at_a_time(budgets[0]).new, common)
+    change = Change(budgets[0], new)
+    return Fix(
+        f"let PodDisruptionBudget {ObjectRef.of(new).name} select all members, and allow one eviction at a time",
+        (change,),
+    )
+
+
+def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
+    """Add a budget for each group of sets that one selector can cover, unless that is a single pod."""
+    scope, changes = uncovered[0].scope, list[Change]()
+    covered = [w for w in scope.workloads if w.budgets]
+    for workload in uncovered:
+        if workload in covered:
+            continue
+        candidates = (selector_of(workload), selector_of(workload, alone=True))
+        own = next((s for s in candidates if not any(matches(s, w.pod_labels) for w in covered)), None)
+        selected = [w for w in uncovered if matches(own, w.pod_labels)]
+        if sum(w.replicas for w in selected) < 2:
+            continue
+        covered += selected
+        name = workload.ref.name + ("-members" if scope.get(BUDGETS, workload.ref.name) is not None else "")
+        budget = {
+            "apiVersion": API_VERSION, "kind": "PodDisruptionBudget", "metadata": {"namespace": scope.namespace, "name": name},
+            "spec": {"maxUnavailable": 1, "selector": own},
+        }  # fmt: skip
+        changes.append(Change(None, budget))
+    return Fix("add a PodDisruptionBudget that allows one eviction at a time", tuple(changes)) if changes else None
