@@ -44,7 +44,7 @@ def latest(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:
     for manifest in manifests:
         obj = manifest.obj
         name = str(obj["metadata"].get("name") or manifest.source)  # generateName: each is an object of its own
-        namespace = identity_namespace(obj)
+        namespace = str(identity_namespace(obj))  # the API server reports a wrong type
         key = (obj["apiVersion"].rpartition("/")[0], obj["kind"], namespace, name)
         old = by_object.pop(key, None)
         is_same = old is not None and obj["metadata"].get("uid", "") == old.obj["metadata"].get("uid")

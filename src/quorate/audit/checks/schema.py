@@ -90,7 +90,9 @@ def _finding(server: BareServer, ref: ObjectRef, obj: Obj, refusal: StatusError,
     path, text = causes[0]
     new, corrections = corrected(obj)
     helps = bool(corrections) and _refusal(server, new) is None
-    fix = Fix(f"correct {path or 'the value'}, which the API server names in its answer")
+    fix = Fix(
+        f"correct {path or 'the value'}; kubectl explain {obj['kind'].lower()} --recursive shows the fields and their types"
+    )
     severity: Severity = "error"
     if helps:
         fix = Fix(f"write {'; '.join(corrections.values())}", (Change(obj, new),))
