@@ -1,5 +1,6 @@
 """The GitHub Action: its script runs as GitHub runs it, in a folder with a user's manifests."""
 
+import json
 import os
 import subprocess
 import sys
@@ -11,15 +12,15 @@ import yaml
 
 ROOT = Path(__file__).parents[2]
 ACTION = yaml.safe_load((ROOT / "action.yml").read_text())
-INSTALL, REHEARSE = ACTION["runs"]["steps"][1:]
+INSTALL, REHEARSE, AUDIT = ACTION["runs"]["steps"][1:]
 
 
 def test_every_input_reaches_a_step_as_a_variable() -> None:
     """Not as text in a script, where it could run commands."""
     for name in ACTION["inputs"]:
-        used = [step for step in (INSTALL, REHEARSE) if f"${{{{ inputs.{name} }}}}" in step["env"].values()]
-        assert len(used) == 1, name
-    assert not any("${{" in step["run"] for step in (INSTALL, REHEARSE))
+        used = [step for step in (INSTALL, REHEARSE, AUDIT) if f"${{{{ inputs.{name} }}}}" in step["env"].values()]
+        assert used, name
+    assert not any("${{" in step["run"] for step in (INSTALL, REHEARSE, AUDIT))
 
 
 @pytest.mark.parametrize(
@@ -33,10 +34,6 @@ def test_the_report_is_in_the_summary(tmp_path: Path, inputs: dict[str, str], co
         o for o in yaml.safe_load_all((ROOT / "examples/etcd.yaml").read_text()) if o["kind"] != "PodDisruptionBudget"
     ]
     (folder / "etcd.yaml").write_text(yaml.safe_dump_all(objects))
-    program = tmp_path / "quorate/bin/quorate"
-    program.parent.mkdir(parents=True)
-    program.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m quorate "$@"\n')
-    program.chmod(0o755)
     done = run(REHEARSE, {"paths": f"{folder}\n", **inputs}, tmp_path)
     assert done.returncode == code, done.stderr
     summary = (tmp_path / "summary.md").read_text()
@@ -46,7 +43,34 @@ def test_the_report_is_in_the_summary(tmp_path: Path, inputs: dict[str, str], co
         assert summary.startswith("## ❌ Rehearsal: fail") and "| node-drain | ❌ fail |" in summary
 
 
+def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_path: Path) -> None:
+    sarif, manifests = tmp_path / "my audit.sarif", tmp_path / "my etcd.yaml"
+    objects = list(yaml.safe_load_all((ROOT / "examples/audit/budget-missing/found.yaml").read_text()))
+    for obj in objects:
+        obj["metadata"]["annotations"] = {"audit.quorate.dev/ignore.spread-missing": "there is only one node"}
+    manifests.write_text(yaml.safe_dump_all(objects))
+    done = run(AUDIT, {"paths": f"{manifests}\n", "sarif-file": str(sarif)}, tmp_path)
+    assert done.returncode == 1 and "budget-missing" in done.stdout and "1 ignored" in done.stdout, done.stderr
+    assert "| ❌ error | budget-missing |" in (tmp_path / "summary.md").read_text()
+    assert (tmp_path / "output").read_text() == f"sarif-file={sarif}\n"
+    alerts = [result["ruleId"] for result in json.loads(sarif.read_text())["runs"][0]["results"]]
+    assert "budget-missing" in alerts and "spread-missing" not in alerts
+
+
+@pytest.mark.parametrize(
+    ("step", "inputs"), [(AUDIT, {"paths": "\n"}), (REHEARSE, {"command": "audits", "paths": "k8s"})]
+)
+def test_wrong_inputs_run_nothing(tmp_path: Path, step: dict[str, Any], inputs: dict[str, str]) -> None:
+    done = run(step, inputs, tmp_path)
+    assert done.returncode == 2 and not done.stderr.startswith("quorate")
+
+
 def run(step: dict[str, Any], inputs: dict[str, str], temporary: Path) -> subprocess.CompletedProcess[str]:
+    program = temporary / "quorate/bin/quorate"
+    program.parent.mkdir(parents=True)
+    program.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m quorate "$@"\n')
+    program.chmod(0o755)
+    program.with_name("python").symlink_to(sys.executable)
     values = {
         f"${{{{ inputs.{name} }}}}": inputs.get(name, i.get("default", "")) for name, i in ACTION["inputs"].items()
     }
@@ -56,6 +80,7 @@ def run(step: dict[str, Any], inputs: dict[str, str], temporary: Path) -> subpro
         **variables,
         "RUNNER_TEMP": str(temporary),
         "GITHUB_STEP_SUMMARY": str(temporary / "summary.md"),
+        "GITHUB_OUTPUT": str(temporary / "output"),
     }
     script = temporary / "script.sh"
     script.write_text(step["run"])

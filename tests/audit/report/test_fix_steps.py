@@ -1,0 +1,113 @@
+"""A fix is shown where it can be made, and its commands can be pasted."""
+
+import os
+import shutil
+import subprocess
+from textwrap import indent
+from typing import Any
+
+import pytest
+from tests.audit import auditing
+from tests.audit.results import budget, finding, result, stateful_set
+
+from quorate.audit.changes import Change, patched, patched_container
+from quorate.audit.finding import Fix
+from quorate.audit.report.commands import KubeconfigOptions, for_cluster, kubectl_command
+from quorate.audit.report.fix_steps import as_text
+from quorate.audit.report.owners import writers_of
+from quorate.audit.report.report import Report
+from quorate.contract.plan import Obj
+from quorate.testing import Cluster
+
+EU = KubeconfigOptions("eu")
+OPERATOR = {"apiVersion": "kafka.strimzi.io/v1", "kind": "Kafka", "name": "bus", "uid": "1", "controller": True}
+ARGO = {"annotations": {"argocd.argoproj.io/tracking-id": "db"}}
+
+
+def in_cluster(obj: Obj, patch: Obj, **fields: Any) -> str:
+    found = finding(place="", fix=Fix("change it", (patched(obj, patch),), **fields))
+    writers = writers_of([found], auditing.cluster([obj]))
+    return as_text(found, Report(result(found, kind="cluster"), writers=writers, kubeconfig=EU))
+
+
+@pytest.mark.skipif(shutil.which("kubectl") is None, reason="needs kubectl")
+def test_the_commands_work_as_they_are_printed(cluster: Cluster) -> None:
+    obj, script = stateful_set(namespace="default"), "echo 'it\\n' \"$HOME\"\n\ntrue\n"
+    cluster.apply([obj])
+    probe = {"readinessProbe": {"exec": {"command": ["sh", "-c", script]}}}
+    changes = (Change(None, budget(namespace="default")), patched_container(obj, "main", probe))
+    pasted = "\n".join(indent(kubectl_command(change, KubeconfigOptions()), "     ") for change in changes)
+    subprocess.run(["sh", "-ec", pasted], env={**os.environ, **cluster.env}, check=True, capture_output=True)
+    after = cluster.get("statefulset/db")
+    assert after is not None and cluster.get("poddisruptionbudget/db") is not None
+    (container,) = after["spec"]["template"]["spec"]["containers"]
+    assert container["image"] == "etcd:3" and container["readinessProbe"]["exec"]["command"][2] == script
+
+
+def test_a_command_names_namespace_and_context_and_says_that_it_restarts_pods() -> None:
+    assert in_cluster(stateful_set(), {"spec": {"replicas": 5}}).endswith(
+        """helps)\nkubectl --context eu patch statefulset/db -n prod -p '{"spec":{"replicas":5}}'"""
+    )
+    assert "restarts its pods" in in_cluster(stateful_set(), {"spec": {"template": {"spec": {"hostname": "a"}}}})
+
+
+def test_a_custom_resource_gets_a_merge_patch() -> None:
+    obj = {
+        "apiVersion": "velero.io/v1",
+        "kind": "Schedule",
+        "metadata": {"name": "daily"},
+        "spec": {"paused": True, "a": 1},
+    }
+    assert kubectl_command(patched(obj, {"spec": {"paused": None}}), KubeconfigOptions()) == (
+        """kubectl patch schedules.velero.io/daily --type=merge -p '{"spec":{"paused":null}}'"""
+    )
+
+
+@pytest.mark.parametrize(
+    ("metadata", "source"),
+    [
+        ({"ownerReferences": [OPERATOR]}, "kubectl --context eu edit kafka.kafka.strimzi.io/bus -n prod"),
+        ({"annotations": {"meta.helm.sh/release-name": "shop"}}, "helm --kube-context eu get values shop -n prod"),
+        (ARGO, "the repository that Argo CD applies"),
+    ],
+)
+def test_what_others_write_is_changed_at_its_source(metadata: Obj, source: str) -> None:
+    commands = ("kubectl scale statefulset/db -n prod --replicas 5",)
+    text = in_cluster(stateful_set(**metadata), {"spec": {"replicas": 5}}, commands=commands)
+    assert source in text and "spec: {replicas: 5}" in text and " patch " not in text and " scale " not in text
+
+
+def test_an_immutable_field_points_to_resize_if_that_can_change_it() -> None:
+    name = {"spec": {"serviceName": "members"}}
+    text = in_cluster(stateful_set(), name, immutable="spec.serviceName")
+    assert text.endswith("quorate resize statefulset/db -n prod --set serviceName=members --context eu")
+    assert "kubectl" not in text and "--committed" in in_cluster(
+        stateful_set(**ARGO), name, immutable="spec.serviceName"
+    )
+    assert "resize" not in in_cluster(stateful_set(ownerReferences=[OPERATOR]), name, immutable="spec.serviceName")
+    (template,) = stateful_set()["spec"]["volumeClaimTemplates"]
+    for spec, expected in (
+        ({"resources": {"requests": {"storage": "2Gi"}}}, "--storage data=2Gi"), ({"storageClassName": "a"}, "cannot change it"),
+    ):  # fmt: skip
+        patch = {"spec": {"volumeClaimTemplates": [{**template, "spec": template["spec"] | spec}]}}
+        assert expected in in_cluster(stateful_set(), patch, immutable="spec.volumeClaimTemplates[data]")
+
+
+@pytest.mark.parametrize("place", ["prod (kustomize):40", "<stdin>:40", "db/templates/set.yaml"])
+def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> None:
+    change = patched(stateful_set(), {"spec": {"replicas": 5}})
+    found = finding(place=place, fix=Fix("change it", (Change(change.old, change.new, place),)))
+    text = as_text(found, Report(result(found)))
+    assert "In statefulset/db" in text and "40" not in text
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("kubectl get pv a -o yaml | kubectl apply -f -", "kubectl --context eu get pv a -o yaml | kubectl --context eu apply -f -"),
+        ("quorate claims -n a  # then decide", "quorate claims -n a --context eu  # then decide"),
+        ("quorate rules | kubectl apply -f -", "quorate rules | kubectl --context eu apply -f -"),
+    ],
+)  # fmt: skip
+def test_commands_of_checks_get_the_context(command: str, expected: str) -> None:
+    assert for_cluster(command, EU) == expected

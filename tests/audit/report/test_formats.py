@@ -1,0 +1,128 @@
+"""Each format has the findings with their proofs, and never shows as a pass what could not be told."""
+
+from dataclasses import replace
+from pathlib import PurePosixPath
+from xml.etree.ElementTree import fromstring
+
+import pytest
+from tests.audit.results import CHECK, OTHER, finding, result
+
+from quorate.audit.finding import Fix, Severity, Undecided
+from quorate.audit.report.data import report_data
+from quorate.audit.report.junit import junit
+from quorate.audit.report.markdown import markdown
+from quorate.audit.report.page import html
+from quorate.audit.report.report import Report
+from quorate.audit.report.sarif import sarif
+from quorate.audit.report.terminal import terminal_text
+from quorate.audit.result import Ignored
+
+UNDECIDED = tuple(Undecided(OTHER, n, "nodes: forbidden", "kubectl auth can-i list nodes") for n in ("a", "b"))
+MIXED = result(
+    finding(), finding("logs", severity="warning"), undecided=UNDECIDED, baselined=(finding("old"),),
+    ignored=(Ignored(finding("cache"), "a cache", "c.yaml:3"),), gone=(finding("fixed").key,),
+)  # fmt: skip
+ROOT = PurePosixPath("/repository")
+
+
+def test_the_table() -> None:
+    assert terminal_text(Report(replace(MIXED, findings=(finding(),)), show_ignored=True), None).plain == (
+        """\
+Audit of k8s/
+
+#  SEVERITY  CHECK           OBJECT          WHAT IS WRONG, AND THE PROOF
+1  error     budget-missing  statefulset/db  no budget covers it; played: a drain stops writes for 32s
+
+How to fix it
+
+1. statefulset/db: add a budget (played: it helps)
+   Add to k8s/db.yaml:
+     apiVersion: policy/v1
+     kind: PodDisruptionBudget
+     metadata: {name: db, namespace: prod}
+     spec:
+       maxUnavailable: 1
+       selector:
+         matchLabels: {app: db}
+
+Could not tell
+- nodes: forbidden
+  spread-missing, for namespace a and namespace b
+    kubectl auth can-i list nodes
+
+Not counted
+- budget-missing, statefulset/cache in prod: no budget covers it; ignored: a cache (c.yaml:3)
+- budget-missing, statefulset/old in prod: no budget covers it; in the baseline
+- budget-missing, statefulset/fixed in prod: in the baseline, and no longer found
+
+1 error in 2 stateful workloads; 1 check could not tell; 1 ignored; 1 in the baseline; 1 of the baseline no longer found."""
+    )
+
+
+def test_many_findings_have_a_line_each_and_one_fix_for_each_check() -> None:
+    report = Report(result(*(finding(f"db-{i}", f"team-{i % 100}", check=(CHECK, OTHER)[i % 2]) for i in range(300))))
+    wide, narrow = (terminal_text(report, width).plain for width in (None, 80))
+    assert len(wide.splitlines()) < 340 and wide.count("149 more findings of this check") == 2
+    assert max(map(len, narrow.splitlines())) <= 80 and "statefulset/db-299 in team-99" in narrow
+    few = replace(report.result, findings=report.result.findings[:20])
+    assert terminal_text(Report(few, verbose=True), 80).plain.count("maxUnavailable") == 20
+
+
+def test_input_without_stateful_workloads_is_no_pass() -> None:
+    report = Report(result(workloads=()))
+    assert "No stateful workload" in terminal_text(report, 80).plain and "✅" not in markdown(report)
+    assert all(case.find("skipped") is not None for case in fromstring(junit(report)).iter("testcase"))
+
+
+@pytest.mark.parametrize(("fail_on", "failures", "errors"), [("error", 1, 2), ("warning", 2, 2), (None, 0, 0)])
+def test_junit_fails_only_what_fails_the_command(fail_on: Severity | None, failures: int, errors: int) -> None:
+    root = fromstring(junit(Report(MIXED, fail_on)))
+    assert (root.get("tests"), root.get("failures"), root.get("errors")) == ("6", str(failures), str(errors))
+    assert {case[0].tag for case in root.iterfind(f"*/testcase[@classname='{OTHER}']")} <= {"error", "skipped"}
+
+
+def test_a_file_that_was_not_read_is_a_pass_nowhere() -> None:
+    report = Report(result(unread=("k8s/db.yaml:3: not YAML",)))
+    assert report_data(report)["exitCode"] == 2 and "passed" not in report_data(report)["checks"].values()
+    assert [case[0].tag for case in fromstring(junit(report)).iter("testcase")] == ["error"]
+    assert not sarif(report, ROOT, ROOT)["runs"][0]["invocations"][0]["executionSuccessful"]
+    assert all("not YAML" in text for text in (markdown(report), html(report), terminal_text(report, 80).plain))
+
+
+def test_sarif_has_rules_fingerprints_and_suppressions() -> None:
+    (run,) = sarif(Report(MIXED), ROOT, ROOT)["runs"]
+    rules, results = run["tool"]["driver"]["rules"], run["results"]
+    assert all(rule[key]["text"] for rule in rules for key in ("shortDescription", "fullDescription", "help"))
+    assert [(rules[r["ruleIndex"]]["id"], r["level"]) for r in results[:2]] == [(CHECK, "error"), (CHECK, "warning")]
+    assert finding().key in results[0]["partialFingerprints"].values()
+    assert [[s["justification"] for s in r["suppressions"]] for r in results] == [
+        [],
+        [],
+        ["a cache"],
+        ["in the baseline"],
+    ]
+    assert "nodes: forbidden" in run["invocations"][0]["toolExecutionNotifications"][0]["message"]["text"]
+
+
+@pytest.mark.parametrize(
+    ("place", "uri", "line"),
+    [
+        ("../k8s/a b.yaml:12", "k8s/a%20b.yaml", 12), ("prod (kustomize):40", "apps/prod/kustomization.yaml", 1),
+        ("db/templates/set.yaml", "apps/db/templates/set.yaml", 1), ("<stdin>:7", "prod/StatefulSet/db", 1),
+        ("", "prod/StatefulSet/db", 1),
+    ],
+)  # fmt: skip
+def test_each_result_of_sarif_has_a_place_in_the_repository(place: str, uri: str, line: int) -> None:
+    (found,) = sarif(Report(result(finding(place=place))), ROOT / "apps", ROOT)["runs"][0]["results"]
+    assert found["locations"][0]["physicalLocation"] == {
+        "artifactLocation": {"uri": uri},
+        "region": {"startLine": line},
+    }
+
+
+def test_text_of_manifests_becomes_no_markup() -> None:
+    text = "<img src=x>|\x1b[2J @team"
+    report = Report(result(finding(text, message=text, fix=Fix(text, commands=("```",), caveat=text)), source=text))
+    assert "<img" not in html(report) and "http" not in html(report).replace("http-equiv", "")
+    assert "<img" not in markdown(report) and "@team" not in markdown(report) and "````sh" in markdown(report)
+    assert "\x1b" not in terminal_text(report, 80).plain and fromstring(junit(report)).get("failures") == "1"

@@ -1,0 +1,49 @@
+"""Findings and results that are made by hand, so that nothing has to be played."""
+
+from dataclasses import replace
+from typing import Any
+
+from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.result import AuditResult
+from quorate.contract.plan import Obj
+
+CHECK, OTHER = "budget-missing", "spread-missing"
+PLAYED = AuditProof("played", "a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)
+
+
+def stateful_set(name: str = "db", namespace: str = "prod", **metadata: Any) -> Obj:
+    template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [{"name": "main", "image": "etcd:3"}]}}
+    claim = {
+        "metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+    }  # fmt: skip
+    return {
+        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": namespace, **metadata},
+        "spec": {
+            "serviceName": name, "replicas": 3, "selector": {"matchLabels": {"app": name}}, "template": template,
+            "volumeClaimTemplates": [claim],
+        },
+    }  # fmt: skip
+
+
+def budget(name: str = "db", namespace: str = "prod") -> Obj:
+    return {
+        "apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name, "namespace": namespace},
+        "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": name}}},
+    }  # fmt: skip
+
+
+def finding(name: str = "db", namespace: str = "prod", place: str = "k8s/db.yaml:12", **fields: Any) -> Finding:
+    ref, fix = (
+        ObjectRef("StatefulSet", namespace, name),
+        Fix("add a budget", (Change(None, budget(name, namespace), place),)),
+    )
+    whole = Finding(
+        CHECK, ref, "spec.replicas", "no budget covers it", ("2 of 3 must serve",), PLAYED, fix, ref, place=place
+    )
+    return replace(whole, **fields)
+
+
+def result(*findings: Finding, **fields: Any) -> AuditResult:
+    workloads = tuple(dict.fromkeys(f.workload or f.object for f in findings or (finding(),)))
+    return replace(AuditResult("manifests", "k8s/", findings, checks=(CHECK, OTHER), workloads=workloads), **fields)

@@ -1,0 +1,144 @@
+"""quorate audit as people run it: exit codes, one clear line for bad input, its files, and the pre-commit hook."""
+
+import json
+import shlex
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+import yaml
+from tests.audit.results import CHECK, budget, stateful_set
+
+from quorate.audit import engine
+from quorate.audit.finding import AuditProof
+from quorate.cli.main import main
+from quorate.contract.plan import Obj
+from quorate.edge.changed_files import ChangedFiles
+
+Audit = Callable[[str], tuple[object, str, str]]
+ROOT = Path(__file__).parents[2]
+TEMPLATE = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: {{ .Release.Name }}\n"
+
+
+def write(file: str, *content: Obj | str) -> None:
+    Path(file).parent.mkdir(parents=True, exist_ok=True)
+    Path(file).write_text("---\n".join(c if isinstance(c, str) else yaml.safe_dump(c) for c in content))
+
+
+@pytest.fixture
+def audit(tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Audit:
+    """audit(arguments) -> (exit code, stdout, stderr), in a repository with k8s/db.yaml. The tests of the checks play proofs."""
+    monkeypatch.chdir(tmp_path)
+    for name in ("COLUMNS", "FORCE_COLOR"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setattr(
+        engine, "play_all", lambda found, *_: {s.finding.key: AuditProof("played", "harm") for s in found}
+    )
+    Path(".git").mkdir()
+    write("k8s/db.yaml", stateful_set())
+
+    def call(arguments: str) -> tuple[object, str, str]:
+        with pytest.raises(SystemExit) as end:
+            main(["audit", "--check", CHECK, *shlex.split(arguments)])
+        return end.value.code, *capsys.readouterr()
+
+    return call
+
+
+def test_exit_codes_and_reports(audit: Audit) -> None:
+    code, out, _ = audit("k8s --report a.html --report a.xml --report a.md --fail-on W")
+    assert code == 1 and "\x1b" not in out and out.endswith("1 error in 1 stateful workload.\n")
+    assert all(CHECK in Path(f"a.{suffix}").read_text() for suffix in ("html", "xml", "md"))
+    code, out, _ = audit("k8s --fail-on never -o yaml")
+    assert code == 0 and yaml.safe_load(out)["findings"][0]["place"] == "k8s/db.yaml:1"
+
+
+@pytest.mark.parametrize(
+    ("arguments", "error"),
+    [
+        ("k8s --skip budget-mising", "did you mean budget-missing"), (f"k8s --skip {CHECK}", "no check to run"),
+        ("k8s -o pdf", "no such output format"), ("k8s --fail-on fail", "choose error"), ("k8s -A", "-A is for a cluster"),
+        ("-f db.yaml", "quorate audit db.yaml"), ("k8s --kubernetes-version new", "like 1.36"), ("--changed", "changed files"),
+        ("k8s --report k8s/db.yaml", "must end in"), ("k8s --config none.yaml", "No such file"),
+        ("k8s --baseline none.json", "--write-baseline none.json"), ("k8s --write-baseline k8s/db.yaml", "not overwritten"),
+        ("k8s --write-baseline none/known.json", "cannot write the baseline"),
+    ],
+)  # fmt: skip
+def test_a_wrong_command_line_is_one_line(audit: Audit, arguments: str, error: str) -> None:
+    code, out, err = audit(arguments)
+    assert (code, out, err.count("\n")) == (2, "", 1) and error in err
+
+
+@pytest.mark.parametrize("text", ["kind: [", TEMPLATE, "kind: StatefulSet\nspec: {}", "apiVersion: apps/v1\nspec: {}"])
+def test_a_broken_file_in_a_folder_is_no_pass(audit: Audit, text: str) -> None:
+    write("k8s/budget.yaml", budget())
+    write("k8s/values.yaml", "kind: StatefulSet\nreplicas: 3")
+    assert audit("k8s")[0] == 0
+    write("k8s/other.yaml", text)
+    code, _, err = audit("k8s")
+    assert code == 2 and "k8s/other.yaml:" in err and "rehearse" not in err
+
+
+def test_input_without_objects_is_no_pass(audit: Audit) -> None:
+    write("empty.yaml", "")
+    assert audit("empty.yaml") == (2, "", "quorate: no Kubernetes object in empty.yaml\n")
+
+
+def test_the_checks_are_listed_and_explained(audit: Audit) -> None:
+    assert CHECK in audit("--list")[1] and "node-drain" in audit(f"--explain {CHECK}")[1]
+
+
+def test_the_configuration_is_found_up_to_the_root_of_the_repository(
+    audit: Audit, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    write(".quorate.yaml", {"audit": {"ignore": [{"name": "db", "reason": "a cache"}]}})
+    monkeypatch.chdir("k8s")
+    code, out, _ = audit(". --show-ignored")
+    assert code == 0 and "ignored: a cache (../.quorate.yaml:3)" in out
+    Path(".git").mkdir()
+    assert audit(".")[0] == 1
+
+
+def test_a_baseline_survives_a_move(audit: Audit) -> None:
+    assert audit("k8s --write-baseline known.json")[0] == 0
+    Path("k8s/db.yaml").unlink()
+    write("k8s/all.yaml", stateful_set("new"), stateful_set())
+    code, out, _ = audit("k8s --baseline known.json -o json")
+    assert code == 1 and [f["object"]["name"] for f in json.loads(out)["findings"]] == ["new"]
+
+
+def test_the_hook_finds_a_budget_elsewhere_and_reports_only_near_the_change(audit: Audit) -> None:
+    (hook,) = yaml.safe_load((ROOT / ".pre-commit-hooks.yaml").read_text())
+    changed = hook["entry"].removeprefix("quorate audit ")
+    write("other/logs.yaml", stateful_set("logs"))
+    write("other/template.yaml", TEMPLATE)
+    write("ci.yaml", "jobs: {{ not yaml")
+    assert audit(f"{changed} k8s/db.yaml")[0] == 1
+    write("budgets/db.yaml", budget())
+    code, _, err = audit(f"{changed} k8s/db.yaml ci.yaml")
+    assert code == 0 and "left out: other/template.yaml" in err
+    assert audit(f"{changed} ci.yaml")[0] == 0
+    code, out, _ = audit(f"{changed} k8s/db.yaml other/template.yaml")
+    assert code == 2 and "Could not tell" in out
+
+
+def test_the_hook_keeps_environments_apart(audit: Audit) -> None:
+    write("k8s/budget.yaml", budget())
+    write("dev/db.yaml", stateful_set())
+    code, out, _ = audit("--changed dev/db.yaml k8s/db.yaml -o json")
+    assert code == 1 and [f["place"] for f in json.loads(out)["findings"]] == ["dev/db.yaml:1"]
+
+
+@pytest.mark.usefixtures("audit")
+def test_a_changed_file_leads_to_its_overlays_and_its_chart(monkeypatch: pytest.MonkeyPatch) -> None:
+    write("k8s/kustomization.yaml", {"resources": ["db.yaml"]})
+    for overlay in ("dev", "prod"):
+        write(f"{overlay}/kustomization.yaml", {"resources": ["../k8s"]})
+    for file in ("db/Chart.yaml", "db/values-prod.yaml", "plain/Chart.yaml"):
+        write(file, "name: db")
+    write("db/templates/set.yaml", TEMPLATE)
+    monkeypatch.setenv("PATH", "")  # the errors tell what would have been built
+    changed = ChangedFiles(Path.cwd())
+    assert not list(changed.units(["k8s/db.yaml", "db/templates/set.yaml", "db/values-prod.yaml", "plain/Chart.yaml"]))
+    assert [why.partition(":")[0] for why in changed.unread] == ["dev", "prod", "db", "db"]
+    assert "-f db/values-prod.yaml" in changed.unread[-1]
