@@ -121,6 +121,7 @@ class Software:
     needed: Needed = "majority"
     needed_setting: str = ""
     votes: Needed | Literal["elsewhere"] = "majority"
+    all_vote: bool = False
     watched: bool = False
     stops_without_votes: Wait | None = None
     copies: str = ""

@@ -72,7 +72,7 @@ class DomainLoss:
     drill: Drill | str
     situation: str
     rule: tuple[Change, ...]
-    harmless: str
+    harmless: str = ""
     setup: tuple[Change, ...] = ()
 
     def __call__(self, trial: Trial) -> AuditProof:
@@ -80,7 +80,7 @@ class DomainLoss:
         setup = (*self.setup, *_without_large_requests([o for o in objects if is_rehearsed(o)]))
         proof = Comparison(((self.drill, self.situation),), setup)(replace(trial, changes=self.rule))
         if proof.kind == "refuted":
-            return replace(proof, text=self.harmless)
+            return replace(proof, text=self.harmless or proof.text)
         text = f"{proof.text} and leaves no copy to promote" if "no copy" in proof.before else proof.text
         return replace(proof, text=text, fix_helps=proof.fix_helps and bool(trial.changes))
 

@@ -11,7 +11,7 @@ from quorate.contract.plan import Obj
 from quorate.objects.selectors import matches
 from quorate.rehearsal.fixes._members import pod_labels
 
-SIMILAR = 0.8
+SIMILAR = 0.75
 """From this ratio of difflib on, one word is taken for a misspelling of the other."""
 
 

@@ -4,9 +4,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.checks._spread_rules import CONSTRAINTS, MemberGroup, labels_of_pods
-from quorate.audit.resources import CLAIMS, NODES, VOLUMES
+from quorate.audit.changes import Change, ObjectRef, with_changes
+from quorate.audit.checks._spread_rules import CONSTRAINTS, MemberGroup, elsewhere, labels_of_pods
+from quorate.audit.finding import Fix
+from quorate.audit.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.diagnosis.placement import matches_affinity, matches_selector
@@ -85,13 +86,25 @@ def are_volumes_known(scope: Scope, pods: Sequence[Obj]) -> bool:
 
 def are_apart_by_volumes(group: MemberGroup, key: str) -> bool:
     """Whether the volumes of the members keep each of them in a domain of its own."""
+    domains = list(_domains_with_data(group, key).values())
+    return bool(domains) and sum(map(len, domains)) == len(set().union(*domains))
+
+
+def bound_domains(group: MemberGroup, key: str) -> dict[str, str] | None:
+    """Return member -> domain if the volumes tie each member to one; else None."""
+    domains = _domains_with_data(group, key)
+    is_bound = domains and all(len(own) == 1 for own in domains.values())
+    return {member: min(own) for member, own in domains.items()} if is_bound else None
+
+
+def _domains_with_data(group: MemberGroup, key: str) -> dict[str, set[str]]:
+    """Return member -> the domains in which it finds its data; empty unless that is known of all members."""
     scope, pods = group.first.scope, [p for w in group.workloads for p in running_pods(w)]
     if not has_nodes(scope) or len(pods) < group.size or not are_volumes_known(scope, pods):
-        return False
+        return {}
     domain = {n["metadata"]["name"]: label_of(n, key) for n in scope.list(NODES)}
-    limits = [nodes_with_data(scope, p) for p in pods]
-    domains = [{domain.get(name, "") for name in (domain if names is None else names)} for names in limits]
-    return sum(map(len, domains)) == len(set().union(*domains))
+    limits = {p["metadata"]["name"]: nodes_with_data(scope, p) for p in pods}
+    return {pod: {domain.get(n, "") for n in (domain if names is None else names)} for pod, names in limits.items()}
 
 
 def rolled_out(workloads: Sequence[AuditedWorkload], changes: Sequence[Change]) -> Placement | str:
@@ -99,17 +112,35 @@ def rolled_out(workloads: Sequence[AuditedWorkload], changes: Sequence[Change]) 
 
     The scheduler's own filters and scores decide, with the nodes, pods and volumes as they were read.
     """
-    scope, new = workloads[0].scope, {ObjectRef.of(c.new): c.new for c in changes}
+    scope, new = workloads[0].scope, {ObjectRef.of(o): o for o in with_changes([w.obj for w in workloads], changes)}
     placement = {}
     with _scratch_cluster(scope) as cluster:
         for workload in workloads:
-            template = new.get(workload.ref, workload.obj)["spec"]["template"]
+            template = new[workload.ref]["spec"]["template"]
             for name, old in _in_update_order(workload):
                 node = cluster.replace(old, _successor(workload, template, name, old), _surges(workload))
                 if node is None:
                     return name
                 placement[name] = node
     return placement
+
+
+def schedulable_fix(group: MemberGroup, key: str, fix: Fix) -> Fix:
+    """Return the fix if every member finds a node with its changes; else what has to be done first, without the changes."""
+    scope, pods = group.first.scope, [p for w in group.workloads for p in running_pods(w)]
+    is_known = has_nodes(scope) and scope.was_read(PODS)
+    pending = rolled_out(group.workloads, fix.changes) if is_known else ""
+    if not isinstance(pending, str):
+        return fix
+    if not is_known or not are_volumes_known(scope, pods):
+        unread = "volumes" if is_known else "pods" if has_nodes(scope) else "nodes"
+        return Fix(
+            fix.title, caveat=f"the {unread} were not read: first see that the members and their volumes can move apart"
+        )
+    return Fix(
+        f"make a place for {pending} {elsewhere(key)}, then {fix.title}",
+        caveat=f"with the rule {pending} would stay Pending now: no node that it allows has room and can use the member's volume",
+    )
 
 
 def other_node(workload: AuditedWorkload, pod: Obj, excluded: set[str]) -> Obj | None:

@@ -75,6 +75,10 @@ def domain_word(key: str) -> str:
     return "node" if key == HOSTNAME else "zone" if is_zone(key) else f"{key} domain"
 
 
+def elsewhere(key: str) -> str:
+    return f"{'on' if key == HOSTNAME else 'in'} another {domain_word(key)}"
+
+
 def rules_of(pod_spec: Obj) -> list[SpreadRule]:
     terms = (pod_spec.get("affinity") or {}).get("podAntiAffinity") or {}
     constraints = pod_spec.get(CONSTRAINTS) or ()
@@ -119,6 +123,20 @@ class MemberGroup:
         return f"its {self.size} members{f' (with {others})' if others else ''}"
 
     @property
+    def all_word(self) -> str:
+        return "both" if self.size == 2 else "all"
+
+    @property
+    def members(self) -> list[str]:
+        titles = {w.title for w in self.workloads}
+        return [m.name for m in self.application.members if m.workload.title in titles]
+
+    @property
+    def are_interchangeable(self) -> bool:
+        """Whether the members hold no data and do not know each other."""
+        return self.application.rules.leadership == "separate" and not self.application.holds_data
+
+    @property
     def rules(self) -> list[SpreadRule]:
         """The rules that select members."""
         return [r for w in self.workloads for r in rules_of(w.pod_spec) if any(map(r.selects, self.workloads))]
@@ -155,6 +173,22 @@ def _with_terms(workload: AuditedWorkload, terms: Iterable[Obj]) -> Change:
     present = [r.term for r in rules_of(workload.pod_spec) if r.is_required and not r.is_constraint]
     required = [*present, *(t for t in terms if t not in present)]
     return patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: required}}})
+
+
+def with_replaced_term(workload: AuditedWorkload, rule: SpreadRule, term: Obj) -> Change:
+    if rule.is_constraint:
+        constraints = [term if c == rule.term else c for c in workload.pod_spec[CONSTRAINTS]]
+        return patched_pod_spec(workload.obj, {CONSTRAINTS: constraints})
+    terms = workload.pod_spec["affinity"]["podAntiAffinity"]
+    if rule.is_required:
+        new = {REQUIRED: [term if t == rule.term else t for t in terms[REQUIRED]]}
+    else:
+        new = {
+            PREFERRED: [
+                {**t, "podAffinityTerm": term} if t.get("podAffinityTerm") == rule.term else t for t in terms[PREFERRED]
+            ]
+        }
+    return patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": new}})
 
 
 def constraint_patch(pod_spec: Obj, key: str, selector: Obj, max_skew: int) -> Obj:

@@ -16,7 +16,7 @@ from quorate.audit.checks._live_nodes import (
     domains_of,
     has_nodes,
     rolled_out,
-    running_pods,
+    schedulable_fix,
     usable_nodes,
 )
 from quorate.audit.checks._spread_rules import (
@@ -30,7 +30,7 @@ from quorate.audit.checks._spread_rules import (
     member_groups,
 )
 from quorate.audit.finding import Finding, Fix, Severity
-from quorate.audit.resources import CLAIMS, NODES, SETS
+from quorate.audit.resources import CLAIMS, NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.objects.node_labels import HOSTNAME, ZONE
 from quorate.rehearsal.judged_as import who_must_serve
@@ -62,7 +62,7 @@ def may_share_a_node(group: MemberGroup) -> bool:
     strict = [r for r in rules if r.is_required and (not r.is_constraint or (r.key, r.max_skew) == (HOSTNAME, 1))]
     if group.is_covered_by(strict) or any(map(_is_tied_to_a_node, group.workloads)) or _has_host_port(group):
         return False
-    if rules and _are_interchangeable(group):
+    if rules and group.are_interchangeable:
         return False
     if not has_nodes(scope):
         return True
@@ -77,10 +77,6 @@ def _effective_rules(group: MemberGroup) -> list[SpreadRule]:
     """Anti-affinity over a label that no node has keeps no pod from any node."""
     scope = group.first.scope
     return [r for r in group.rules if r.is_constraint or not has_nodes(scope) or domains_of(scope.list(NODES), r.key)]
-
-
-def _are_interchangeable(group: MemberGroup) -> bool:
-    return group.application.rules.leadership == "separate" and not group.application.holds_data
 
 
 def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
@@ -113,7 +109,7 @@ def _finding(group: MemberGroup) -> Finding:
     application, rules = group.application, _effective_rules(group)
     is_required = any(r.is_required for r in rules)
     message = f"nothing keeps {group.text} on different nodes"
-    severity: Severity = "warning" if _are_interchangeable(group) or application.has_copies_to_promote else "error"
+    severity: Severity = "warning" if group.are_interchangeable or application.has_copies_to_promote else "error"
     if is_required:
         message = f"its rules let some of {group.text} share a node"
     elif rules:
@@ -123,7 +119,7 @@ def _finding(group: MemberGroup) -> Finding:
     evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule selects its own pods"]
     evidence += [f"no node has the label {r.key} of its {r.kind}" for r in group.rules if r not in rules]
     rule, fix = _fix(group)
-    how_many = "several" if is_required else "both" if group.size == 2 else "all"
+    how_many = "several" if is_required else group.all_word
     harmless = "with one copy of the data, the loss of any member stops writes to part of it"
     return Finding(
         ID, group.first.ref, f"spec.template.spec.{ANTI_AFFINITY}", message, (*evidence, who_must_serve(application)),
@@ -152,40 +148,24 @@ def _as_in_one_zone(group: MemberGroup) -> tuple[Change, ...]:
 def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
     """Return (the rule to play, the fix). For a cluster the fix has the rule only if each member finds a node with it."""
     scope, rule = group.first.scope, group.with_anti_affinity(HOSTNAME)
-    needed = group.size + (group.first.ref.kind == "Deployment")
-    zones = (
-        ""
-        if any(r.is_required and r.key != HOSTNAME for r in group.rules)
-        else ". With several zones, spread over them too"
-    )
+    needed = group.size + (group.first.ref.kind == "Deployment")  # its rollout starts a further pod
+    is_open = not group.are_interchangeable and not any(r.is_required and r.key != HOSTNAME for r in group.rules)
+    may_have_zones = not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1
+    zones = ". With several zones, spread over them too" if is_open and may_have_zones else ""
     if not scope.is_live:
-        volumes = ", or if its volume is bound to another member's node" if group.application.has_volumes else ""
-        return rule, Fix(
-            TITLE_OF_FIX, rule, caveat=f"a member stays Pending with fewer than {needed} nodes{volumes}{zones}"
+        volumes = (
+            ", or if its volume is already bound to another's node or zone" if group.application.has_volumes else ""
         )
-    costs = (
-        f"the members restart one by one; from then on one stays Pending while fewer than {needed} nodes can take them"
-    )
-    if not has_nodes(scope):
-        if len({p["spec"]["nodeName"] for w in group.workloads for p in running_pods(w)}) >= needed:
-            return rule, Fix(TITLE_OF_FIX, rule, caveat=costs)
-        return rule, Fix(
-            TITLE_OF_FIX,
-            caveat=f"the nodes were not read: first see that {needed} of them can take a member and its volume",
-        )
-    pending = rolled_out(group.workloads, rule)
-    if not isinstance(pending, str):
-        return rule, Fix(
-            TITLE_OF_FIX, rule, caveat=costs + (zones if len(domains_of(scope.list(NODES), ZONE)) > 1 else "")
-        )
+        caveat = f"a member stays Pending with fewer than {needed} nodes{volumes}{zones}"
+        return rule, Fix(TITLE_OF_FIX, rule, caveat=caveat)
     nodes = len(usable_nodes(scope, group.first.pod_spec))
-    if nodes >= needed:
-        caveat = f"with the rule {pending} would stay Pending now: no node without a member has room for it and can use its volume"
-        return rule, Fix(f"give {pending} a node of its own, then {TITLE_OF_FIX}", caveat=caveat)
-    if (constraint := _even_spread(group, nodes)) is not None:
-        caveat = f"{nodes} nodes cannot give each member its own. The members restart one by one; one may wait while a node is away"
+    if not has_nodes(scope) or nodes >= needed:
+        caveat = f"the members restart one by one; from then on one stays Pending while fewer than {needed} nodes can take them"
+        return rule, schedulable_fix(group, HOSTNAME, Fix(TITLE_OF_FIX, rule, caveat=caveat + zones))
+    if scope.was_read(PODS) and (constraint := _even_spread(group, nodes)) is not None:
+        caveat = f"{nodes} nodes are too few for anti-affinity. The members restart one by one; one may wait while a node is away"
         return constraint, Fix("add a spread constraint per node", constraint, caveat=caveat)
-    caveat = f"{nodes} nodes can take its pods: with the rule {pending} would stay Pending"
+    caveat = f"only {nodes} nodes can take its pods: with the rule a member would stay Pending"
     return rule, Fix(f"provide {needed} nodes, then {TITLE_OF_FIX}", caveat=caveat)
 
 

@@ -1,6 +1,7 @@
 name: Galera
 rank: 20
 leadership: shared
+all-vote: true
 recognise:
 - image: [galera, percona-xtradb-cluster, pxc]
 - image: [mysql, mariadb]

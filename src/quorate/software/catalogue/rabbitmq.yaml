@@ -1,5 +1,6 @@
 name: RabbitMQ
 leadership: shared
+all-vote: true
 recognise:
 - image: rabbitmq
 - text: ^RABBITMQ_(?:ERLANG_COOKIE|NODENAME|USE_LONGNAME)=|^\s*cluster_formation\.peer_discovery_backend

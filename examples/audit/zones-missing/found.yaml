@@ -1,0 +1,23 @@
+# A nodeSelector ties all three members to one zone.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: etcd}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: etcd}}
+  template:
+    metadata: {labels: {app: etcd}}
+    spec:
+      nodeSelector: {topology.kubernetes.io/zone: eu-west-1a}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector: {matchLabels: {app: etcd}}
+      containers:
+      - name: etcd
+        image: registry.k8s.io/etcd:3.6.6-0
+        readinessProbe: {httpGet: {path: /readyz, port: 2379}}
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
