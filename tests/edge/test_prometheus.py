@@ -13,6 +13,7 @@ from threading import Thread
 import pytest
 from tests.programs import program
 
+from quorate.audit.volume_stats import stats_queries
 from quorate.edge.alerts import InputError
 from quorate.edge.prometheus import Prometheus
 from quorate.kernel.clock import SECOND
@@ -138,3 +139,9 @@ def test_errors_say_what_to_do(tmp_path: Path) -> None:
     assert "refused; the diagnosis goes on" in remark
     with pytest.raises(InputError, match="write the address with http://"):
         Prometheus("prometheus:9090", {})
+
+
+def test_the_queries_for_the_statistics_of_volumes_are_accepted(server: tuple[str, int]) -> None:
+    found = {field: Prometheus(server[0], {}).vector(query) for field, query in stats_queries("shop").items()}
+    assert [series["value"][1] for series in found["used"] + found["capacity"]] == ["98", "100"]
+    assert not found["growth"], "there are no values of a day ago"

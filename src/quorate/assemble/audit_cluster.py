@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from contextlib import suppress
 
+from quorate.assemble.audit_volume_stats import with_stats_of_kubelets
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.reading import LISTINGS, Listing, needs_version
 from quorate.audit.resources import SETS, is_namespaced
@@ -43,7 +44,9 @@ def input_of_cluster(
         reader.objects, time_of_cluster(cluster.now, reader.latest), source=cluster.source, read=frozenset(reader.listed),
         unread=reader.unread,
     )  # fmt: skip
-    return AuditInput("cluster", cluster.source, evidence, (namespace,) if namespace else None, version=version)
+    given = AuditInput("cluster", cluster.source, evidence, (namespace,) if namespace else None, version=version)
+    on_progress("reading how full the volumes are")
+    return with_stats_of_kubelets(given, cluster)
 
 
 class _Reader:

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from quorate.assemble.audit_volume_stats import with_stats_of_prometheus
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.monitoring import Monitoring
 from quorate.edge.alertmanager import Alertmanager
@@ -10,7 +11,10 @@ from quorate.edge.prometheus import Prometheus
 
 
 def with_monitoring(given: AuditInput, prometheus: str | None, alertmanager: str | None) -> AuditInput:
-    """Ask the servers with these addresses, a request each. Raises InputError for a wrong address or login."""
+    """Ask the servers with these addresses; for a cluster also how full its volumes are.
+
+    Raises InputError for a wrong address or login.
+    """
     monitoring = Monitoring()
     try:
         monitoring = replace(monitoring, groups=Prometheus(prometheus).rule_groups() if prometheus else None)
@@ -22,4 +26,6 @@ def with_monitoring(given: AuditInput, prometheus: str | None, alertmanager: str
         )
     except NoResponseError as error:
         monitoring = replace(monitoring, routes_error=str(error))
+    if prometheus and given.kind == "cluster":
+        given = with_stats_of_prometheus(given, prometheus)
     return replace(given, monitoring=monitoring)

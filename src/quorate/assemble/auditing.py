@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from quorate.assemble.audit_cluster import input_of_cluster as input_of_cluster
+from quorate.assemble.audit_volume_stats import with_stats_of_dump
 from quorate.assemble.dump_evidence import read_repaired
 from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.audit_input import AuditInput, input_of_manifests
@@ -32,11 +33,13 @@ def input_of_documents(
 
 def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = "") -> AuditInput:
     """`namespace` "": all. Raises DumpError."""
-    evidence = read_repaired(DumpFiles(paths))
+    files = DumpFiles(paths)
+    evidence = read_repaired(files)
     # The reader of dumps knows only the built-in resources as complete.
     evidence.read = (evidence.read or frozenset()) | {r for r in evidence.objects.resources() if by_resource(r) is None}
     namespaces = (namespace,) if namespace else None
-    return AuditInput("dump", evidence.source, evidence, namespaces, version=version, warnings=evidence.remarks)
+    given = AuditInput("dump", evidence.source, evidence, namespaces, version=version, warnings=evidence.remarks)
+    return with_stats_of_dump(given, files)
 
 
 def run_audit(

@@ -7,6 +7,7 @@ from typing import Literal
 from quorate.audit.changes import ObjectRef
 from quorate.audit.monitoring import NO_MONITORING, Monitoring
 from quorate.audit.resources import is_namespaced
+from quorate.audit.volume_stats import ClaimKey, VolumeStats
 from quorate.diagnosis.evidence import Evidence, resource_of
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.indexer import Indexer
@@ -28,6 +29,8 @@ class AuditInput:
     version      of Kubernetes, e.g. "1.35.2" or "1.35": the server's, or the one that the user aims at; "" if not known
     warnings     what was left out or assumed in reading
     monitoring   what Prometheus and Alertmanager have loaded
+    volume_stats how full the volumes are, as far as that was reported
+    unread_stats node -> why its kubelet has not reported
     """
 
     kind: Literal["manifests", "cluster", "dump"]
@@ -40,6 +43,8 @@ class AuditInput:
     version: str = ""
     warnings: tuple[str, ...] = ()
     monitoring: Monitoring = NO_MONITORING
+    volume_stats: Mapping[ClaimKey, VolumeStats] = field(default_factory=dict)
+    unread_stats: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def is_live(self) -> bool:

@@ -46,8 +46,8 @@ KubernetesVersion = Annotated[
 Prometheus = Annotated[
     str | None,
     typer.Option(
-        help="Address of a Prometheus, for its alerting rules; by default those of the PrometheusRules. For a login set "
-        "PROMETHEUS_TOKEN, or PROMETHEUS_USER and PROMETHEUS_PASSWORD.",
+        help="Address of a Prometheus, for its alerting rules (by default those of the PrometheusRules) and the growth of volumes. "
+        "For a login set PROMETHEUS_TOKEN, or PROMETHEUS_USER and PROMETHEUS_PASSWORD.",
         metavar="URL",
     ),
 ]

@@ -103,6 +103,13 @@ class ClusterClient:
             raise StatusError("the server does not name its version")
         return found[1].decode()
 
+    def kubelet_summary(self, node: str) -> Any:
+        """Return the statistics of a node's pods and their volumes. It takes the right to get nodes/proxy. Raises StatusError."""
+        try:
+            return orjson.loads(self._request(f"/api/v1/nodes/{node}/proxy/stats/summary"))
+        except orjson.JSONDecodeError:
+            raise StatusError("the response is not JSON") from None
+
     def custom_resource(self, name: str) -> APIResource | None:
         """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises StatusError."""
         if self._custom is None:

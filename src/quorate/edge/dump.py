@@ -114,6 +114,11 @@ class DumpFiles:
         """What was read from pasted text, by path."""
 
     @property
+    def members(self) -> list[Member]:
+        """All files, also those in folders and archives."""
+        return [member for files in self._members for member in files]
+
+    @property
     def is_small(self) -> bool:
         manifests = [m for files in self._members for m in files if m.is_manifest or len(files) == 1]
         return sum(m.size * (1 if m.path.endswith(".json") else YAML_COST) for m in manifests) <= SMALL_BYTES

@@ -63,6 +63,14 @@ class Prometheus(MonitoringServer):
         result = (answer.get("data") or {}).get("result")
         return "" if result else f"{query} does not hold"
 
+    def vector(self, query: str) -> list[Any]:
+        """Return the present series of a query. Raises InputError, NoResponseError."""
+        answer = self._get("/api/v1/query", {"query": query, "timeout": "10s"})
+        try:
+            return list(answer["data"]["result"] or ())
+        except MALFORMED:
+            raise NoResponseError(f"{self.label} refuses a query: {str(answer.get('error'))[:160]}") from None
+
     def rule_groups(self) -> tuple[dict[str, Any], ...]:
         """Return the rules that it has loaded, as in a rule file. Raises InputError, NoResponseError."""
         answer = self._get("/api/v1/rules", {"exclude_alerts": "true"})

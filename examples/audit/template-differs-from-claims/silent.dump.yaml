@@ -1,0 +1,36 @@
+# The driver has rounded the volume up; the claim requests what the template says.
+apiVersion: v1
+kind: List
+items:
+- apiVersion: apps/v1
+  kind: StatefulSet
+  metadata: {name: db, namespace: prod, uid: set-1, creationTimestamp: '2026-01-01T00:00:00Z'}
+  spec:
+    replicas: 1
+    selector: {matchLabels: {app: db}}
+    template:
+      metadata: {labels: {app: db}}
+      spec:
+        containers:
+        - {name: db, image: 'postgres:17'}
+    volumeClaimTemplates:
+    - metadata: {name: data}
+      spec:
+        storageClassName: fast
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 8Gi}}
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata:
+    name: data-db-0
+    namespace: prod
+    uid: claim-0
+    creationTimestamp: '2026-01-01T00:00:00Z'
+  spec:
+    storageClassName: fast
+    accessModes: [ReadWriteOnce]
+    resources: {requests: {storage: 8Gi}}
+    volumeName: pv-0
+  status:
+    phase: Bound
+    capacity: {storage: 10Gi}
