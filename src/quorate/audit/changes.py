@@ -78,7 +78,10 @@ def with_changes(objects: Sequence[Obj], changes: Iterable[Change]) -> tuple[Obj
 
 
 def merge_three(current: Any, old: Any, new: Any) -> Any:
-    """Return `current` with what differs between `old` and `new`. Items of lists are matched by their names, else by value."""
+    """Return `current` with what differs between `old` and `new`.
+
+    Items of lists are matched by their names; maps without names by position if no list has more; else by value.
+    """
     if old == new:
         return current
     if current == old:
@@ -89,12 +92,22 @@ def merge_three(current: Any, old: Any, new: Any) -> Any:
         return kept | {k: merge_three(current.get(k), old.get(k), v) for k, v in new.items() if old.get(k) != v}
     if isinstance(current, list) and isinstance(new, list):
         old = old if isinstance(old, list) else []
-        if all(isinstance(item, dict) and "name" in item for item in (*current, *old, *new)):
-            return list(
-                merge_three(*({item["name"]: item for item in items} for items in (current, old, new))).values()
-            )
+        if all(_have_different_names(items) for items in (current, old, new)):
+            return list(merge_three(*({item_name(i): i for i in items} for items in (current, old, new))).values())
+        if len(current) == len(old) == len(new) and all(isinstance(item, dict) for item in (*current, *old, *new)):
+            return list(map(merge_three, current, old, new))
         return [
             *(i for i in current if i in new or i not in old),
             *(i for i in new if i not in old and i not in current),
         ]
     return new
+
+
+def item_name(item: Any) -> str:
+    """Return the name of an item of a list, such as a container or a claim template; "" if it has none."""
+    named = item.get("metadata", item) if isinstance(item, dict) else None
+    return str(named.get("name") or "") if isinstance(named, dict) else ""
+
+
+def _have_different_names(items: Sequence[Any]) -> bool:
+    return len(set(map(item_name, items)) - {""}) == len(items)

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import audit_accepted, audit_checks, audit_input
+from quorate.cli import audit_accepted, audit_checks, audit_fix, audit_input
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 
@@ -23,6 +23,7 @@ Examples:
   quorate audit -A                              the whole cluster
   quorate audit --dump ./dump                   a dump: folder, archive or file
   quorate audit --explain budget-missing        what a check finds, and how it proves it
+  quorate audit k8s/ --fix --dry-run            the played fixes as a diff; without --dry-run they are written
   quorate audit k8s/ -o sarif > audit.sarif     for code scanning; -o junit for a CI server
   quorate audit -A --report audit.html          also a page to show
   quorate audit k8s/ --write-baseline known.json
@@ -79,6 +80,8 @@ def audit(
     baseline: audit_accepted.BaselineFile = None,
     write_baseline: audit_accepted.WriteBaseline = None,
     show_ignored: audit_accepted.ShowIgnored = False,
+    fix: audit_fix.Fix = False,
+    dry_run: audit_fix.DryRun = False,
     fail_on: Annotated[
         str,
         typer.Option(
@@ -114,12 +117,14 @@ def audit(
     source.check()
     if changed and (not paths or kustomize or chart or write_baseline):
         raise UsageError("--changed takes the changed files, and neither -k, --chart nor --write-baseline")
+    audit_fix.check_options(fix, dry_run, changed or write_baseline is not None)
     audit_output.check_files(reports or (), [*source.paths, *source.dump, config, baseline, write_baseline])
     configuration = audit_accepted.read_configuration(config)
     known = audit_accepted.read_baseline(baseline, write_baseline)
     with exit_on_signals(), shown_progress() as tell, audit_input.usage_errors(), ExitStack() as opened:
         baseline_file = opened.enter_context(OutputFile(write_baseline, "baseline"))
         report_files = {file: opened.enter_context(OutputFile(file, "report")) for file in reports or ()}
+        fixes = None
         if changed:
             given = None
             result = audit_changed(
@@ -129,6 +134,9 @@ def audit(
         else:
             given = source.read(tell)
             result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
+            if fix:
+                fixes = audit_fix.fix_files(given, result, checks, configuration, known, namespace or "", dry_run, tell)
+                given, result = (given, result) if dry_run else (fixes.after.given, fixes.after.result)
         namespaces = given.namespaces if given is not None else ()
         result = audit_accepted.compared(result, known, namespaces, baseline_file)
         report = Report(
@@ -138,4 +146,6 @@ def audit(
         for file, opened_file in report_files.items():
             opened_file.write(audit_output.file_content(report, file))
     audit_output.print_report(report, output)
+    if fixes is not None:
+        audit_fix.print_fixes(fixes, dry_run, output)
     sys.exit(result.exit_code(threshold))

@@ -1,0 +1,118 @@
+"""Finds the fixes that can be written together. Each was played alone, so the edited texts are audited and played again."""
+
+from collections.abc import Callable, Mapping, Sequence
+
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.baseline import Baseline, with_baseline
+from quorate.audit.finding import Finding
+from quorate.audit.fixing.file_changes import file_and_line, why_without_file, with_fixes
+from quorate.audit.fixing.regressions import new_findings
+from quorate.audit.fixing.yaml_nodes import EditError
+from quorate.audit.result import AuditResult
+from quorate.kernel.dataclass import dataclass
+
+MOST_FOLLOWING_ROUNDS = 3
+"""How often the fixes of findings that others have hidden are added to a combination."""
+
+
+@dataclass(frozen=True, slots=True)
+class AuditedTexts:
+    """The texts of the files that can be written, by path; all manifests with them; and the result of their audit."""
+
+    texts: Mapping[str, str]
+    given: AuditInput
+    result: AuditResult
+
+
+@dataclass(frozen=True, slots=True)
+class Combination:
+    """The fixes that hold together.
+
+    fixed     the findings that they end, also those that only appear when others are fixed
+    refused   the findings in `after` whose played fix is left out, each with the reason
+    """
+
+    before: AuditedTexts
+    after: AuditedTexts
+    fixed: tuple[Finding, ...] = ()
+    refused: tuple[tuple[Finding, str], ...] = ()
+
+    @property
+    def changed_texts(self) -> dict[str, str]:
+        return {file: text for file, text in self.after.texts.items() if text != self.before.texts[file]}
+
+
+class Combiner:
+    """Tries all fixes at once, and halves of them if that fails, until no further fix can be added.
+
+    baseline      the findings that are accepted, and stay
+    unwritable    why a file is not among the texts, by path
+    audit_texts   reads and audits the manifests with these texts
+    worse_drill   (before, after) -> the drill that ends worse; "" if none does
+    """
+
+    def __init__(
+        self, start: AuditedTexts, baseline: Baseline, unwritable: Mapping[str, str],
+        audit_texts: Callable[[Mapping[str, str]], AuditedTexts], worse_drill: Callable[[AuditInput, AuditInput], str],
+    ) -> None:  # fmt: skip
+        self.start, self.baseline, self.unwritable = start, baseline, unwritable
+        self.audit_texts, self.worse_drill = audit_texts, worse_drill
+        self._current = start
+        self._fixed: dict[str, Finding] = {}
+        self._refusals: dict[str, str] = {}
+        """By key, since the last fix was accepted: that one may have changed what the others do."""
+
+    def combine(self) -> Combination:
+        while keys := [f.key for f in self._writable(self._current) if f.key not in self._refusals]:
+            self._add(keys)
+        refused = tuple((f, self._why_unwritable(f) or self._refusals[f.key]) for f in self._fixable(self._current))
+        return Combination(self.start, self._current, tuple(self._fixed.values()), refused)
+
+    def _fixable(self, audited: AuditedTexts) -> list[Finding]:
+        return [f for f in with_baseline(audited.result, self.baseline, None).findings if f.has_played_fix]
+
+    def _writable(self, audited: AuditedTexts) -> list[Finding]:
+        return [f for f in self._fixable(audited) if not self._why_unwritable(f)]
+
+    def _why_unwritable(self, finding: Finding) -> str:
+        files = (found[0] for c in finding.fix.changes if (found := file_and_line(c.place)) is not None)
+        reasons = (self.unwritable[file] for file in files if file in self.unwritable)
+        return why_without_file(finding, self.start.given) or next(reasons, "")
+
+    def _add(self, keys: Sequence[str]) -> None:
+        findings = [f for f in self._writable(self._current) if f.key in keys]
+        objection = self._try(findings) if findings else ""
+        if objection and len(findings) == 1:
+            self._refusals[findings[0].key] = objection
+        elif objection:
+            self._add([f.key for f in findings[: len(findings) // 2]])
+            self._add([f.key for f in findings[len(findings) // 2 :]])
+
+    def _try(self, findings: Sequence[Finding]) -> str:
+        """Accept the fixes of these findings, or return what speaks against them."""
+        before = after = self._current
+        fixed: dict[str, Finding] = {}
+        for _ in range(1 + MOST_FOLLOWING_ROUNDS):
+            try:
+                after = self.audit_texts(with_fixes(after.texts, after.given, findings))
+            except EditError as error:
+                return str(error)
+            fixed |= {f.key: f for f in findings}
+            if remaining := next((f for f in after.result.findings if f.key in fixed or f.key in self._fixed), None):
+                return f"with the fix the audit still finds {_described(remaining)}"
+            findings = new_findings(before.result, after.result)
+            if not findings or not {f.key for f in findings} <= {f.key for f in self._writable(after)}:
+                break
+        if findings:
+            return f"with the fix the audit finds {_described(findings[0])}"
+        if undecided := next((u for u in after.result.undecided if u not in before.result.undecided), None):
+            return f"with the fix {undecided.check} cannot tell: {undecided.reason}"
+        if drill := self.worse_drill(before.given, after.given):
+            return f"with the fix {drill}"
+        self._current, self._refusals = after, {}
+        self._fixed |= fixed
+        return ""
+
+
+def _described(finding: Finding) -> str:
+    return f"{finding.check} in {finding.object.label}: {finding.message}"
