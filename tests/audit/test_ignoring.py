@@ -44,8 +44,8 @@ def test_an_annotation_may_stand_in_the_pod_template() -> None:
 )
 def test_a_wrong_annotation_ignores_nothing_and_is_reported(key: str, value: Any, warning: str) -> None:
     after = configured(result(finding()), manifests([stateful_set(annotations={key: value})]), NONE)
-    (said,) = after.warnings
-    assert after.findings and said.startswith("test.yaml:1: ") and warning in said
+    (message,) = after.warnings
+    assert after.findings and message.startswith("test.yaml:1: ") and warning in message
 
 
 @pytest.mark.parametrize(

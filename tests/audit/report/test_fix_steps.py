@@ -104,7 +104,7 @@ def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> 
 @pytest.mark.parametrize(
     ("command", "expected"),
     [
-        ("kubectl get pv a -o yaml | kubectl apply -f -", "kubectl --context eu get pv a -o yaml | kubectl --context eu apply -f -"),
+        ("kubectl get pv -o yaml | kubectl apply -f -", "kubectl --context eu get pv -o yaml | kubectl --context eu apply -f -"),
         ("quorate claims -n a  # then decide", "quorate claims -n a --context eu  # then decide"),
         ("quorate rules | kubectl apply -f -", "quorate rules | kubectl --context eu apply -f -"),
     ],
