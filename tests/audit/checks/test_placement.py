@@ -163,6 +163,12 @@ def test_a_preferred_rule_is_called_so_and_large_requests_do_not_hide_it() -> No
     assert set(pod_spec(finding)["affinity"]["podAntiAffinity"]) == {REQUIRED, PREFERRED}
 
 
+def test_members_that_need_a_person_after_any_restart_are_judged_by_the_outage() -> None:
+    vault = members(image="hashicorp/vault:1.20", container={"args": ['storage "raft" {}']})
+    (finding,) = audited(manifests([vault]), SPREAD).findings
+    assert finding.has_played_fix and finding.proven.text.endswith("stops writes until a person steps in")
+
+
 def test_a_constraint_over_zones_keeps_members_apart_only_if_there_are_zones() -> None:
     assert not audited(manifests([members(**spread())]), SPREAD).findings
     (finding,) = audited(live(members(**spread()), "aaa", "012"), SPREAD).findings
@@ -266,7 +272,9 @@ def test_other_kinds_of_rules_that_select_nothing_are_played_and_corrected(rule:
 
 
 def test_a_majority_in_one_zone_is_played_from_where_it_is() -> None:
-    (finding,) = audited(live(members(), "abbc", "012", ZONE), TOGETHER).findings
+    settings = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "etcd", "namespace": NAMESPACE}}
+    obj = members(container={"envFrom": [{"configMapRef": {"name": "etcd"}}]})
+    (finding,) = audited(cluster([settings, *running(obj, nodes("abbc"), "012", ZONE)]), TOGETHER).findings
     assert finding.message == "2 of its 3 members run in zone b"
     assert (finding.proven.drill, finding.proven.before, finding.proven.after) == ("zone-loss", "fail", "pass")
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from quorate.audit.changes import Change, patched_pod_spec, with_changes
 from quorate.audit.finding import AuditProof
-from quorate.audit.trial import Comparison, Trial
+from quorate.audit.trial import Trial, consequence
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.objects import quantity
@@ -15,6 +15,9 @@ from quorate.rehearsal.cluster_size import CPU, MEMORY
 from quorate.rehearsal.conditions import DOWN
 from quorate.rehearsal.drill import Drill, Step, drill_named
 from quorate.rehearsal.drill_runner import DrillRunner
+from quorate.rehearsal.ports import RehearsalError
+from quorate.rehearsal.severity import LONG_OUTAGE, severity, verdict_texts
+from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.rehearsal.workload import is_rehearsed
 
 
@@ -39,6 +42,20 @@ def are_too_many(application: ApplicationSpec, members: Collection[str]) -> bool
 def crowded_domain(application: ApplicationSpec, domains: Mapping[str, str]) -> str | None:
     """Return a domain with too many members. `domains`: member -> its domain."""
     return next((d for d, members in by_domain(domains).items() if d and are_too_many(application, members)), None)
+
+
+def is_less_harm(before: Outcome, after: Outcome) -> bool:
+    """Whether the second outcome is better. Where a restarted member needs a person, as in Vault, only the outage tells."""
+    return severity(after) < severity(before) or (
+        before.longest_outage > LONG_OUTAGE and after.longest_outage <= MAX_UNPLANNED_OUTAGE and not after.lost_writes
+    )
+
+
+def harm(outcome: Outcome, application: ApplicationSpec) -> str:
+    """Return e.g. "stops writes for 15m35s"."""
+    if outcome.recovery is None and outcome.longest_outage > LONG_OUTAGE and not outcome.lost_writes:
+        return f"stops {'writes' if application.holds_data else 'the service'} until a person steps in"
+    return consequence(outcome, application) + (" and leaves no copy to promote" if outcome.no_copy_left else "")
 
 
 def node_crash(first: Step | None = None) -> Drill:
@@ -76,13 +93,31 @@ class DomainLoss:
     setup: tuple[Change, ...] = ()
 
     def __call__(self, trial: Trial) -> AuditProof:
+        drill = drill_named(self.drill) if isinstance(self.drill, str) else self.drill
+        assert drill is not None
         objects = with_changes(trial.objects, self.setup)
-        setup = (*self.setup, *_without_large_requests([o for o in objects if is_rehearsed(o)]))
-        proof = Comparison(((self.drill, self.situation),), setup)(replace(trial, changes=self.rule))
-        if proof.kind == "refuted":
-            return replace(proof, text=self.harmless or proof.text)
-        text = f"{proof.text} and leaves no copy to promote" if "no copy" in proof.before else proof.text
-        return replace(proof, text=text, fix_helps=proof.fix_helps and bool(trial.changes))
+        objects = with_changes(objects, _without_large_requests([o for o in objects if is_rehearsed(o)]))
+        others_fixed = with_changes(objects, trial.other_changes)
+        # One mistake can hide another, as in a Comparison.
+        sides = [(objects, "")] + [(others_fixed, "with the other findings fixed, ")] * (others_fixed != objects)
+        for number, (own, condition) in enumerate(sides):
+            try:
+                before = trial.simulator.outcome(own, trial.workload, drill)
+                if not severity(before):
+                    break
+                after = trial.simulator.outcome(with_changes(own, self.rule), trial.workload, drill)
+            except RehearsalError:
+                if number == len(sides) - 1:
+                    raise
+                continue
+            if is_less_harm(before, after):
+                application = trial.application(own)
+                return AuditProof(
+                    "played", f"{condition}{self.situation} {harm(before, application)}", drill.name,
+                    *verdict_texts(before, after), before.why, fix_helps=bool(trial.changes),
+                    at_most="error" if application.is_known or before.verdict == "fail" else "warning",
+                )  # fmt: skip
+        return AuditProof("refuted", self.harmless or f"{drill.name} went no worse than with the rule", drill.name)
 
 
 def _without_large_requests(workloads: list[Obj]) -> list[Change]:

@@ -4,18 +4,18 @@ from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import patched, with_changes
-from quorate.audit.checks._domain_loss import node_crash, power_off
+from quorate.audit.checks._domain_loss import harm, is_less_harm, node_crash, power_off
 from quorate.audit.checks._given_placement import outcome_at
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial, consequence
+from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.rehearsal.application_spec import ApplicationSpec, Member
 from quorate.rehearsal.drill import Step
 from quorate.rehearsal.drill_runner import DrillRunner
-from quorate.rehearsal.severity import severity, verdict_texts
+from quorate.rehearsal.severity import verdict_texts
 from quorate.rehearsal.verdict import Outcome
 from quorate.rehearsal.workload import QUORUM, title_of, workload_of
 
@@ -87,11 +87,11 @@ class HalfOfTheVoters:
         count = len(_voters(self.application))
         as_it_is = _outcome(trial, 0, count // 2)
         larger = _outcome(trial, 1, count // 2)
-        if severity(larger) >= severity(as_it_is):
+        if not is_less_harm(as_it_is, larger):
             return AuditProof("refuted", "one more member does not help", "node-crash")
-        is_no_better = severity(_outcome(trial, -1, count // 2)) <= severity(as_it_is) if _can_shrink(trial) else False
+        is_no_better = _can_shrink(trial) and not is_less_harm(_outcome(trial, -1, count // 2), as_it_is)
         nodes = "one node" if count == 2 else f"{count // 2} nodes"
-        text = f"the loss of {nodes} {consequence(as_it_is, self.application)}"
+        text = f"the loss of {nodes} {harm(as_it_is, self.application)}"
         text += f"{f', as with {count - 1}' if is_no_better else ''}; {count + 1} survive it"
         return AuditProof("played", text, "node-crash", *verdict_texts(as_it_is, larger), as_it_is.why)
 

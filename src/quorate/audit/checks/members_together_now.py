@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._domain_loss import by_domain, crowded_domain, node_crash
+from quorate.audit.checks._domain_loss import by_domain, crowded_domain, harm, is_less_harm, node_crash
 from quorate.audit.checks._given_placement import Places, outcome_at
 from quorate.audit.checks._live_nodes import (
     are_volumes_known,
@@ -22,7 +22,7 @@ from quorate.audit.checks._spread_rules import MemberGroup, domain_word, elsewhe
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import NODES, PODS, SETS
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial, consequence
+from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.node_labels import HOSTNAME, ZONE
@@ -30,7 +30,7 @@ from quorate.objects.pod import is_ready, is_terminating
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.drill import drill_named
 from quorate.rehearsal.judged_as import who_must_serve
-from quorate.rehearsal.severity import severity, verdict_texts
+from quorate.rehearsal.severity import verdict_texts
 from quorate.rehearsal.unavailability import join_words
 
 ID = "members-together-now"
@@ -192,11 +192,10 @@ class LivePlacement:
         drill = node_crash() if self.key == HOSTNAME else drill_named("zone-loss")
         assert drill is not None
         before, after = (outcome_at(trial, trial.objects, places, drill) for places in (self.now, self.better))
-        if severity(after) >= severity(before):
+        if not is_less_harm(before, after):
             text = "its loss stops no writes while the leader is elsewhere, but then no member could take over"
             return AuditProof(
-                "refuted", "other places would not shorten the outage" if severity(before) else text, drill.name
+                "refuted", "other places would not shorten the outage" if before.longest_outage else text, drill.name
             )
-        text = f"its loss {consequence(before, self.application)}"
-        text += " and leaves no copy to promote" if before.no_copy_left else ""
+        text = f"its loss {harm(before, self.application)}"
         return AuditProof("played", text, drill.name, *verdict_texts(before, after), before.why)
