@@ -1,0 +1,19 @@
+# The last checkpoint takes 45 s, and the default grace period is 30 s.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata:
+      labels: {app: db}
+      annotations: {sim.quorate.dev/stop-after: 45s}
+    spec:
+      containers:
+      - name: db
+        image: postgres:17.2
+        readinessProbe: {exec: {command: [pg_isready, -U, postgres]}}
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}

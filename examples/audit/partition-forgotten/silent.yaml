@@ -1,0 +1,19 @@
+# A partition of 0 holds nothing back.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: etcd}
+spec:
+  replicas: 3
+  updateStrategy: {rollingUpdate: {partition: 0}}
+  selector: {matchLabels: {app: etcd}}
+  template:
+    metadata:
+      labels: {app: etcd}
+    spec:
+      containers:
+      - name: etcd
+        image: registry.k8s.io/etcd:3.6.6-0
+        readinessProbe: {httpGet: {path: /readyz, port: 2379}}
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}

@@ -1,0 +1,18 @@
+# Two members of etcd need each other, so writes stop until a person deletes the pod of a bad update.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: etcd}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: etcd}}
+  template:
+    metadata:
+      labels: {app: etcd}
+    spec:
+      containers:
+      - name: etcd
+        image: registry.k8s.io/etcd:3.6.6-0
+        readinessProbe: {httpGet: {path: /readyz, port: 2379}}
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}

@@ -1,0 +1,90 @@
+"""Without a readiness probe a pod is ready as soon as it runs. An update then stops the next member before this one serves, and goes on over members that never do."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.changes import Change, patched_container
+from quorate.audit.checks._drill_runs import drill_runner
+from quorate.audit.checks._updates import container_field, restart_caveat
+from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.resources import SETS
+from quorate.audit.scope import Scope
+from quorate.audit.trial import Comparison, Trial
+from quorate.audit.trial_objects import proposed_changes
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import MINUTE
+from quorate.rehearsal.fixes import readiness
+from quorate.rehearsal.fixes._members import main_container
+from quorate.rehearsal.judged_as import who_must_serve
+from quorate.rehearsal.members import BAD, revision_of
+from quorate.rehearsal.unavailability import join_words
+
+ID = "readiness-probe-missing"
+TITLE = "An update goes on over members that do not serve"
+SEVERITY = "error"
+SOURCES = ("a13",)
+EVIDENCE = "the probes and readiness gates of the pod template"
+PROOF = "the drills rolling-update and bad-update; if they fail anyway, how many members a bad update breaks"
+FIX = "a readiness probe that asks the member itself, not the quorum"
+SILENT = "one member; a startup probe or a readiness gate makes the update wait; pods without ports or data"
+NEEDS = (SETS,)
+
+UPDATES = (("rolling-update", "an ordinary update"), ("bad-update", "an update to a broken version"))
+ANY_PROBE = {"tcpSocket": {"port": 1}, "periodSeconds": 5}
+"""Is played in place of a probe that only the user can write."""
+
+
+def detect(scope: Scope) -> Iterator[Finding]:
+    for first in scope.applications:
+        application, lacking = first.application, [w for w in first.peers if _is_ready_at_once(w)]
+        if application is None or application.is_single or not lacking:
+            continue
+        proposed = [proposed_changes(readiness.propose, w) for w in lacking]
+        if not any(proposed) and not application.holds_data:
+            continue
+        workload, container = lacking[0], main_container(lacking[0].obj)
+        names = join_words(w.ref.name for w in lacking)
+        changes = tuple(c for own in proposed for c in own) if all(proposed) else ()
+        any_probes = tuple(
+            patched_container(w.obj, main_container(w.obj)["name"], {"readinessProbe": ANY_PROBE}) for w in lacking
+        )
+        # Unknown software may well serve with the few members that an ordinary update leaves.
+        updates = Comparison(UPDATES if application.is_known else UPDATES[::-1])
+        yield Finding(
+            ID, workload.ref, container_field(container, "readinessProbe"),
+            "without a readiness probe, updates do not wait for its members",
+            (f"no container of {names} has a readiness probe; {who_must_serve(application)}",),
+            partial(_play, updates, () if changes else any_probes),
+            Fix(f"give {names} a readiness probe that asks the member itself", changes, caveat=restart_caveat(workload)),
+            workload.ref, "error" if application.holds_data else "warning",
+        )  # fmt: skip
+
+
+def _is_ready_at_once(workload: AuditedWorkload) -> bool:
+    has_probe = any(c.get("readinessProbe") for c in workload.pod_spec["containers"])
+    return not (
+        has_probe or main_container(workload.obj).get("startupProbe") or workload.pod_spec.get("readinessGates")
+    )
+
+
+def _play(updates: Comparison, any_probes: tuple[Change, ...], trial: Trial) -> AuditProof:
+    """Where each member has data of its own, a bad update fails either way. Then it counts how many members it breaks."""
+    trial = replace(trial, changes=trial.changes or any_probes)
+    proof = updates(trial)
+    if proof.kind == "refuted":
+        before, after = (_broken_members(trial, objects) for objects in (trial.objects, trial.fixed))
+        if before > after:
+            text = f"an update to a broken version replaces {before} members instead of {after}"
+            proof = AuditProof(
+                "played", text, "bad-update", f"{before} broken", f"{after} broken", fix_helps=True, at_most="warning"
+            )
+    return replace(proof, fix_helps=False) if any_probes else proof
+
+
+def _broken_members(trial: Trial, objects: Sequence[Obj]) -> int:
+    run = drill_runner(trial, objects)
+    run.patch_revision(BAD)
+    run.world.run_for(10 * MINUTE)
+    return sum(revision_of(pod) == BAD for pod in run.member_pods().values())
