@@ -61,7 +61,7 @@ def deploy(world: World, manifests: tuple[Manifest, ...], judgement: Judgement =
     nodes = _cordon_nodes(world)
     for manifest in in_creation_order(manifests):
         try:
-            warning = _create(world, manifest)
+            warning = create_manifest(world, manifest)
         except RehearsalError as error:
             raise RehearsalError(f"{error}{placeholder_hint(manifest.obj)}") from None
         if warning:
@@ -114,7 +114,7 @@ def _zone_then_name(node: Obj) -> tuple[str, int, str]:
     return (meta.get("labels") or {}).get(ZONE, ""), len(meta["name"]), meta["name"]
 
 
-def _create(world: World, manifest: Manifest) -> str:
+def create_manifest(world: World, manifest: Manifest) -> str:
     """Create the object as `kubectl apply` would. Return a warning if it is skipped, else "".
 
     A StorageClass of the manifests replaces the one that the world already has.

@@ -22,7 +22,7 @@ def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
     spec = obj.get("spec") if obj.get("kind") == "Pod" else obj.get("spec", {}).get("template", {}).get("spec")
     if not spec:
         return
-    account = spec.get("serviceAccountName")
+    account = spec.get("serviceAccountName") or spec.get("serviceAccount")
     if account and account != "default":
         yield _object("v1", "ServiceAccount", namespace, account), EXISTS
     priority = spec.get("priorityClassName")

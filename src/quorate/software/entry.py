@@ -167,6 +167,7 @@ class Software:
     grows_if: str = ""
     grows_unless: str = ""
     starts_in_order: bool = False
+    starts_together_if: str = ""
     replicate_with: str = ""
     assumes: str = ""
     known_if: str = ""

@@ -15,6 +15,7 @@ probes:
   tells: member
 grows: true
 starts-in-order: true
+starts-together-if: consistent\.rangemovement=false|auto_bootstrap\W+false|^StatefulSet \S+ of \S*scylla
 hand:
   after: lost disk
   do: "remove the old node, which the ring still expects: nodetool removenode, then nodetool repair"
