@@ -512,6 +512,10 @@
     heartbeat-interval: 0.25
     heartbeat-timeout: 20
     replication-factor: 3
+- id: zeebe-gateway
+  image: camunda/zeebe:8.7
+  env:
+    ZEEBE_STANDALONE_GATEWAY: "true"
 - id: zeebe
   image: camunda/zeebe:8.5
   env:

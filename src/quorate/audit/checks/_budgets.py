@@ -91,9 +91,9 @@ def _is_valid(budget: Obj) -> bool:
 
 def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
     autoscalers = {}
-    for autoscaler in scope.list(AUTOSCALERS):
-        target = (autoscaler.get("spec") or {}).get("scaleTargetRef") or {}
-        autoscalers[target.get("kind"), target.get("name")] = autoscaler
+    for found in scope.list(AUTOSCALERS):
+        target = (found.get("spec") or {}).get("scaleTargetRef") or {}
+        autoscalers[target.get("kind"), target.get("name")] = found
     for obj in (*scope.list(SETS), *scope.list(DEPLOYMENTS), *(w.obj for w in scope.workloads if w.is_equivalent)):
         ref, spec = ObjectRef.of(obj), obj.get("spec") or {}
         labels, replicas = template_labels(spec), spec.get("replicas")
