@@ -1,7 +1,8 @@
 """Which members of a group lead: as the user says, or as labels, Patroni's lock or a Lease tell."""
 
 import re
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
+from functools import partial
 from typing import Any
 
 from quorate.change.view import CONFIG_MAPS, SetView, listed_if_allowed, ordinals
@@ -69,7 +70,8 @@ def read_leaders(writer: ClusterWriter, view: SetView, stated: str) -> Leaders:
     """Return who leads now. The user's word counts first. Raises RequestError."""
     if stated:
         return leaders_among(view, lambda pod: pod == stated, "as you say")
-    for by, names in _claims_to_lead(writer, view):
+    listed = partial(listed_if_allowed, writer, namespace=view.namespace)
+    for by, names in claims_to_lead(view.pods.values(), listed, view.now):
         if (found := leaders_among(view, names.__contains__, by)).ordinals:
             return found
     return Leaders()
@@ -82,16 +84,21 @@ def leaders_among(view: SetView, leads: Callable[[str], bool], by: str) -> Leade
     return Leaders(found, by) if 0 < len(found) < len(members) else Leaders()
 
 
-def _claims_to_lead(writer: ClusterWriter, view: SetView) -> Iterator[tuple[str, set[str]]]:
-    """Yield (source, names of pods), the most reliable source first: a Lease may be that of a sidecar."""
-    yield "by its label", {p["metadata"]["name"] for p in view.pods.values() if has_leading_label(p)}
+def claims_to_lead(
+    pods: Iterable[Obj], listed: Callable[[str], Iterable[Obj]], now: Instant
+) -> Iterator[tuple[str, set[str]]]:
+    """Yield (source, names of pods), the most reliable source first: a Lease may be that of a sidecar.
+
+    `listed` returns the objects of a resource in the namespace of the pods.
+    """
+    yield "by its label", {p["metadata"]["name"] for p in pods if has_leading_label(p)}
     for resource in ("endpoints", CONFIG_MAPS):
-        notes = (o["metadata"].get("annotations") or {} for o in listed_if_allowed(writer, resource, view.namespace))
+        notes = (o["metadata"].get("annotations") or {} for o in listed(resource))
         # Patroni's objects SCOPE-sync and SCOPE-failover name a leader too, but only the lock is renewed.
         locks = (n for n in notes if n.get("leader") and n.get("ttl", "").isdigit())
-        yield "by Patroni's lock", {n["leader"] for n in locks if _is_held(n.get("renewTime"), int(n["ttl"]), view.now)}
-    leases = (lease.get("spec") or {} for lease in listed_if_allowed(writer, LEASES, view.namespace))
-    held = (s for s in leases if _is_held(s.get("renewTime"), s.get("leaseDurationSeconds") or 0, view.now))
+        yield "by Patroni's lock", {n["leader"] for n in locks if _is_held(n.get("renewTime"), int(n["ttl"]), now)}
+    leases = (lease.get("spec") or {} for lease in listed(LEASES))
+    held = (s for s in leases if _is_held(s.get("renewTime"), s.get("leaseDurationSeconds") or 0, now))
     # Holders are "db-1", "db-1_UUID" or "db-1.db.prod.svc:8080".
     yield "by a Lease", {re.split("[_.:]", s.get("holderIdentity") or "")[0] for s in held}
 

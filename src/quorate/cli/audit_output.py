@@ -8,6 +8,7 @@ from pathlib import Path
 
 import orjson
 
+from quorate.audit.audit_input import AuditInput
 from quorate.audit.checks import Check
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.audit.report.check_texts import check_data, check_list, explanation
@@ -55,7 +56,7 @@ def kubeconfig_options(source: Source) -> KubeconfigOptions:
     )
 
 
-def _width() -> int | None:
+def terminal_width() -> int | None:
     """Return the columns of the terminal; None in a file, a pipe or the log of a CI server."""
     return shutil.get_terminal_size().columns if sys.stdout.isatty() or "COLUMNS" in os.environ else None
 
@@ -64,28 +65,42 @@ def print_checks(checks: Sequence[Check], output: str) -> None:
     if output in ("json", "yaml"):
         print_data([check_data(check) for check in checks], output)
     else:
-        print(check_list(checks, _width()))
+        print(check_list(checks, terminal_width()))
 
 
 def print_explanation(check: Check, output: str) -> None:
     if output in ("json", "yaml"):
         print_data(check_data(check), output)
     else:
-        print(explanation(check, max(40, min(_width() or 100, 100))))
+        print(explanation(check, max(40, min(terminal_width() or 100, 100))))
+
+
+def subject_of(given: AuditInput) -> str:
+    """Return what was read: "k8s/", "namespace prod of https://10.0.0.1"."""
+    within = f"namespace {', '.join(given.namespaces)} of " if given.namespaces else ""
+    return within + ("standard input" if given.source == "-" else given.source)
+
+
+def print_warnings(warnings: Sequence[str]) -> None:
+    from rich.console import Console
+    from rich.text import Text
+
+    from quorate.audit.report.terminal import printable
+
+    errors = Console(stderr=True, highlight=False)
+    for warning in warnings:
+        errors.print(Text.assemble(("warning:", "yellow"), " ", printable(warning)), soft_wrap=True)
 
 
 def print_report(report: Report, output: str) -> None:
     """Print the report on stdout and warnings on stderr, so that they are visible if stdout is a file."""
     from rich.console import Console
-    from rich.text import Text
 
-    from quorate.audit.report.terminal import printable, terminal_text
+    from quorate.audit.report.terminal import terminal_text
 
-    errors = Console(stderr=True, highlight=False)
-    for warning in report.result.warnings:
-        errors.print(Text.assemble(("warning:", "yellow"), " ", printable(warning)), soft_wrap=True)
+    print_warnings(report.result.warnings)
     if output == "table":
-        Console(highlight=False).print(terminal_text(report, _width()), soft_wrap=True)
+        Console(highlight=False).print(terminal_text(report, terminal_width()), soft_wrap=True)
     else:
         print(formatted(report, output), end="")
 

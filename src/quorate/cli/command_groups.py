@@ -11,6 +11,8 @@ from quorate.cli.help import Command, Group
 GROUPS = {
     "Try changes and failures on your manifests": {
         "audit": "Find the known mistakes, each proven by playing it.",
+        "checklist": "Tick a checklist by evidence: for production, or an incident.",
+        "inventory": "List every stateful workload with volumes, budget and backup.",
         "rehearse": "Run drills against manifests.",
         "sweep": "Rehearse with many seeds and several parameters.",
         "replay": "Step through the drills of a rehearsal.",

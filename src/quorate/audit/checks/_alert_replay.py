@@ -2,7 +2,9 @@
 
 from collections.abc import Sequence
 
+from quorate.audit.checks._alerts import RULES
 from quorate.audit.finding import AuditProof
+from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
@@ -36,6 +38,15 @@ def _is_replayed(rule: Obj) -> bool:
         return "record" in rule or not all(s.metric.startswith("kube_node_") for s in selectors(rule["expr"]))
     except (IndexError, KeyError, TypeError, ValueError):  # Prometheus would not load it
         return False
+
+
+def replay_command(scope: Scope, file: str = '"$RULE_FILE"') -> str:
+    """Return the command that plays the drill against the PrometheusRules of a cluster, else against a file."""
+    source = f"--from-cluster -n {scope.namespace}" if scope.is_live else scope.input.source
+    rehearse = f"quorate rehearse {source} --drill {DRILL} --no-fixes --alerts"
+    if scope.is_live and scope.evidence.list(RULES):
+        return f"kubectl get prometheusrules -A -o yaml | {rehearse} -"
+    return f"{rehearse} {file}"
 
 
 def fires(alert: Alert) -> str:

@@ -13,12 +13,14 @@ from quorate.objects.claims import default_class, has_class, storage_class_name
 class MemberVolume:
     """One claim. Objects are None if they do not exist or were not read.
 
+    member             the position of its member in the workload
     request            the claim, else its template
     class_name         "" if it has none; None if that is not known, as it gets the default class
     snapshot_classes   the VolumeSnapshotClasses with the driver of its volume
     """
 
     name: str
+    member: int
     request: Obj | None
     claim: Obj | None
     volume: Obj | None
@@ -66,7 +68,7 @@ def member_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
 def own_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
     scope, found = workload.scope, []
     templates = workload.obj["spec"].get("volumeClaimTemplates") or ()
-    for names in member_claims(workload):
+    for member, names in enumerate(member_claims(workload)):
         for position, name in enumerate(names):
             claim = scope.get(CLAIMS, name)
             request = claim or (templates[position] if position < len(templates) else None)
@@ -76,6 +78,8 @@ def own_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
                 class_name = default["metadata"]["name"]
             fitting = tuple(c for c in scope.list(snapshots.CLASSES) if volume and c.get("driver") == _driver(volume))
             found.append(
-                MemberVolume(name, request, claim, volume, class_name, scope.get(CLASSES, class_name or ""), fitting)
+                MemberVolume(
+                    name, member, request, claim, volume, class_name, scope.get(CLASSES, class_name or ""), fitting
+                )
             )
     return found

@@ -4,7 +4,7 @@ is then noticed by the users."""
 from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._alert_replay import DRILL, AlertReplay
+from quorate.audit.checks._alert_replay import DRILL, AlertReplay, replay_command
 from quorate.audit.checks._alerts import RULES, AlertRule, covering_alerts, loaded_rules, out_of_reach
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
@@ -42,11 +42,9 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
     observed = AuditProof("observed", f"no rule {rules.where} reads its state")
     replayed = scope.evidence.cache.setdefault("replayed against the rules", [])
     replayed += [workload.ref] if len(replayed) < MAX_REPLAYS and workload.ref not in replayed else []
-    if has_operator := bool(scope.evidence.list(RULES)):
-        commands = [f"quorate rules --plain -o operator {where} | kubectl apply -f -"]
-        commands += [f"kubectl get prometheusrules -A -o yaml > rules.yaml && {_rehearse(scope)} rules.yaml"]
-    else:
-        commands = ["quorate rules --plain > quorate.rules.yaml", f"{_rehearse(scope)} quorate.rules.yaml"]
+    has_operator = scope.is_live and bool(scope.evidence.list(RULES))
+    load = f"-o operator {where} | kubectl apply -f -" if has_operator else "> quorate.rules.yaml"
+    commands = (f"quorate rules --plain {load}", replay_command(scope, "quorate.rules.yaml"))
     caveat = "the rules need kube-state-metrics, and cover all namespaces: load them once"
     caveat += "; add the labels that your Prometheus selects rules by with --label" if has_operator else ""
     return Finding(
@@ -54,13 +52,8 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
         (f"no rule {rules.where} reads whether its pods are ready, or metrics of its own",
          "alerts in Grafana or another system are not seen"),
         AlertReplay(rules.groups, observed) if workload.ref in replayed else observed,
-        Fix("load rules that cover it", commands=tuple(commands), caveat=caveat), workload.ref,
+        Fix("load rules that cover it", commands=commands, caveat=caveat), workload.ref,
     )  # fmt: skip
-
-
-def _rehearse(scope: Scope) -> str:
-    source = f"--from-cluster -n {scope.namespace}" if scope.is_live else scope.input.source
-    return f"quorate rehearse {source} --drill {DRILL} --no-fixes --alerts"
 
 
 def _unrouted(workload: AuditedWorkload, alerts: Sequence[AlertRule]) -> Iterator[Finding]:

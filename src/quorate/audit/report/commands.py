@@ -15,7 +15,8 @@ from quorate.objects.api_resources import by_kind
 CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
 PROGRAM = re.compile(rf"(^|[|;&(] *|\bxargs )({'|'.join(CONTEXT_OPTIONS)})(?= )")
 OWN_COMMAND = re.compile(
-    r"(^|[|;&] *)quorate (audit|claims|diagnose|drill|resize|rollout)\b[^|;&#>\n]*?(?= *(?:[|;&#>]|$))"
+    r"(^|[|;&] *)quorate (audit|checklist|claims|diagnose|drill|metrics|rehearse --from-cluster|resize|rollout)\b"
+    r"[^|;&#>\n]*?(?= *(?:[|;&#>]|$))"
 )
 """Commands of quorate that read a cluster."""
 MAX_INLINE = 70

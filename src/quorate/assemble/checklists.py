@@ -1,0 +1,44 @@
+"""Fill in a checklist: by an audit with the checks of its items, or by a diagnosis."""
+
+from collections.abc import Callable
+
+from quorate.assemble.auditing import run_audit
+from quorate.assemble.diagnosing import DiagnosisRequest, diagnose_cluster
+from quorate.assemble.simulator import WorldSimulator
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.checklist import pre_production, production
+from quorate.audit.checklist.incident import incident_checklist
+from quorate.audit.checklist.items import Checklist
+from quorate.audit.checklist.ticking import checks_of, tick
+from quorate.audit.configuration import Configuration
+from quorate.audit.ignoring import configured
+from quorate.edge.cluster_client import ClusterClient
+
+RULES = {"pre-production": pre_production.ITEMS, "production": production.ITEMS}
+
+
+def _ignore(text: str) -> None:
+    """Ignore progress messages."""
+
+
+def fill_in(
+    name: str, given: AuditInput, configuration: Configuration, *, jobs: int | None = None,
+    on_progress: Callable[[str], None] = _ignore,
+) -> Checklist:  # fmt: skip
+    """Return the checklist of this name. Raises WorkerError."""
+    if name == "incident":
+        return incident_checklist(given)
+    result = run_audit(given, checks_of(RULES[name]), jobs=jobs, on_progress=on_progress)
+    on_progress("ticking the items")
+    return tick(name, RULES[name], given, configured(result, given, configuration), WorldSimulator())
+
+
+def input_of_incident(
+    cluster: ClusterClient, namespace: str, on_progress: Callable[[str], None] = _ignore
+) -> AuditInput:
+    """Read what a diagnosis of the namespace reads, with the logs that it asks for. Raises ClusterError, TargetError."""
+    evidence = diagnose_cluster(cluster, DiagnosisRequest(namespace=namespace), on_progress).evidence
+    remarks = tuple(
+        r.replace("add --requests", f"run quorate diagnose -n {namespace} --requests") for r in evidence.remarks
+    )
+    return AuditInput("cluster", cluster.source, evidence, (namespace,), warnings=remarks)

@@ -1,0 +1,210 @@
+"""The checklist in an incident, filled in from a diagnosis: symptoms, events, volumes, leader and quorum, and what to do."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from shlex import quote
+
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
+from quorate.audit.checklist.ticking import unread
+from quorate.audit.checks._backups import needs_backup
+from quorate.audit.checks._member_volumes import own_volumes
+from quorate.audit.resources import CLAIMS, PODS
+from quorate.audit.scope import scopes_of
+from quorate.change.leadership import claims_to_lead
+from quorate.diagnosis.attachments import ATTACHMENTS
+from quorate.diagnosis.case import Case
+from quorate.diagnosis.diagnosis import Diagnosis
+from quorate.diagnosis.engine import diagnose_case
+from quorate.kernel.dataclass import dataclass
+from quorate.objects import selectors
+from quorate.objects.ages import human_duration
+from quorate.objects.pod import claim_names, is_ready, is_terminating
+from quorate.rehearsal.judged_as import who_must_serve
+
+MAX_EVENTS = 3
+WITHOUT_VOLUMES = ("creating", "lost", "terminating")
+"""Stages in which a pod may wait for a volume to be attached, or hold it up."""
+
+
+@dataclass(frozen=True, slots=True)
+class DiagnosedWorkload:
+    """A workload and its diagnoses: one, or one for each pod if an operator makes them without a StatefulSet."""
+
+    workload: AuditedWorkload
+    cases: tuple[Case, ...]
+    diagnoses: tuple[Diagnosis, ...]
+
+    @property
+    def problems(self) -> list[Diagnosis]:
+        return [d for d in self.diagnoses if d.verdict in ("problem", "unknown")]
+
+    @property
+    def where(self) -> str:
+        return f"-n {self.workload.ref.namespace}"
+
+
+def incident_checklist(given: AuditInput) -> Checklist:
+    """Fill it in for the stateful workloads that are in trouble; for all if none is."""
+    everyone = [_diagnosed(w) for scope in scopes_of(given) for w in scope.workloads if w.replicas]
+    troubled = [p for p in everyone if p.problems]
+    items = (
+        ChecklistItem(
+            id, title, in_order([replace(e, object=p.workload.ref) for p in troubled or everyone for e in fill(p)])
+        )
+        for id, title, fill in ITEMS
+    )
+    return Checklist("incident", tuple(items), tuple(p.workload.ref for p in everyone), bool(troubled))
+
+
+def _diagnosed(workload: AuditedWorkload) -> DiagnosedWorkload:
+    objects = workload.pods if workload.is_equivalent else (workload.obj,)
+    cases = tuple(Case(workload.scope.evidence, obj) for obj in objects)
+    return DiagnosedWorkload(workload, cases, tuple(diagnose_case(case, None, ()) for case in cases))
+
+
+def symptoms(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    if unknown := unread(diagnosed.workload, PODS):
+        yield unknown
+    elif not diagnosed.problems:
+        ready = sum(map(is_ready, diagnosed.workload.pods))
+        yield ItemEntry("done", f"no problem is found; {ready} of {diagnosed.workload.replicas} members are ready")
+    for diagnosis in diagnosed.problems:
+        found = [symptom.message for symptom in diagnosis.symptoms] or [diagnosis.headline]
+        pods = ", ".join(diagnosis.blast_radius.pods)
+        since = f"; for {human_duration(diagnosis.at - diagnosis.onset)}" if diagnosis.onset is not None else ""
+        yield ItemEntry("done", f"{'; '.join(found)}{f'; affected: {pods}' if pods else ''}{since}")
+
+
+def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload = diagnosed.workload
+    objects = [workload.obj, *workload.pods, *(claim for case in diagnosed.cases for claim in case.claims)]
+    found = [
+        e for obj in objects if "uid" in obj["metadata"] for e in workload.scope.evidence.events_of(obj) if e.warning
+    ]
+    newest = {event.reason: event for event in sorted(found, key=lambda event: event.last)}
+    if not newest:
+        text = "its pods and claims have no warnings; events are kept for about an hour"
+        yield unread(workload, "events", PODS) or ItemEntry("done", text)
+    for event in sorted(newest.values(), key=lambda event: -event.last)[:MAX_EVENTS]:
+        age = human_duration(max(0, workload.scope.now - event.last))
+        yield ItemEntry("done", f"{event.regarding}, {age} ago: {event.reason}: {event.message}")
+
+
+def volumes(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload, evidence = diagnosed.workload, diagnosed.workload.scope.evidence
+    own = {volume.name: volume for volume in own_volumes(workload)}
+    if not own:
+        yield ItemEntry("does not apply", "it has no claims")
+        return
+    if unknown := unread(workload, PODS, CLAIMS):
+        yield unknown
+        return
+    waiting = [pod for case in diagnosed.cases for pod in case.in_stage(*WITHOUT_VOLUMES)]
+    unbound = [v.name for v in own.values() if v.claim is not None and not v.is_bound]
+    if unbound:
+        commands = (
+            f"kubectl describe pvc {' '.join(unbound)} {diagnosed.where}",
+            "kubectl get pods -A -o wide | grep -i csi",
+        )
+        yield ItemEntry(
+            "needs a person", f"not bound: {', '.join(unbound)}; read the log of the driver's provisioner", commands
+        )
+    for pod in waiting:
+        names = {((own[n].claim or {}).get("spec") or {}).get("volumeName") for n in claim_names(pod.pod) if n in own}
+        found = [
+            a for a in evidence.list(ATTACHMENTS) if a["spec"].get("source", {}).get("persistentVolumeName") in names
+        ]
+        facts = "".join(f"; {_attachment(attachment)}" for attachment in found)
+        commands = (
+            f"kubectl get volumeattachments | grep -F {' '.join(f'-e {name}' for name in sorted(filter(None, names)))}",
+            f"kubectl get pods -A -o wide --field-selector spec.nodeName={pod.node} | grep -i csi",
+        )
+        if any(names):
+            text = f"{pod.name} ({pod.stage}) may be held up by its volume on {pod.node}{facts}; read the logs of the driver"
+            yield ItemEntry("needs a person", text, commands)
+    if not waiting and not unbound:
+        yield ItemEntry("done", "its claims are bound, and no member waits for a volume to be attached or mounted")
+
+
+def _attachment(attachment: dict[str, dict[str, object]]) -> str:
+    status, node = attachment.get("status") or {}, attachment["spec"].get("nodeName")
+    error = status.get("attachError") or status.get("detachError")
+    state = f"the volume is {'' if status.get('attached') else 'not '}attached to {node}"
+    return f"{state}: {error.get('message')}" if isinstance(error, dict) else state
+
+
+def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload, application = diagnosed.workload, diagnosed.workload.application
+    if application is None:
+        yield ItemEntry("could not tell", workload.problem)
+        return
+    if application.is_single or application.rules.leadership == "separate":
+        yield ItemEntry("does not apply", who_must_serve(application))
+        return
+    if unknown := unread(workload, PODS):
+        yield unknown
+        return
+    pods = [pod for peer in workload.peers for pod in peer.pods]
+    serving = {pod["metadata"]["name"] for pod in pods if is_ready(pod) and not is_terminating(pod)}
+    away = [member.name for member in application.members if member.name not in serving]
+    if any(peer.ref.kind != "StatefulSet" or peer.is_equivalent for peer in workload.peers):
+        away = [member.name for member in application.members[len(serving) :]]  # their pods have other names
+    count = f"{len(serving)} of {application.replicas} members are ready; {who_must_serve(application)}"
+    if not application.is_known:
+        yield ItemEntry("needs a person", f"{count}, if it needs a majority: its software is not known")
+    elif application.are_enough_without(away):
+        yield ItemEntry("done", count)
+    else:
+        yield ItemEntry("not done", f"too few for writes: {count}")
+    if application.is_known and application.rules.leadership == "elected":
+        yield _leader(diagnosed, serving)
+
+
+def _leader(diagnosed: DiagnosedWorkload, serving: set[str]) -> ItemEntry:
+    workload, scope = diagnosed.workload, diagnosed.workload.scope
+    pods = [pod for peer in workload.peers for pod in peer.pods]
+    members = {pod["metadata"]["name"] for pod in pods}
+    for by, names in claims_to_lead(pods, scope.list, scope.now):
+        if len(leaders := sorted(names & members)) == 1 and leaders[0] in serving:
+            return ItemEntry("done", f"{leaders[0]} leads, {by}")
+        if leaders and len(leaders) < len(members):
+            doubt = "which is not ready" if len(leaders) == 1 else "all at the same time"
+            return ItemEntry("needs a person", f"{' and '.join(leaders)} should lead, {by}, {doubt}: ask the software")
+    selector = quote(selectors.text(workload.obj["spec"]["selector"]))
+    command = (
+        f"kubectl logs {diagnosed.where} -l {selector} --prefix --tail=500 | grep -iE 'leader|primary|master' | tail"
+    )
+    return ItemEntry("needs a person", "no label or lock says who leads: ask the software, or its logs", (command,))
+
+
+def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
+    workload = diagnosed.workload
+    if not diagnosed.problems:
+        yield ItemEntry("does not apply", "there is nothing to recover from")
+        return
+    for diagnosis in diagnosed.problems:
+        command, cause = f"quorate diagnose {diagnosis.label.lower()} {diagnosed.where} -v", diagnosis.first
+        if cause is None:
+            yield ItemEntry("needs a person", "no cause was found", (*diagnosis.next_steps, command))
+            continue
+        risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
+        text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.summary}{risk}"
+        yield ItemEntry("needs a person", text, (*cause.advice.commands, command))
+    if needs_backup(workload) and workload.ref.kind == "StatefulSet" and not workload.is_equivalent:
+        command = f"quorate drill restore {workload.ref.label} {diagnosed.where} --keep"
+        yield ItemEntry(
+            "needs a person",
+            "if it does not recover: escalate, and restore the newest backup beside it first",
+            (command,),
+        )
+
+
+ITEMS = (
+    ("i1", "Symptoms and affected ordinals confirmed", symptoms),
+    ("i2", "Events of pods and claims checked", events),
+    ("i3", "CSI driver and attachments checked", volumes),
+    ("i4", "Leader and quorum verified", leader_and_quorum),
+    ("i5", "Runbook followed; else escalate and restore", runbook),
+)

@@ -1,0 +1,192 @@
+"""The checklist before production: storage, names, metrics and backups work where the application was tried."""
+
+from collections.abc import Iterator
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.checklist.items import ItemEntry
+from quorate.audit.checklist.ticking import ItemRule, unread
+from quorate.audit.checks._alerts import covering_alerts
+from quorate.audit.checks._backups import needs_backup, newest_backup
+from quorate.audit.checks._member_volumes import MemberVolume, member_volumes
+from quorate.audit.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
+from quorate.audit.scope import Scope
+from quorate.audit.trial import Simulator
+from quorate.change.view import is_growing
+from quorate.diagnosis.events import instant
+from quorate.kernel.clock import DAY, Duration
+from quorate.nodes.csi.snapshotter import names as snapshots
+from quorate.objects.ages import human_duration
+from quorate.objects.claims import storage_class_name
+from quorate.objects.pod import is_ready
+from quorate.observe.restore_drills import HISTORY, newest_results
+
+RESTORE_TEST_LASTS: Duration = 31 * DAY
+"""A restore is to be tested every month."""
+NO_VOLUMES = ItemEntry("does not apply", "it has no claims")
+RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")
+
+
+def storage_class(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    volumes, where = member_volumes(workload), f"-n {workload.ref.namespace}"
+    if not volumes:
+        yield NO_VOLUMES
+    elif unknown := unread(workload, CLAIMS):
+        yield unknown
+    elif unbound := [v.name for v in volumes if not v.is_bound]:
+        yield ItemEntry(
+            "not done", f"not bound: {', '.join(unbound)}", (f"quorate diagnose {workload.ref.label} {where}",)
+        )
+    else:
+        classes = " and ".join(sorted({f"class {v.class_name}" if v.class_name else "no class" for v in volumes}))
+        yield ItemEntry("done", f"its claims are bound ({len(volumes)} of {len(volumes)}), with {classes}")
+
+
+def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    """A class may allow what its driver cannot do. Only a VolumeSnapshot and a claim that has grown show that it can."""
+    volumes = member_volumes(workload)
+    if not volumes:
+        yield NO_VOLUMES
+    elif unknown := unread(workload, CLAIMS, VOLUMES, CLASSES, snapshots.CLASSES):
+        yield unknown
+    elif not (bound := {v.class_name: v for v in reversed(volumes) if v.volume is not None}):
+        yield ItemEntry("could not tell", "none of its claims has a volume yet")
+    else:
+        for volume in bound.values():
+            yield _snapshots(workload.scope, volume)
+            yield _expansion(workload, volume)
+
+
+def _snapshots(scope: Scope, volume: MemberVolume) -> ItemEntry:
+    if not volume.driver:
+        return ItemEntry("not done", f"the volume of {volume.name} has no CSI driver, so it can have no VolumeSnapshot")
+    if not volume.snapshot_classes:
+        return ItemEntry("not done", f"no VolumeSnapshotClass has the driver {volume.driver}")
+    for ready in filter(snapshots.is_ready, scope.list(snapshots.SNAPSHOTS)):
+        claim = scope.get(CLAIMS, snapshots.source_claim(ready))
+        if claim is not None and storage_class_name(claim) == volume.class_name:
+            return ItemEntry("done", f"{volume.driver} has taken VolumeSnapshot {ready['metadata']['name']}")
+    command = f"quorate claims backup {volume.name} -n {scope.namespace}"
+    return ItemEntry(
+        "needs a person", f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", (command,)
+    )
+
+
+def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
+    scope, name = workload.scope, volume.class_name
+    if not (volume.storage_class or {}).get("allowVolumeExpansion"):
+        return ItemEntry(
+            "not done",
+            f"class {name} does not allow expansion" if name else f"{volume.name} has no class, so it cannot grow",
+        )
+    for claim in (c for c in scope.list(CLAIMS) if storage_class_name(c) == name and not is_growing(c)):
+        if (claim.get("status") or {}).get("allocatedResources") or scope.evidence.events_of(claim, *RESIZED):
+            return ItemEntry("done", f"claim {claim['metadata']['name']} of class {name} has grown")
+    command = f'quorate resize {workload.ref.label} -n {scope.namespace} --storage "$SIZE"'
+    text = f"class {name} allows expansion; enlarge a volume once, to $SIZE (it cannot shrink again)"
+    return ItemEntry("needs a person", text, (command,) if _is_plain_set(workload) else ())
+
+
+def _is_plain_set(workload: AuditedWorkload) -> bool:
+    return workload.ref.kind == "StatefulSet" and not workload.is_equivalent and not workload.operator
+
+
+def headless_service(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    sets = [w for w in workload.peers if w.ref.kind == "StatefulSet" and not w.is_equivalent]
+    if not sets:
+        yield ItemEntry("does not apply", "it has no StatefulSet")
+    elif workload.scope.is_live and (unknown := unread(workload, SERVICES, PODS)):
+        yield unknown
+    else:
+        yield from map(_names_of, sets)
+
+
+def _names_of(workload: AuditedWorkload) -> ItemEntry:
+    service, name = workload.governing_service, workload.obj["spec"].get("serviceName")
+    if service is None:
+        return ItemEntry(
+            "not done", f"there is no Service {name}" if name else f"{workload.ref.label} has no serviceName"
+        )
+    if service["spec"].get("clusterIP") != "None":
+        return ItemEntry("not done", f"Service {name} is not headless")
+    if service not in workload.services:
+        return ItemEntry("not done", f"Service {name} does not select the pods of {workload.ref.label}")
+    if not workload.scope.is_live:
+        return ItemEntry(
+            "could not tell", f"Service {name} is headless and selects its pods; only a cluster shows their names"
+        )
+    with_address = [p for p in workload.pods if (p.get("status") or {}).get("podIP")]
+    published = [p for p in with_address if is_ready(p) or service["spec"].get("publishNotReadyAddresses")]
+    if len(published) < workload.replicas:
+        command = f"quorate diagnose {workload.ref.label} -n {workload.ref.namespace}"
+        return ItemEntry(
+            "not done",
+            f"only {len(published)} of {workload.replicas} members have a name, as the others are not ready",
+            (command,),
+        )
+    return ItemEntry(
+        "done", f"headless Service {name} publishes all members, such as {published[0]['metadata']['name']}.{name}"
+    )
+
+
+def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    """No object shows that a dashboard has the right figures."""
+    names = sorted({alert.name for alert in covering_alerts(workload)})
+    seen = f"{names[0]} reads its metrics; " if names else ""
+    command = f"quorate metrics -n {workload.ref.namespace} --once"
+    yield ItemEntry(
+        "needs a person", f"{seen}see that a dashboard shows ready members, replication lag and latency", (command,)
+    )
+
+
+def backup_and_restore(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
+    if not needs_backup(workload):
+        yield ItemEntry("does not apply", "it keeps no data in volumes")
+        return
+    status = newest_backup(workload)
+    schedule = next((s for s in status.schedules if not s.is_suspended), None)
+    if status.state == "unknown":
+        yield ItemEntry("could not tell", status.reason, (status.advice,) if status.advice else ())
+    elif schedule is not None and status.state in ("fresh", "scheduled"):
+        last = f"the newest is {status.text}" if status.state == "fresh" else "no run is seen yet"
+        yield ItemEntry("done", f"{schedule.label} backs it up ({schedule.cron}); {last}")
+    elif status.state == "fresh":
+        yield ItemEntry("needs a person", f"there is {status.text}, but no schedule is seen: make sure that one exists")
+    else:
+        yield ItemEntry("not done", status.text)
+    yield unread(workload, "configmaps") or _restore_test(workload)
+
+
+def _restore_test(workload: AuditedWorkload) -> ItemEntry:
+    scope, backup = workload.scope, newest_backup(workload).backup
+    history, names = scope.get("configmaps", HISTORY), {w.ref.name for w in workload.peers}
+    results = [r for name, r in (newest_results(history) if history else ()) if name in names and instant(r.get("at"))]
+    drill = f"quorate drill restore {workload.ref.label} -n {scope.namespace}"
+    if not results:
+        if backup is not None and backup.kind in ("VolumeSnapshot", "Velero") and workload.ref.kind == "StatefulSet":
+            return ItemEntry("not done", "no restore drill is on record", (drill,))
+        return ItemEntry(
+            "needs a person",
+            "restore a backup apart and look at the data: a drill can do so only for the volumes of a StatefulSet",
+        )
+    newest = max(results, key=lambda result: str(result["at"]))
+    age = max(0, scope.now - (instant(newest["at"]) or 0))
+    ago = f"{human_duration(age)} ago"
+    if newest.get("verdict") not in ("restorable", "starts"):
+        return ItemEntry(
+            "not done", f"the last restore drill failed, {ago}", (f"quorate drill restore --list -n {scope.namespace}",)
+        )
+    if age > RESTORE_TEST_LASTS:
+        return ItemEntry("not done", f"the last restore drill was {ago}, more than a month", (drill,))
+    if newest["verdict"] == "starts":
+        text = f"a restored member started {ago}, but its data was not checked: set $CHECK to a query of it"
+        return ItemEntry("needs a person", text, (f'{drill} --check-command "$CHECK"',))
+    return ItemEntry("done", f"a restore drill passed {ago}, with a check of the data")
+
+
+ITEMS = (
+    ItemRule("p1", "StorageClass validated", storage_class, ("volume-zone",)),
+    ItemRule("p2", "CSI driver supports snapshots and expansion", driver_support),
+    ItemRule("p3", "Headless Service created, and DNS resolves", headless_service, ("service-not-headless",)),
+    ItemRule("p4", "Metrics instrumented, and dashboards in place", metrics),
+    ItemRule("p5", "Backups scheduled, and a test restore passed", backup_and_restore),
+)

@@ -1,0 +1,179 @@
+"""The checklists: what ticks an item, and that nothing else does."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from scenarios.cluster import ScenarioCluster
+from tests.audit.auditing import cluster, manifests
+from tests.audit.backup_objects import (
+    NOW,
+    ago,
+    alert,
+    cron_job,
+    database,
+    obj,
+    prometheus_rule,
+    routes,
+    snapshot_class,
+    volume_snapshot,
+    volumes,
+)
+from tests.programs import program
+
+from quorate.assemble.checklists import RULES, fill_in
+from quorate.assemble.simulator import WorldSimulator
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.checklist.items import Checklist, ChecklistItem
+from quorate.audit.checklist.report import ChecklistReport, checklist_markdown, checklist_text
+from quorate.audit.checklist.ticking import tick
+from quorate.audit.checks import load
+from quorate.audit.configuration import Configuration
+from quorate.audit.monitoring import Monitoring
+from quorate.audit.report.commands import KubeconfigOptions
+from quorate.audit.result import AuditResult
+from quorate.cli.main import main
+from quorate.contract.plan import Obj
+from quorate.diagnosis.evidence import Evidence, collect
+from quorate.kernel.clock import DAY, HOUR, MINUTE
+
+ITEMS = {rule.id: rule for rules in RULES.values() for rule in rules}
+ETCD = str(Path(__file__).parents[2] / "examples" / "etcd.yaml")
+
+
+def without_findings(id: str, given: AuditInput) -> ChecklistItem:
+    """The item if no check has found anything."""
+    return tick("", [ITEMS[id]], given, AuditResult(given.kind, "", ()), WorldSimulator()).items[0]
+
+
+def item(checklist: Checklist, id: str) -> ChecklistItem:
+    return next(i for i in checklist.items if i.id == id)
+
+
+def storage_class(**fields: object) -> Obj:
+    return obj("storage.k8s.io/v1", "StorageClass", "ssd", "", provisioner="disk.example.org", **fields)
+
+
+def grown() -> list[Obj]:
+    claim, volume = volumes()
+    claim["status"]["allocatedResources"] = {"storage": "10Gi"}
+    return [claim, volume]
+
+
+def drilled(verdict: str, age: int) -> Obj:
+    history = obj("v1", "ConfigMap", "quorate-restore-drills")
+    history["metadata"]["annotations"] = {
+        "restore-drill.quorate.dev/db": json.dumps({"at": ago(age), "verdict": verdict})
+    }
+    return history
+
+
+def member(ready: bool) -> list[Obj]:
+    pod = obj(
+        "v1", "Pod", "db-0", status={"podIP": "10.0.0.1", "conditions": [{"type": "Ready", "status": str(ready)}]}
+    )
+    pod["metadata"]["ownerReferences"] = [{"kind": "StatefulSet", "name": "db", "controller": True}]
+    return [pod, obj("v1", "Service", "db", spec={"clusterIP": "None", "selector": {"app": "db"}})]
+
+
+GROWS, DUMP, SNAPSHOT = storage_class(allowVolumeExpansion=True), cron_job(succeeded=HOUR), volume_snapshot(HOUR)
+STATES = [
+    ("p1", volumes(), "done"),
+    ("p1", [], "not done"),
+    ("p2", [*grown(), GROWS, snapshot_class(), SNAPSHOT], "done"),
+    ("p2", [*volumes(), GROWS, snapshot_class(), SNAPSHOT], "needs a person"),
+    ("p2", [*grown(), GROWS, snapshot_class()], "needs a person"),
+    ("p2", [*grown(), GROWS], "not done"),
+    ("p3", member(True), "done"),
+    ("p3", member(False), "not done"),
+    ("p3", [], "not done"),
+    ("p4", [prometheus_rule(alert())], "needs a person"),
+    ("p5", [DUMP, drilled("restorable", DAY)], "done"),
+    ("p5", [DUMP, drilled("restorable", 40 * DAY)], "not done"),
+    ("p5", [DUMP, drilled("failed", DAY)], "not done"),
+    ("p5", [DUMP, drilled("starts", DAY)], "needs a person"),
+    ("p5", [DUMP], "needs a person"),
+    ("p5", [SNAPSHOT], "not done"),
+    ("p5", [SNAPSHOT, drilled("restorable", DAY)], "needs a person"),
+    ("r1", [], "does not apply"),
+    ("r2", volumes(reclaim="Retain"), "done"),
+    ("r2", volumes(), "needs a person"),
+    ("r2", [], "could not tell"),
+    ("r3", [], "does not apply"),
+    ("r4", [], "could not tell"),
+    ("r5", [prometheus_rule(alert(runbook_url="https://wiki.example.org"))], "needs a person"),
+    ("r5", [prometheus_rule(alert())], "not done"),
+]
+
+
+@pytest.mark.parametrize(("id", "objects", "state"), STATES)
+def test_the_evidence_of_an_item(id: str, objects: list[Obj], state: str) -> None:
+    assert without_findings(id, cluster([database(), *objects], NOW)).state == state
+
+
+@pytest.mark.parametrize("id", ITEMS)
+def test_nothing_is_ticked_because_nothing_was_found(id: str) -> None:
+    blind = AuditInput("dump", "test", Evidence(collect([database("etcd:3", 3)]), NOW, read=frozenset()))
+    for given in (blind, manifests([database("etcd:3", 3)])):
+        assert without_findings(id, given).state in ("not done", "could not tell", "needs a person")
+
+
+def test_each_item_has_checks() -> None:
+    assert all(rule.checks and set(rule.also) <= {check.id for check in load()} for rule in ITEMS.values())
+
+
+@pytest.mark.skipif(program("promtool") is None, reason="needs promtool: tools/prometheus.sh")
+def test_alerts_are_done_if_one_fires_in_a_drill_and_is_sent() -> None:
+    given = replace(
+        manifests([database(), prometheus_rule(alert())]), monitoring=Monitoring(None, routes(default="pager"))
+    )
+    ticked = without_findings("r4", given)
+    assert ticked.state == "done" and "Down fires after" in ticked.entries[0].text
+
+
+def test_a_finding_is_not_done_and_an_ignored_one_is_no_tick() -> None:
+    objects = [database(), *volumes(), GROWS, snapshot_class(), *member(True)]
+    checklist = fill_in("pre-production", cluster(objects, NOW), Configuration(), jobs=1)
+    assert [e.check for e in item(checklist, "p5").entries] == ["backup-missing"] and checklist.exit_code == 1
+    report = ChecklistReport(checklist, "test", KubeconfigOptions("eu"))
+    assert "\n        quorate audit -n shop --check backup-missing --context eu\n" in checklist_text(report, 40)
+    assert "- [x] **StorageClass validated**: done\n" in checklist_markdown(report)
+    objects[0]["metadata"]["annotations"] = {"audit.quorate.dev/ignore.backup-missing": "test data"}
+    checklist = fill_in("pre-production", cluster(objects, NOW), Configuration(), jobs=1)
+    assert item(checklist, "p5").state == "does not apply" and checklist.exit_code == 2
+
+
+def test_an_incident_names_ordinals_events_quorum_and_what_to_do() -> None:
+    world = ScenarioCluster(0)
+    name = world.statefulset(container={"image": "etcd:3.6"}, podManagementPolicy="Parallel")
+
+    def checklist() -> Checklist:
+        return fill_in("incident", AuditInput("cluster", "test", world.evidence()), Configuration())
+
+    assert checklist().exit_code == 0 and item(checklist(), "i5").state == "does not apply"
+    world.annotate_template("statefulsets.apps", name, fault="CrashLoopBackOff")
+    world.run(5 * MINUTE)
+    found = checklist()
+    assert [i.state for i in found.items] == ["done", "done", "done", "needs a person", "needs a person"]
+    assert f"affected: {name}-2" in found.items[0].entries[0].text and "BackOff" in found.items[1].entries[0].text
+    assert found.exit_code == 1 and found.items[4].entries[0].commands
+
+
+def test_a_lost_quorum_is_not_verified_and_a_label_tells_the_leader() -> None:
+    pod, service = member(True)
+    pod["metadata"]["labels"] = {"role": "leader"}
+    other = {**pod, "metadata": {**pod["metadata"], "name": "db-1", "labels": {}}, "status": {"phase": "Pending"}}
+    checklist = fill_in("incident", cluster([database("etcd:3", 3), pod, other, service], NOW), Configuration())
+    quorum, leader = item(checklist, "i4").entries
+    assert (quorum.state, leader.text) == ("not done", "db-0 leads, by its label")
+
+
+def test_the_command(capsys: pytest.CaptureFixture[str]) -> None:
+    with pytest.raises(SystemExit, match="2"):
+        main(["checklist", "production", ETCD, "-o", "json"])
+    states = [i["state"] for i in json.loads(capsys.readouterr().out)["items"]]
+    assert states == ["done", "could not tell", "done", "could not tell", "could not tell"]
+    with pytest.raises(SystemExit, match="2"):
+        main(["checklist", "incident", ETCD])
+    assert "manifests show no incident" in capsys.readouterr().err

@@ -1,0 +1,67 @@
+"""The inventory: its cells, what it does not know, and the commands of the other days."""
+
+import json
+import shlex
+from pathlib import Path
+from typing import Any
+
+import pytest
+import typer.main
+from tests.audit.auditing import cluster, manifests
+from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volumes
+
+from quorate.audit.audit_input import AuditInput
+from quorate.audit.inventory.days import further_days
+from quorate.audit.inventory.entries import inventory_of
+from quorate.audit.inventory.report import InventoryReport, inventory_html, inventory_markdown, inventory_text
+from quorate.audit.report.commands import KubeconfigOptions
+from quorate.cli.main import app, main
+from quorate.diagnosis.evidence import Evidence, collect
+from quorate.kernel.clock import DAY, HOUR
+
+
+def report(given: AuditInput) -> InventoryReport:
+    found = inventory_of(given)
+    return InventoryReport(found, further_days(found.entries, KubeconfigOptions("eu")), "<test>")
+
+
+def test_a_row_of_a_cluster() -> None:
+    budget = obj("policy/v1", "PodDisruptionBudget", "db", spec={"minAvailable": 2, "selector": {}})
+    objects = [database("etcd:3", 2), *volumes(0), *volumes(1, "Retain"), budget, volume_snapshot(3 * HOUR)]
+    assert report(cluster(objects, NOW)).rows == [
+        ["shop", "statefulset/db", "etcd", "0/2", "ssd", "10Gi", "Delete, Retain", "minAvailable 2", "none", "3h (VolumeSnapshot)"]
+    ]  # fmt: skip
+    assert report(cluster([database(), volume_snapshot(20 * DAY)], NOW)).rows[0][-1] == "20d (VolumeSnapshot, stale)"
+
+
+def test_what_is_not_known_is_not_shown_as_absent() -> None:
+    blind = report(AuditInput("dump", "test", Evidence(collect([database("ledger:1")]), NOW, read=frozenset())))
+    assert blind.rows[0][2:] == ["unknown", "1", "ssd", "10Gi", "unknown", "unknown", "-", "unknown"]
+    assert blind.inventory.gaps and "not in the dump" in blind.notes[-1]
+    assert report(manifests([database()])).rows[0][6:] == ["unknown", "none", "-", "unknown"]
+
+
+def test_the_commands_of_the_days_exist() -> None:
+    days = report(manifests([database()])).days
+    assert [day.number for day in days] == [2, 3, 4, 5, 6, 7] and all(day.commands for day in days)
+    for text in (command for day in days for command in day.commands):
+        words = shlex.split(text.partition(" > ")[0])[1:]
+        command: Any = typer.main.get_command(app)
+        while hasattr(command, "commands"):
+            command = command.commands[words.pop(0)]
+        assert {w for w in words if w.startswith("-")} <= {option for p in command.params for option in p.opts}, text
+
+
+def test_the_formats() -> None:
+    made = report(manifests([database()]))
+    assert "\n    quorate drill restore statefulset/db -n shop --context eu\n" in inventory_text(made, 40)
+    assert "| shop | statefulset/db | PostgreSQL |" in inventory_markdown(made)
+    assert "<td>statefulset/db</td>" in inventory_html(made) and "<test>" not in inventory_html(made)
+    assert inventory_text(report(manifests([])), None) == "Inventory of <test>: 0 stateful workloads\n"
+
+
+def test_the_command(capsys: pytest.CaptureFixture[str]) -> None:
+    with pytest.raises(SystemExit, match="0"):
+        main(["inventory", str(Path(__file__).parents[2] / "examples" / "etcd.yaml"), "-o", "json"])
+    (workload,) = json.loads(capsys.readouterr().out)["workloads"]
+    assert (workload["spread"], workload["ready"], workload["backup"]["state"]) == (["nodes", "zones"], None, "unknown")
