@@ -71,6 +71,12 @@ def test_a_member_that_gets_its_data_back_from_the_others_is_only_a_warning() ->
     assert finding.severity == "warning" and finding.proven.text.startswith("scaling it to 0")
 
 
+def test_any_scale_down_of_a_single_member_loses_its_data() -> None:
+    objects = live_database("retention-deletes")
+    objects.the("StatefulSet")["spec"][RETENTION] = {"whenScaled": "Delete"}
+    assert [f.severity for f in audited(objects.input, objects.check).findings] == ["error"]
+
+
 def test_the_claims_of_a_set_are_one_finding_but_not_while_it_is_stopped() -> None:
     objects = Example("claim-unused")
     objects.copied("PersistentVolumeClaim", "data-db-2")

@@ -24,7 +24,7 @@ EVIDENCE = "claims of a template with an ordinal beyond replicas, claims of a se
 PROOF = "the objects"
 FIX = "quorate claims: mark them, and delete them later with a backup"
 SILENT = (
-    "a set at 0 replicas; autoscaled sets; claims of CronJobs and of operators; unused for less than a day; marked to be kept; "
+    "a set at 0 replicas; autoscaled sets; claims that a CronJob names; unused for less than a day; marked to be kept; "
     "other claims without the condition Unused, as its absence is no evidence"
 )
 NEEDS = (SETS, PODS, CLAIMS)
@@ -63,13 +63,15 @@ def _finding(scope: Scope, claims: list[Claim]) -> Finding:
     workload = scope.workload(ObjectRef(kind, scope.namespace, name))
     size = size_text(sum(quantity.value(c.size) for c in claims))
     reason = REASONS.get(claims[0].idle, "Kubernetes reports the condition Unused").format(owner=f"{kind} {name}")
+    is_in_doubt = claims[0].idle == "scaled down" and not scope.was_read(AUTOSCALERS)
+    doubt = ("the autoscalers were not read: one of them may add these members again",) if is_in_doubt else ()
     listed = f"{' '.join(names)} -n {scope.namespace}"
     unmarked = names_in(c.obj for c in claims if c.delete_after is None)
     mark = (f"quorate claims mark {' '.join(unmarked)} -n {scope.namespace} --after 30d",) if unmarked else ()
     return Finding(
         ID, workload.ref if workload is not None else ObjectRef.of(claims[0].obj), "spec.replicas" if workload is not None else "spec",
         f"{plural(len(claims), 'claim')} with {size} {verb(len(claims), 'is')} not used: {join_words(names)}",
-        tuple(_state(scope, c) for c in claims[:10]), AuditProof("observed", reason),
+        (*(_state(scope, c) for c in claims[:10]), *doubt), AuditProof("observed", reason),
         Fix(
             "if the data is not needed, mark the claims; after that time quorate claims delete backs them up and deletes them",
             commands=(f"quorate claims {listed}", *mark),

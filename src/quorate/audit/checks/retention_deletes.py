@@ -24,7 +24,7 @@ SEVERITY = "error"
 SOURCES = ("a2", "a17")
 EVIDENCE = "persistentVolumeClaimRetentionPolicy, the reclaim policy of the volumes, autoscalers"
 PROOF = (
-    "the drill scale-down-up. If that loses nothing, as the others have copies, the set is scaled to 0 or deleted: "
+    "the drill scale-down-up; a single member is scaled to 0. If that loses nothing, as the others have copies, the set is scaled to 0 or deleted: "
     "that is a warning"
 )
 FIX = "Retain for whenScaled and whenDeleted"
@@ -47,13 +47,17 @@ def detect(scope: Scope) -> Iterator[Finding]:
             ID, workload.ref, f"spec.{RETENTION}",
             f"{' and '.join(rules)} {'is' if len(rules) == 1 else 'are'} Delete{', and an autoscaler scales it' if autoscaler else ''}",
             (f"{RETENTION} deletes its claims; nothing tells that their volumes are retained", *filter(None, [autoscaler])),
-            ClaimsDeleted(plain_set(workload, claim_sources(workload)[0]), tuple(rules)),
+            ClaimsDeleted(plain_set(workload, claim_sources(workload)[0]), tuple(rules), _is_alone(workload)),
             Fix(
                 f"set {' and '.join(rules)} to Retain", (change,), (command,) if scope.is_live else (),
                 "no pod restarts. Claims that are left over then cost money until they are deleted: quorate claims lists them",
             ),
             workload.ref,
         )  # fmt: skip
+
+
+def _is_alone(workload: AuditedWorkload) -> bool:
+    return workload.application is not None and workload.application.is_single and workload.application.is_known
 
 
 def _autoscaler(workload: AuditedWorkload) -> str:
@@ -82,13 +86,18 @@ def _scale_down_up(trial: Trial) -> AuditProof | None:
 
 @dataclass(frozen=True, slots=True)
 class ClaimsDeleted:
-    """A Play. `rules` are those of the retention policy that say Delete."""
+    """A Play.
+
+    rules      those of the retention policy that say Delete
+    is_alone   whether it is known software with one member: the drill scales no set to 0, but any scale-down of this one does
+    """
 
     stateful_set: Obj
     rules: tuple[str, ...]
+    is_alone: bool
 
     def __call__(self, trial: Trial) -> AuditProof:
-        if "whenScaled" in self.rules:
+        if "whenScaled" in self.rules and not self.is_alone:
             with suppress(RehearsalError):  # what follows needs no more than the claim template
                 if (proof := _scale_down_up(trial)) is not None:
                     return proof
@@ -98,7 +107,7 @@ class ClaimsDeleted:
         is_kept = self._keeps_volume(trial, "Retain")
         return AuditProof(
             "played", f"{action} deletes the volumes with all data", "set-removal", "lost", "kept" if is_kept else "lost",
-            fix_helps=is_kept, at_most="warning",
+            fix_helps=is_kept, at_most="error" if self.is_alone and "whenScaled" in self.rules else "warning",
         )  # fmt: skip
 
     def _keeps_volume(self, trial: Trial, policy: str) -> bool:

@@ -115,15 +115,18 @@ def _finding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
         f"kubectl get storageclass {name} -o yaml | sed 's/^volumeBindingMode: Immediate/volumeBindingMode: {MODE}/' | "
         "kubectl replace --force -f -"
     )
-    runs = source.is_bound and bool(workload.pods) and all(p["spec"].get("nodeName") for p in workload.pods)
+    waits = any(not p["spec"].get("nodeName") for p in workload.pods)
+    caveat = "the class has to be deleted and created again. Its volumes stay, each in the zone in which it is"
+    if waits:
+        caveat += f", so a member that is Pending stays so: quorate diagnose {workload.ref.label} -n {scope.namespace}"
+    runs = source.is_bound and bool(workload.pods) and not waits
     return Finding(
         ID, ObjectRef.of(source.holder), source.field("storageClassName"), f"class {name} picks a zone before the pod is placed",
         (f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",),
         play,
         Fix(
             f"give class {name} volumeBindingMode: {MODE}", (patched(storage_class, {"volumeBindingMode": MODE}),),
-            (replace_class,) if scope.is_live else (),
-            "the class has to be deleted and created again. Its volumes stay, each in the zone in which it is", "volumeBindingMode",
+            (replace_class,) if scope.is_live else (), caveat, "volumeBindingMode",
         ),
         workload.ref, "warning" if runs else "error",
     )  # fmt: skip
