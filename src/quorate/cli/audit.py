@@ -115,8 +115,8 @@ def audit(
         prometheus=prometheus, alertmanager=alertmanager,
     )  # fmt: skip
     source.check()
-    if changed and (not paths or kustomize or chart or write_baseline):
-        raise UsageError("--changed takes the changed files, and neither -k, --chart nor --write-baseline")
+    if changed and (not paths or kustomize or chart or write_baseline or prometheus or alertmanager):
+        raise UsageError("--changed takes the changed files: no other input, and no --write-baseline")
     audit_fix.check_options(fix, dry_run, changed or write_baseline is not None)
     audit_output.check_files(reports or (), [*source.paths, *source.dump, config, baseline, write_baseline])
     configuration = audit_accepted.read_configuration(config)

@@ -51,6 +51,17 @@ def test_a_command_names_namespace_and_context_and_says_that_it_restarts_pods() 
     assert "restarts its pods" in in_cluster(stateful_set(), {"spec": {"template": {"spec": {"hostname": "a"}}}})
 
 
+def test_an_object_is_changed_by_one_command() -> None:
+    obj, own = stateful_set(), "kubectl scale statefulset db -n prod --replicas 5"
+    assert in_cluster(obj, {"spec": {"replicas": 5}}, commands=(own,)).count("kubectl") == 1
+    assert in_cluster(obj, {"spec": {"replicas": 5}}, commands=(own.replace("db", "db-2"),)).count("kubectl") == 2
+    changes = (patched(obj, {"spec": {"replicas": 5}}), patched(obj, {"spec": {"minReadySeconds": 9}}))
+    found = finding(fix=Fix("change it", changes))
+    assert as_text(found, Report(result(found, kind="dump"))).endswith(
+        """'{"spec":{"replicas":5,"minReadySeconds":9}}'"""
+    )
+
+
 def test_a_custom_resource_gets_a_merge_patch() -> None:
     obj = {
         "apiVersion": "velero.io/v1",
@@ -106,6 +117,7 @@ def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> 
     [
         ("kubectl get pv -o yaml | kubectl apply -f -", "kubectl --context eu get pv -o yaml | kubectl --context eu apply -f -"),
         ("quorate claims -n a  # then decide", "quorate claims -n a --context eu  # then decide"),
+        ("until kubectl get pv; do echo 'kubectl get'; done", "until kubectl --context eu get pv; do echo 'kubectl get'; done"),
         ("quorate rules | kubectl apply -f -", "quorate rules | kubectl --context eu apply -f -"),
     ],
 )  # fmt: skip

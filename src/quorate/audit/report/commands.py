@@ -13,12 +13,15 @@ from quorate.objects import go_yaml
 from quorate.objects.api_resources import by_kind
 
 CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
-PROGRAM = re.compile(rf"(^|[|;&(] *|\bxargs )({'|'.join(CONTEXT_OPTIONS)})(?= )")
+QUOTED = r"'[^']*'"
+PROGRAM = re.compile(rf"{QUOTED}|(?<![\w/.=-])({'|'.join(CONTEXT_OPTIONS)})(?= [a-z-])")
 OWN_COMMAND = re.compile(
-    r"(^|[|;&] *)quorate (audit|checklist|claims|diagnose|drill|metrics|rehearse --from-cluster|resize|rollout)\b"
-    r"[^|;&#>\n]*?(?= *(?:[|;&#>]|$))"
+    rf"{QUOTED}|\b(quorate) (?:audit|checklist|claims|diagnose|drill|metrics|rehearse --from-cluster|resize|rollout)\b"
+    rf"(?:{QUOTED}|[^'|;&#>\n])*?(?= *(?:[|;&#>]|$))"
 )
 """Commands of quorate that read a cluster."""
+WRITING = re.compile(r"\bkubectl (annotate|apply|create|edit|label|patch|replace|scale|set)\b")
+SHORT_NAMES = {"PersistentVolume": ("pv",), "PersistentVolumeClaim": ("pvc",), "PodDisruptionBudget": ("pdb",)}
 MAX_INLINE = 70
 """Characters of a patch that stands on the line of its command."""
 YAML_WIDTH = 72
@@ -38,8 +41,17 @@ class KubeconfigOptions:
 
 def for_cluster(command: str, options: KubeconfigOptions) -> str:
     """Return the command with the context, so that it cannot reach another cluster after a change of the current one."""
-    command = PROGRAM.sub(lambda m: m[0] + options.words(CONTEXT_OPTIONS[m[2]]), command)
-    return OWN_COMMAND.sub(lambda m: m[0] + options.words(), command)
+    command = PROGRAM.sub(lambda m: m[0] + (options.words(CONTEXT_OPTIONS[m[1]]) if m[1] else ""), command)
+    return OWN_COMMAND.sub(lambda m: m[0] + (options.words() if m[1] else ""), command)
+
+
+def writes(command: str, ref: ObjectRef) -> bool:
+    """Whether a command of a check creates or changes this object with kubectl."""
+    kinds = "|".join((ref.kind, *SHORT_NAMES.get(ref.kind, ())))
+    name = re.escape(ref.name)
+    is_named = re.search(rf"\b(?:{kinds})[/ ](?:[\w.-]+ )*{name}(?![\w.-])", command, re.IGNORECASE)
+    is_given = re.search(rf'"kind": ?"{ref.kind}"', command) and re.search(rf'"name": ?"{name}"', command)
+    return bool(WRITING.search(command) and (is_named or is_given))
 
 
 def namespace_option(ref: ObjectRef) -> str:
@@ -58,7 +70,7 @@ def compact_yaml(value: Obj) -> str:
 def kubectl_command(change: Change, options: KubeconfigOptions) -> str:
     """Return the command that makes a change. Its YAML stands in quotes, as a here-document could not be indented."""
     ref, fields, kubectl = ObjectRef.of(change.new), changed_fields(change), f"kubectl{options.words()}"
-    text = quote(f"\n{compact_yaml(fields)}\n")
+    text = _quoted(f"\n{compact_yaml(fields)}\n")
     if change.old is None:
         return f"printf %s {text} | {kubectl} create{namespace_option(ref)} -f -"
     inline = json.dumps(fields, separators=(",", ":"))
@@ -68,6 +80,11 @@ def kubectl_command(change: Change, options: KubeconfigOptions) -> str:
         else f"{quote(f'{resource_of(change.new)}/{ref.name}')} --type=merge"
     )
     return f"{kubectl} patch {target}{namespace_option(ref)} -p {quote(inline) if len(inline) <= MAX_INLINE else text}"
+
+
+def _quoted(text: str) -> str:
+    """Double quotes leave the single ones of YAML readable, if a shell finds nothing to expand in the text."""
+    return f'"{text}"' if "'" in text and not set(text) & set('"$`\\!') else quote(text)
 
 
 def _is_built_in(obj: Obj) -> bool:

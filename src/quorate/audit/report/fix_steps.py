@@ -1,12 +1,18 @@
 """How to fix a finding, step by step: YAML for manifests, commands for a cluster, the source for what others write."""
 
-import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from shlex import quote
 
-from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.changes import Change, ObjectRef, merge_three
 from quorate.audit.finding import Finding
-from quorate.audit.report.commands import changed_fields, compact_yaml, for_cluster, kubectl_command, namespace_option
+from quorate.audit.report.commands import (
+    changed_fields,
+    compact_yaml,
+    for_cluster,
+    kubectl_command,
+    namespace_option,
+    writes,
+)
 from quorate.audit.report.owners import Writer
 from quorate.audit.report.places import file_of, is_written
 from quorate.audit.report.report import Report
@@ -16,7 +22,6 @@ from quorate.kernel.dataclass import dataclass
 RESIZE = "quorate resize"
 SETTABLE = ("podManagementPolicy", "serviceName")
 """The immutable fields of a StatefulSet that `quorate resize --set` changes."""
-DIRECT_CHANGE = re.compile(r"kubectl (?:patch|scale|set|edit|label|annotate) (?:\w+)[/ ](\S+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,20 +42,26 @@ def fix_steps(finding: Finding, report: Report) -> list[Step]:
     """Return the steps. The caveat comes first: it is read before anything is pasted."""
     fix = finding.fix
     steps = [Step(f"Mind: {fix.caveat}")] if fix.caveat else []
-    for change in fix.changes:
+    owned = {
+        ref: report.writers[ref]
+        for ref in (finding.object, finding.workload)
+        if ref is not None and ref in report.writers
+    }
+    for change in _one_for_each_object(fix.changes):
         if report.result.kind == "manifests":
-            steps.append(Step(_where(change), compact_yaml(changed_fields(change)), "yaml"))
+            steps.append(_in_manifest(change))
         else:
             steps += _in_cluster(change, finding, report)
+        if (writer := _writer_of(change, finding, report)) is not None:
+            owned[ObjectRef.of(change.new)] = writer
     if fix.immutable:
         steps.append(_immutable(finding, report))
-    written = {ref.name for ref in _refs(finding) if ref in report.writers}
-    commands = [c for c in fix.commands if (m := DIRECT_CHANGE.match(c)) is None or m[1] not in written]
-    if commands:
-        steps.append(Step("", "\n".join(for_cluster(c, report.kubeconfig) for c in commands)))
-    writer = report.writers.get(finding.object)
-    if writer is not None and not fix.changes and len(commands) < len(fix.commands):
-        steps.append(Step(f"Change {finding.object.label} in {writer.source}", _source_command(writer, report)))
+    futile = {command: ref for command in fix.commands for ref in owned if writes(command, ref)}
+    for ref in dict.fromkeys(futile.values()) if not fix.changes else ():
+        text = f"Change {ref.label} through {owned[ref].source}" + (":" if owned[ref].command else ".")
+        steps.append(Step(text, _source_command(owned[ref], report)))
+    if commands := [for_cluster(command, report.kubeconfig) for command in fix.commands if command not in futile]:
+        steps.append(Step("", "\n".join(commands)))
     return steps
 
 
@@ -60,17 +71,25 @@ def as_text(finding: Finding, report: Report) -> str:
     return "\n".join((f"Fix: {fix_title(finding)}", *parts))
 
 
-def _refs(finding: Finding) -> list[ObjectRef]:
-    return [ref for ref in (finding.object, finding.workload) if ref is not None]
+def _one_for_each_object(changes: Sequence[Change]) -> list[Change]:
+    """Two commands for one pod template would restart its pods twice."""
+    merged: dict[ObjectRef, Change] = {}
+    for change in changes:
+        first = merged.setdefault(ObjectRef.of(change.new), change)
+        if first is not change:
+            new = merge_three(first.new, change.old, change.new)
+            merged[ObjectRef.of(change.new)] = Change(first.old, new, first.place)
+    return list(merged.values())
 
 
-def _where(change: Change) -> str:
-    label, file = ObjectRef.of(change.new).label, file_of(change.place)
-    if is_written(change.place):
-        return f"Add to {file}:" if change.old is None else f"In {label}, {change.place}:"
+def _in_manifest(change: Change) -> Step:
+    label, file, text = ObjectRef.of(change.new).label, file_of(change.place), compact_yaml(changed_fields(change))
     if change.old is None:
-        return f"Add to what is rendered{f' beside {file}' if file else ''}:"
-    return f"In {label}{f', rendered from {file}' if file else ''}:"
+        where = file if is_written(change.place) else f"what is rendered{f', beside {file}' if file else ''}"
+        return Step(f"Add to {where}:", text, "yaml")
+    where = f", {change.place}" if is_written(change.place) else f", rendered from {file}" if file else ""
+    hint = " (a strategic merge patch)" if "$patch" in text else " (null: remove the field)" if ": null" in text else ""
+    return Step(f"In {label}{where}{hint}:", text, "yaml")
 
 
 def _writer_of(change: Change, finding: Finding, report: Report) -> Writer | None:
@@ -96,6 +115,8 @@ def _in_cluster(change: Change, finding: Finding, report: Report) -> Iterator[St
         yield Step(text, compact_yaml(fields), "yaml")
         if writer.command:
             yield Step("", _source_command(writer, report))
+    elif any(writes(command, ObjectRef.of(change.new)) for command in finding.fix.commands):
+        yield from [Step("This restarts its pods.")] if _restarts(change) else ()
     elif change.old is not None and _is_immutable(change, finding):
         yield Step(f"In {label}:", compact_yaml(fields), "yaml")
     else:
@@ -123,14 +144,14 @@ def _immutable(finding: Finding, report: Report) -> Step:
     if any(command.startswith(RESIZE) for command in finding.fix.commands):
         return Step(f"{text}; {RESIZE} changes it without a restart.")
     change = next((c for c in finding.fix.changes if c.old is not None and _is_immutable(c, finding)), None)
-    if change is None or change.old is None:
-        return Step(f"{text}: kubectl cannot change it in place.")
+    if change is None or change.old is None or change.new["kind"] != "StatefulSet":
+        return Step(f"{text}: it takes a new object.")
     ref, writer = ObjectRef.of(change.new), _writer_of(change, finding, report)
-    options = list(_resize_options(change.old["spec"], change.new["spec"])) if ref.kind == "StatefulSet" else []
+    options = list(_resize_options(change.old["spec"], change.new["spec"]))
     if writer is not None and writer.is_operator:
         return Step(f"{text}: only its operator can replace {ref.label}.")
     if not options:
-        return Step(f"{text}, and {RESIZE} cannot change it: this is for a new {ref.kind}.")
+        return Step(f"{text}, and {RESIZE} cannot change it: this is for a new StatefulSet.")
     options += ["--committed"] if writer is not None and writer.is_gitops else []
     command = f"{RESIZE} {quote(ref.label)}{namespace_option(ref)} {' '.join(options)}"
     return Step(f"{text}; this changes it there without a restart:", for_cluster(command, report.kubeconfig))

@@ -1,13 +1,14 @@
 """The report for a terminal: a line for each finding, the worst first; how to fix them; what could not be told; the counts."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from rich.text import Text
 
 from quorate.audit.finding import Finding
 from quorate.audit.report.fix_steps import fix_steps, fix_title
-from quorate.audit.report.places import shown_place
+from quorate.audit.report.places import file_of, shown_place
 from quorate.audit.report.report import (
     Report,
     accepted,
@@ -64,10 +65,8 @@ def _table(report: Report, width: int) -> Iterator[Text]:
     findings = report.result.findings
     if not findings:
         return
-    several = len({ref.namespace for ref in (*report.result.workloads, *(f.object for f in findings))} - {""}) > 1
     rows = [
-        (str(number), f.severity, f.check, object_name(f.object) if several else f.object.label)
-        for number, f in enumerate(findings, 1)
+        (str(n), f.severity, f.check, name) for n, (f, name) in enumerate(zip(findings, _names(report), strict=True), 1)
     ]
     headers = ("#", "SEVERITY", "CHECK", "OBJECT")
     widths = [
@@ -86,6 +85,18 @@ def _table(report: Report, width: int) -> Iterator[Text]:
             first, rest = Text(printable(names)), list(_wrapped(text, width, " " * (widths[0] + 2 * len(GAP))))
         first.stylize(COLOURS[finding.severity], widths[0] + len(GAP), widths[0] + len(GAP) + widths[1])
         yield from (first, *rest)
+
+
+def _names(report: Report) -> list[str]:
+    """Name the object of each finding: with its namespace if there are several, with its file if another has its name."""
+    findings = report.result.findings
+    several = len({ref.namespace for ref in (*report.result.workloads, *(f.object for f in findings))} - {""}) > 1
+    files = Counter(ref for ref, _ in {(f.object, file_of(f.place)) for f in findings})
+    return [
+        (object_name(f.object) if several else f.object.label)
+        + (f" ({file_of(f.place)})" if files[f.object] > 1 else "")
+        for f in findings
+    ]
 
 
 def _padded(cells: Sequence[str], widths: Sequence[int]) -> str:
