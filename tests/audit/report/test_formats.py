@@ -68,6 +68,12 @@ def test_many_findings_have_a_line_each_and_one_fix_for_each_check() -> None:
     assert terminal_text(Report(few, verbose=True), 80).plain.count("maxUnavailable") == 20
 
 
+def test_reasons_that_differ_in_numbers_are_shown_once() -> None:
+    reasons = ("1 volume of node-2", "3 volumes of node-7", "forbidden")
+    text = terminal_text(Report(result(undecided=tuple(Undecided(CHECK, "a", r) for r in reasons))), None).plain
+    assert [line for line in text.splitlines() if line[:1] == "-"] == [f"- {reasons[0]} (and 1 like it)", "- forbidden"]
+
+
 def test_input_without_stateful_workloads_is_no_pass() -> None:
     report = Report(result(workloads=()))
     assert "No stateful workload" in terminal_text(report, 80).plain and "✅" not in markdown(report)

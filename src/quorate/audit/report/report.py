@@ -1,5 +1,6 @@
 """What all formats show: the result, for whom it is, and the sentences about it."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field
@@ -99,12 +100,15 @@ def more_fixes(finding: Finding, more: int) -> str:
 
 
 def gaps(report: Report) -> list[Gap]:
-    """Return what could not be told, by reason."""
+    """Return what could not be told, by reason. Reasons that differ only in numbers are one, unless the report is verbose."""
     by_reason: dict[str, list[Undecided]] = {}
     for undecided in report.result.undecided:
-        by_reason.setdefault(undecided.reason, []).append(undecided)
+        like = undecided.reason if report.verbose else re.sub(r"\d+(?: (\w+?)s?\b)?", r"\1", undecided.reason)
+        by_reason.setdefault(like, []).append(undecided)
     found = [Gap(reason, "no check has seen it") for reason in report.result.unread]
-    for reason, group in by_reason.items():
+    for group in by_reason.values():
+        first, *others = _distinct(u.reason for u in group)
+        reason = f"{first} (and {len(others)} like it)" if others else first
         checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
         advice = for_cluster(next((u.advice for u in group if u.advice), ""), report.kubeconfig)
         found.append(Gap(reason, f"{', '.join(checks)}, for {join_words(places)}", advice))

@@ -74,15 +74,16 @@ def _table(report: Report, width: int) -> Iterator[Text]:
     ]
     start = sum(widths) + len(GAP) * len(widths)
     is_beside = width - start >= MIN_TEXT_WIDTH
-    header = _padded(headers, widths) + "WHAT IS WRONG, AND THE PROOF"
-    yield Text(header if is_beside else header[:start].rstrip(), style="bold")
+    if not is_beside and any(len(_padded(row, widths).rstrip()) > width for row in rows):
+        widths[2:] = 0, 0
+    header = _padded(headers, widths)
+    yield Text(header + "WHAT IS WRONG, AND THE PROOF" if is_beside else header.rstrip(), style="bold")
     for row, finding in zip(rows, findings, strict=True):
         head, text = _padded(row, widths), statement(finding, report.result)
         if is_beside:
             first, *rest = _wrapped(text, width, head, " " * start)
         else:
-            names = head.rstrip() if len(head.rstrip()) <= width else _padded(row, [*widths[:2], 0, 0]).rstrip()
-            first, rest = Text(printable(names)), list(_wrapped(text, width, " " * (widths[0] + 2 * len(GAP))))
+            first, rest = Text(printable(head.rstrip())), list(_wrapped(text, width, " " * (widths[0] + 2 * len(GAP))))
         first.stylize(COLOURS[finding.severity], widths[0] + len(GAP), widths[0] + len(GAP) + widths[1])
         yield from (first, *rest)
 
@@ -105,19 +106,19 @@ def _padded(cells: Sequence[str], widths: Sequence[int]) -> str:
 
 
 def _fixes(report: Report, width: int) -> Iterator[Text]:
-    shown = fixes_to_show(report)
+    shown, names = fixes_to_show(report), _names(report)
     if shown:
         yield Text("How to fix them" if len(report.result.findings) > 1 else "How to fix it", style="bold")
     for number, finding, more in shown:
         yield Text()
-        yield from _fix(f"{number}. ", finding, report, width)
+        yield from _fix(f"{number}. ", names[number - 1], finding, report, width)
         if more:
             yield from _wrapped(more_fixes(finding, more), width, " " * len(f"{number}. "), style="dim")
 
 
-def _fix(number: str, finding: Finding, report: Report, width: int) -> Iterator[Text]:
+def _fix(number: str, name: str, finding: Finding, report: Report, width: int) -> Iterator[Text]:
     indent, steps = " " * len(number), fix_steps(finding, report)
-    yield from _wrapped(f"{finding.object.label}: {fix_title(finding)}", width, number, indent, "bold")
+    yield from _wrapped(f"{name}: {fix_title(finding)}", width, number, indent, "bold")
     if not finding.fix.changes and (place := shown_place(finding.place)):
         yield from _wrapped(f"In {place}", width, indent, style="dim")
     for fact in evidence(finding) if report.verbose else ():
