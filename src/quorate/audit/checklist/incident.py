@@ -17,6 +17,7 @@ from quorate.diagnosis.attachments import ATTACHMENTS
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.engine import diagnose_case
+from quorate.diagnosis.pod_state import Stage
 from quorate.kernel.dataclass import dataclass
 from quorate.objects import selectors
 from quorate.objects.ages import human_duration
@@ -24,7 +25,7 @@ from quorate.objects.pod import claim_names, is_ready, is_terminating
 from quorate.rehearsal.judged_as import who_must_serve
 
 MAX_EVENTS = 3
-WITHOUT_VOLUMES = ("creating", "lost", "terminating")
+WITHOUT_VOLUMES: tuple[Stage, ...] = ("creating", "lost", "terminating")
 """Stages in which a pod may wait for a volume to be attached, or hold it up."""
 
 

@@ -83,6 +83,7 @@ def loaded_rules(scope: Scope) -> LoadedRules:
     """Return the rules of Prometheus if it has answered, else those of all PrometheusRules. Those of manifests always count."""
     if "alerting rules" not in scope.evidence.cache:
         loaded = scope.input.monitoring.groups
+        sources: list[tuple[ObjectRef, Mapping[str, str], Obj]]
         sources = [(ObjectRef("RuleGroup", "", group["name"]), {}, group) for group in loaded or ()]
         for obj in scope.evidence.list(RULES) if loaded is None or not scope.is_live else ():
             groups = (obj.get("spec") or {}).get("groups") or ()
