@@ -8,10 +8,9 @@ from pathlib import Path
 from quorate.assemble.auditing import run_audit
 from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.audit_input import AuditInput, input_of_manifests
-from quorate.audit.baseline import Baseline
 from quorate.audit.checks import Check
 from quorate.audit.configuration import Configuration
-from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner
+from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, Selection
 from quorate.audit.fixing.file_changes import file_and_line
 from quorate.audit.fixing.regressions import worse_drill
 from quorate.audit.ignoring import configured
@@ -23,7 +22,7 @@ from quorate.rehearsal.manifests import Manifest
 
 
 def fix_files(
-    given: AuditInput, result: AuditResult, checks: Sequence[Check], configuration: Configuration, baseline: Baseline, *,
+    given: AuditInput, result: AuditResult, checks: Sequence[Check], configuration: Configuration, selection: Selection, *,
     namespace: str = "", dry_run: bool = False, jobs: int | None = None, on_progress: Callable[[str], None],
 ) -> Combination:  # fmt: skip
     """Find the fixes that hold together, and write them. Raises ManifestFileError and WorkerError.
@@ -43,8 +42,10 @@ def fix_files(
 
     def audit_texts(texts: Mapping[str, str]) -> AuditedTexts:
         manifests = list(_with_texts(given, {p: text for p, text in texts.items() if text != start.texts[p]}))
-        edited = input_of_manifests(manifests, given.source, namespace=namespace, version=given.version)
-        edited = replace(edited, warnings=given.warnings)
+        read = input_of_manifests(manifests, given.source, namespace=namespace, version=given.version)
+        edited = replace(
+            given, evidence=read.evidence, manifests=read.manifests, places=read.places, implicit=read.implicit
+        )
         on_progress("auditing the fixed manifests")
         return AuditedTexts(texts, edited, configured(run_audit(edited, checks, jobs=jobs), edited, configuration))
 
@@ -53,7 +54,7 @@ def fix_files(
         with ParallelMap(jobs) as mapper:
             return worse_drill(before, after, WorldSimulator, mapper)
 
-    combination = Combiner(start, baseline, unwritable, audit_texts, play).combine()
+    combination = Combiner(start, selection, unwritable, audit_texts, play).combine()
     if (changed := combination.changed_texts) and not dry_run:
         others = [file for path, file in files.items() if path not in changed]
         replace_texts([(files[path], text) for path, text in changed.items()], others)

@@ -15,6 +15,7 @@ from quorate.contract.plan import Obj
 
 ANNOTATION = "audit.quorate.dev/ignore."
 """The id of a check follows; the value is the reason."""
+NO_REASONS = ("true", "false", "yes", "no")
 COPIES = ("Pod", "ReplicaSet")
 """Kinds that get the annotations of their workloads."""
 
@@ -94,7 +95,7 @@ def _of_metadata(obj: Obj, field: str) -> dict[str, Any]:
 def _reason(value: Any) -> str:
     """Return the reason in an annotation. "true", which other linters want there, is none."""
     reason = " ".join(value.split()) if isinstance(value, str) else ""
-    return "" if reason.lower() in ("true", "false", "yes", "no") else reason
+    return "" if reason.lower() in NO_REASONS else reason
 
 
 def _faults_of_annotations(given: AuditInput, objects: Mapping[ObjectRef, Obj]) -> Iterator[str]:

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import audit_accepted, audit_checks, audit_fix, audit_input
+from quorate.cli import audit_accepted, audit_checks, audit_fix, audit_input, audit_policies
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 
@@ -28,6 +28,7 @@ Examples:
   quorate audit -A --report audit.html          also a page to show
   quorate audit k8s/ --write-baseline known.json
   quorate audit k8s/ --baseline known.json      only new findings count
+  quorate audit --policies | kubectl apply -f - the cluster warns of some of these mistakes itself
 
 Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 the audit could not tell.
 """
@@ -82,6 +83,8 @@ def audit(
     show_ignored: audit_accepted.ShowIgnored = False,
     fix: audit_fix.Fix = False,
     dry_run: audit_fix.DryRun = False,
+    policies: audit_policies.Policies = False,
+    enforce: audit_policies.Enforce = False,
     fail_on: Annotated[
         str,
         typer.Option(
@@ -94,6 +97,7 @@ def audit(
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
     from quorate.assemble.audit_changed import audit_changed
     from quorate.assemble.auditing import run_audit
+    from quorate.audit.fixing.combination import Selection
     from quorate.audit.ignoring import configured
     from quorate.audit.report.owners import writers_of
     from quorate.audit.report.report import Report
@@ -115,6 +119,9 @@ def audit(
         prometheus=prometheus, alertmanager=alertmanager,
     )  # fmt: skip
     source.check()
+    audit_policies.check_options(policies, enforce, source, fix, output)
+    if policies:
+        return audit_policies.print_policies(checks, bool(only), enforce, namespace or "", output)
     if changed and (not paths or kustomize or chart or write_baseline or prometheus or alertmanager):
         raise UsageError("--changed takes the changed files: no other input, and no --write-baseline")
     audit_fix.check_options(fix, dry_run, changed or write_baseline is not None)
@@ -135,7 +142,10 @@ def audit(
             given = source.read(tell)
             result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
             if fix:
-                fixes = audit_fix.fix_files(given, result, checks, configuration, known, namespace or "", dry_run, tell)
+                selection = Selection(known, with_notes=bool(only) or threshold == "note")
+                fixes = audit_fix.fix_files(
+                    given, result, checks, configuration, selection, namespace or "", dry_run, tell
+                )
                 given, result = (given, result) if dry_run else (fixes.after.given, fixes.after.result)
         namespaces = given.namespaces if given is not None else ()
         result = audit_accepted.compared(result, known, namespaces, baseline_file)

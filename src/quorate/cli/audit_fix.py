@@ -11,10 +11,9 @@ from quorate.cli.errors import UsageError
 
 if TYPE_CHECKING:
     from quorate.audit.audit_input import AuditInput
-    from quorate.audit.baseline import Baseline
     from quorate.audit.checks import Check
     from quorate.audit.configuration import Configuration
-    from quorate.audit.fixing.combination import Combination
+    from quorate.audit.fixing.combination import Combination, Selection
     from quorate.audit.result import AuditResult
 
 Fix = Annotated[bool, typer.Option("--fix", help="Write the fixes that were played into the files, and show the diff.")]
@@ -30,7 +29,7 @@ def check_options(fix: bool, dry_run: bool, has_other_mode: bool) -> None:
 
 
 def fix_files(
-    given: "AuditInput", result: "AuditResult", checks: "Sequence[Check]", configuration: "Configuration", baseline: "Baseline",
+    given: "AuditInput", result: "AuditResult", checks: "Sequence[Check]", configuration: "Configuration", selection: "Selection",
     namespace: str, dry_run: bool, on_progress: Callable[[str], None],
 ) -> "Combination":  # fmt: skip
     """Raises UsageError if a file has changed meanwhile, or cannot be replaced."""
@@ -43,7 +42,7 @@ def fix_files(
             result,
             checks,
             configuration,
-            baseline,
+            selection,
             namespace=namespace,
             dry_run=dry_run,
             on_progress=on_progress,

@@ -12,7 +12,7 @@ from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef, merge_three, patched, patched_container
 from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.fixing import regressions
-from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner
+from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, Selection
 from quorate.audit.fixing.file_changes import why_without_file, with_fixes
 from quorate.audit.fixing.summary import summary
 from quorate.audit.result import AuditResult
@@ -31,7 +31,9 @@ def finding(check: str, *changes: Change, severity: Severity = "error") -> Findi
     return Finding(check, DB, "spec", "wrong", (), proof, Fix("correct it", changes), severity=severity)
 
 
-def combined(rules: Rules, is_worse: Callable[[Obj], bool] = lambda spec: False, **known: Severity) -> Combination:
+def combined(
+    rules: Rules, is_worse: Callable[[Obj], bool] = lambda spec: False, with_notes: bool = False, **known: Severity
+) -> Combination:
     def audit_texts(texts: Mapping[str, str]) -> AuditedTexts:
         given = input_of_documents(manifests_in(texts["db.yaml"], "db.yaml"), "db.yaml")
         obj = given.manifests[0].obj
@@ -45,7 +47,9 @@ def combined(rules: Rules, is_worse: Callable[[Obj], bool] = lambda spec: False,
         return "a drill is worse" if is_worse(after.manifests[0].obj["spec"]) else ""
 
     baseline = {finding(check).key: severity for check, severity in known.items()}
-    return Combiner(audit_texts({"db.yaml": TEXT}), baseline, {}, audit_texts, worse_drill).combine()
+    return Combiner(
+        audit_texts({"db.yaml": TEXT}), Selection(baseline, with_notes), {}, audit_texts, worse_drill
+    ).combine()
 
 
 def zeros(spec: Obj) -> Iterator[tuple[str, Severity, Obj | None]]:
@@ -63,6 +67,15 @@ def test_several_fixes_of_one_object_combine() -> None:
 
 def test_a_finding_of_the_baseline_stays() -> None:
     assert outcome(combined(zeros, b="error")) == ("{a: 1, b: 0, c: 1}", {})
+
+
+def test_a_note_is_fixed_only_on_request() -> None:
+    def notes(spec: Obj) -> Iterator[tuple[str, Severity, Obj | None]]:
+        return ((check, "note", patch) for check, _, patch in zeros(spec))
+
+    spec, refused = outcome(combined(notes))
+    assert spec == "{a: 0, b: 0, c: 0}" and "--fix --check a" in refused["a"]
+    assert outcome(combined(notes, with_notes=True)) == ("{a: 1, b: 1, c: 1}", {})
 
 
 def test_of_two_fixes_that_make_a_drill_worse_together_one_is_left_out() -> None:
@@ -100,7 +113,10 @@ def test_a_fix_is_tried_again_when_another_has_made_it_safe() -> None:
 
 def test_a_fix_of_an_immutable_field_says_so() -> None:
     combination = combined(zeros)
-    fixed = replace(combination.fixed[0], fix=Fix("rename it", caveat="it costs", immutable="spec.serviceName"))
+    fixed = replace(
+        combination.fixed[0],
+        fix=Fix("rename it", (Change(None, {"kind": "StatefulSet"}),), caveat="it costs", immutable="spec.serviceName"),
+    )
     text = summary(replace(combination, fixed=(fixed,)), is_written=False, width=200)
     assert all(part in text for part in ("would fix", "it costs", "spec.serviceName is immutable", "docs/resize.md"))
 

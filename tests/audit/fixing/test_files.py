@@ -10,6 +10,7 @@ from tests.audit.auditing import example_file, input_of_file
 from quorate.assemble.audit_fixing import fix_files
 from quorate.audit.configuration import Configuration
 from quorate.audit.fixing import regressions
+from quorate.audit.fixing.combination import Selection
 from quorate.audit.result import AuditResult
 from quorate.cli.main import main
 from quorate.edge.manifest_files import ManifestFileError, read_for_writing, replace_texts
@@ -78,7 +79,7 @@ def test_a_file_that_has_changed_during_the_audit_is_refused(file: Path) -> None
     given = input_of_file(file)
     file.write_text(ETCD.replace("replicas: 3", "replicas: 5"))
     with pytest.raises(ManifestFileError, match="has changed since it was read"):
-        fix_files(given, AuditResult("manifests", "", ()), (), Configuration(), {}, on_progress=print)
+        fix_files(given, AuditResult("manifests", "", ()), (), Configuration(), Selection({}), on_progress=print)
 
 
 def test_no_file_is_written_if_one_has_changed_meanwhile(file: Path) -> None:

@@ -16,14 +16,14 @@ EXPANDING = ZONAL | {
     "rook-ceph.rbd.csi.ceph.com", "topolvm.io",
 }  # fmt: skip
 """Provisioners that can expand volumes."""
-_IN_SEVERAL_ZONES = re.compile(r"regional|_zrs$|high-availability", re.IGNORECASE)
+IN_SEVERAL_ZONES = re.compile(r"regional|_zrs$|high-availability", re.IGNORECASE)
 _FOLDERS = re.compile(r"local-path|hostpath|openebs\.io/local$|(?:^|[-./])(?:nfs|efs|smb|s3|blob|gcsfuse)(?:[-./]|$)")
 
 
 def is_zonal(storage_class: Obj) -> bool:
     """Whether its provisioner and its parameters tell that each volume belongs to one zone."""
     values = (storage_class.get("parameters") or {}).values()
-    return storage_class.get("provisioner") in ZONAL and not any(_IN_SEVERAL_ZONES.search(str(v)) for v in values)
+    return storage_class.get("provisioner") in ZONAL and not any(IN_SEVERAL_ZONES.search(str(v)) for v in values)
 
 
 def has_own_size(storage_class: Obj) -> bool:

@@ -42,20 +42,31 @@ class Combination:
         return {file: text for file, text in self.after.texts.items() if text != self.before.texts[file]}
 
 
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """Which of the played fixes the user wants.
+
+    baseline     the findings that are accepted, and stay
+    with_notes   whether notes are fixed. They often rest on what manifests do not tell, such as whether the cluster has zones
+    """
+
+    baseline: Baseline
+    with_notes: bool = False
+
+
 class Combiner:
     """Tries all fixes at once, and halves of them if that fails, until no further fix can be added.
 
-    baseline      the findings that are accepted, and stay
     unwritable    why a file is not among the texts, by path
     audit_texts   reads and audits the manifests with these texts
     worse_drill   (before, after) -> the drill that ends worse; "" if none does
     """
 
     def __init__(
-        self, start: AuditedTexts, baseline: Baseline, unwritable: Mapping[str, str],
+        self, start: AuditedTexts, selection: Selection, unwritable: Mapping[str, str],
         audit_texts: Callable[[Mapping[str, str]], AuditedTexts], worse_drill: Callable[[AuditInput, AuditInput], str],
     ) -> None:  # fmt: skip
-        self.start, self.baseline, self.unwritable = start, baseline, unwritable
+        self.start, self.selection, self.unwritable = start, selection, unwritable
         self.audit_texts, self.worse_drill = audit_texts, worse_drill
         self._current = start
         self._fixed: dict[str, Finding] = {}
@@ -69,7 +80,7 @@ class Combiner:
         return Combination(self.start, self._current, tuple(self._fixed.values()), refused)
 
     def _fixable(self, audited: AuditedTexts) -> list[Finding]:
-        return [f for f in with_baseline(audited.result, self.baseline, None).findings if f.has_played_fix]
+        return [f for f in with_baseline(audited.result, self.selection.baseline, None).findings if f.has_played_fix]
 
     def _writable(self, audited: AuditedTexts) -> list[Finding]:
         return [f for f in self._fixable(audited) if not self._why_unwritable(f)]
@@ -77,7 +88,9 @@ class Combiner:
     def _why_unwritable(self, finding: Finding) -> str:
         files = (found[0] for c in finding.fix.changes if (found := file_and_line(c.place)) is not None)
         reasons = (self.unwritable[file] for file in files if file in self.unwritable)
-        return why_without_file(finding, self.start.given) or next(reasons, "")
+        is_unwanted = finding.severity == "note" and not self.selection.with_notes
+        only_a_note = f"it is only a note: --fix --check {finding.check} writes it" if is_unwanted else ""
+        return why_without_file(finding, self.start.given) or next(reasons, only_a_note)
 
     def _add(self, keys: Sequence[str]) -> None:
         findings = [f for f in self._writable(self._current) if f.key in keys]

@@ -40,10 +40,9 @@ def _fixed(finding: Finding, verb: str) -> Iterator[str]:
     if fix.caveat:
         yield f"  Mind: {fix.caveat}"
     if fix.immutable:
-        yield (
-            f"  {fix.immutable} is immutable: a cluster that has the object refuses this manifest. docs/resize.md says what "
-            "quorate resize can change there without a restart."
-        )
+        yield f"  {fix.immutable} is immutable: a cluster that has the object refuses this manifest."
+        if any(change.new["kind"] == "StatefulSet" for change in fix.changes):
+            yield "  docs/resize.md says what quorate resize can change there without a restart."
 
 
 def _conclusion(combination: Combination, is_written: bool) -> str:

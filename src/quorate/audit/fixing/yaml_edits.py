@@ -86,9 +86,9 @@ class Editor:
 
     def _change_list(self, node: Node, old: list[Any], new: list[Any]) -> None:
         spans = [(dash_of(self.text, i) if node.is_block else i.start, i.end) for i in node.children]
-        names = ([item_name(item) or canonical(item) for item in items] for items in (old, new))
+        before, after = ([item_name(item) or canonical(item) for item in items] for items in (old, new))
         is_resized = False
-        for _, first, end, new_first, new_end in SequenceMatcher(None, *names, autojunk=False).get_opcodes():
+        for _, first, end, new_first, new_end in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
             paired = min(end - first, new_end - new_first)
             for i in range(paired):
                 self._change(node.children[first + i], old[first + i], new[new_first + i], node, None)

@@ -72,9 +72,10 @@ def _node(event: Any, events: Iterator[Any], text: str) -> Node:
     children = []
     while not isinstance(inner := next(events), yaml.CollectionEndEvent):
         children.append(_node(inner, events, text))
+    closing: Any = inner
     return Node(
         "map" if isinstance(event, yaml.MappingStartEvent) else "list", start,
-        inner.end_mark.index if event.flow_style else children[-1].end, tuple(children),
+        closing.end_mark.index if event.flow_style else children[-1].end, tuple(children),
         style="flow" if event.flow_style else "", anchor=anchor,
     )  # fmt: skip
 

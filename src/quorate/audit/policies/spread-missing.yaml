@@ -1,0 +1,11 @@
+# Only a set without any rule is reported: how much a rule keeps apart depends on the nodes.
+resource: statefulsets.apps
+only_if: object.spec.replicas > 1 && $keeps_data
+mistake: >-
+  size($placement_rules) == 0
+  && !$pod.?affinity.?podAffinity.hasValue() && !has($pod.nodeName)
+  && !$pod.?nodeSelector[?'kubernetes.io/hostname'].hasValue()
+  && !$pod.?hostNetwork.orValue(false)
+  && !$pod.containers.exists(c, c.?ports.orValue([]).exists(p, p.?hostPort.orValue(0) > 0))
+message: nothing keeps the members on different nodes
+fix: require pod anti-affinity with the topologyKey kubernetes.io/hostname
