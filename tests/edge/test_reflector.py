@@ -124,6 +124,7 @@ def test_an_expired_version_is_listed_again(cluster: Cluster, messages: Lines, m
     made = ClusterMetrics(ExportOptions(kubeconfig=cluster.kubeconfig), messages.append)
     try:
         until(lambda: made.reflector.attempts.lists["configmaps", "success"] == 2)
+        until(lambda: made.reflector.attempts.lists["pods", "success"] > 0)  # each resource has its own thread
         assert made.reflector.attempts.lists["pods", "success"] == 1
         assert not messages
     finally:
