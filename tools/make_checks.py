@@ -15,15 +15,16 @@ PAGE = ROOT / "docs" / "checks.md"
 INTRODUCTION = """\
 # The checks of `quorate audit`
 
-`python tools/make_checks.py` writes this page from the checks' files; `quorate audit --explain ID` prints the same. How to run an audit:
-[audit.md](audit.md). Each check has an example that it finds and one that it must not. Those that end in `.dump.yaml` are for `--dump`.
+`python tools/make_checks.py` writes this page from the checks' files; `quorate audit --explain ID` prints the same.
+How to run an audit: [audit.md](audit.md). Each check has an example that it finds and one that it must not.
+Those that end in `.dump.yaml` are for `--dump`.
 
 "From" names the [guides' mistakes and checklist items](audit.md#what-the-guides-say): a1 to a25, b1 to b6, p1 to p5, r1 to r5.
 """
 
 
 def _input(check: Check) -> str:
-    return "cluster, dump" if check.live else "manifests" if check.manifests else "any"
+    return "cluster, dump" if check.live else "manifests" if check.only_manifests else "any"
 
 
 def _section(check: Check, causes: set[str]) -> Iterator[str]:

@@ -279,3 +279,12 @@ def test_the_user_knows_better() -> None:
 def test_mistakes(judgement: dict[str, Any], message: str) -> None:
     with pytest.raises(SettingError, match=message):
         specs(stateful_set("a", "patroni"), **judgement)
+
+
+def test_numbered_sets_that_each_list_their_own_members_are_applications_of_their_own() -> None:
+    def etcd(name: str, peers: str) -> Obj:
+        return stateful_set(name, "etcd", command=f"etcd --initial-cluster-token=etcd {peers.format(name)}")
+
+    own = "--initial-cluster=a=http://{0}-0.{0}:2380,b=http://{0}-1.{0}:2380,c=http://{0}-2.{0}:2380"
+    assert [s.replicas for s in specs(etcd("db1", own), etcd("db2", own))] == [3, 3]
+    assert [s.replicas for s in specs(etcd("db1", ""), etcd("db2", ""))] == [6]

@@ -66,9 +66,11 @@ class WorldSimulator:
         world: World = pickle.loads(self.deploy(objects).pickled)[0]
         return world
 
-    def prepared(self, objects: Sequence[Obj]) -> tuple[World, tuple[Obj, ...]]:
+    def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
         prepared = _prepare(objects)
-        return replace(prepared.factory, observed=True)(prepared.manifests), tuple(m.obj for m in prepared.manifests)
+        return replace(prepared.factory, observed=observed)(prepared.manifests), tuple(
+            m.obj for m in prepared.manifests
+        )
 
     def empty(self, nodes: int = 0, zones: int = 3, volume_snapshots: bool = False) -> World:
         return create_world(

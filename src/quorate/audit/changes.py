@@ -51,6 +51,9 @@ class Change:
             return self.new
         return strategic_difference(resource.type, self.old, self.new)
 
+    def __repr__(self) -> str:
+        return f"Change({ObjectRef.of(self.new)}, {self.patch})"
+
 
 def patched(obj: Obj, patch: Obj) -> Change:
     """Return the change that a JSON merge patch makes: mappings merge, None removes a field, lists are replaced."""

@@ -73,7 +73,7 @@ def _by_application(suspicions: Sequence[Suspicion]) -> list[list[Suspicion]]:
     for suspicion in suspicions:
         workload = suspicion.scope.workload(suspicion.finding.workload)
         groups.setdefault(workload.peers[0].ref if workload else suspicion.finding.check, []).append(suspicion)
-    return list(groups.values())
+    return sorted(groups.values(), key=len, reverse=True)  # a long one at the end would leave the other processes idle
 
 
 def _task(group: Sequence[Suspicion], new_simulator: Callable[[], Simulator]) -> Task:
@@ -93,7 +93,7 @@ def _fingerprints(group: Sequence[Suspicion], task: Task) -> list[str]:
     if workload is None:
         return [s.finding.key for s in group]
     fingerprint = fingerprinter(workload.peers)
-    shared = fingerprint((task.objects, [[c.patch for c in own] for own in task.changes]))
+    shared = fingerprint((task.objects, task.changes))
     return [shared + fingerprint(play) for play in task.plays]
 
 

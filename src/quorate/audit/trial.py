@@ -38,10 +38,10 @@ class Simulator(Protocol):
         """Return a world of one's own in which the objects are deployed and serve. Raises RehearsalError."""
         ...
 
-    def prepared(self, objects: Sequence[Obj]) -> tuple[World, tuple[Obj, ...]]:
+    def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
         """Return (a world with the nodes that the objects need, the objects to create in it with what they refer to).
 
-        This world has endpoints and all events. Raises RehearsalError.
+        `observed`: it has endpoints and all events. Raises RehearsalError.
         """
         ...
 

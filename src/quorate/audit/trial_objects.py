@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.resources import BUDGETS, CLAIMS, CLASSES, DEPLOYMENTS, SETS, VOLUMES
+from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.contract.plan import Obj
 from quorate.objects.claims import storage_class_name
 from quorate.rehearsal.deployments import as_rehearsed
@@ -51,18 +51,9 @@ def _parts(workload: AuditedWorkload) -> Iterator[Obj]:
 
 
 def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Change, ...]:
-    """Return the changes that a module of quorate.rehearsal.fixes proposes for the workload; none if it has no fix."""
-    scope = workload.scope
+    """Return the changes that a module of quorate.rehearsal.fixes proposes; none if it has no fix. It sees only the application."""
     own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer)}
-    # A new selector must not select other pods, and a new budget needs a name of its own. As ReplicaSets the other workloads
-    # have their labels, but their software is not recognised again.
-    others = [
-        o for resource in (SETS, DEPLOYMENTS, BUDGETS) for o in scope.list(resource) if ObjectRef.of(o) not in own
-    ]
-    objects = [
-        *own.values(),
-        *({**o, "kind": "ReplicaSet"} if "template" in o["spec"] else o for o in others if o.get("spec")),
-    ]
+    objects = list(own.values())
     fix = propose(tuple(Manifest("", o) for o in objects), list(own).index(workload.ref))
     changes = fix.changes if fix is not None else ()
     return tuple(Change(None if c.position is None else objects[c.position], c.new) for c in changes)

@@ -54,11 +54,16 @@ class DeployedWorld:
     warnings: tuple[str, ...]
 
 
-def deploy(world: World, manifests: tuple[Manifest, ...], judgement: Judgement = NO_JUDGEMENT) -> DeployedWorld:
-    """Create all objects and wait until the members of every application serve. Raises RehearsalError if they do not."""
+def deploy(
+    world: World, manifests: tuple[Manifest, ...], judgement: Judgement = NO_JUDGEMENT, *, is_placed: bool = False
+) -> DeployedWorld:
+    """Create all objects and wait until the members of every application serve. Raises RehearsalError if they do not.
+
+    `is_placed`: the caller ties the pods to their nodes, so no node is cordoned.
+    """
     warnings: list[str] = []
     created: list[Manifest] = []
-    nodes = _cordon_nodes(world)
+    nodes = [] if is_placed else _cordon_nodes(world)
     for manifest in in_creation_order(manifests):
         try:
             warning = create_manifest(world, manifest)

@@ -23,9 +23,12 @@ GATE = "audit.quorate.dev/placement"
 
 def outcome_at(trial: Trial, objects: Sequence[Obj], places: Places, drill: Drill) -> Outcome:
     """Play a drill against the trial's application, whose StatefulSets start at these places. Raises RehearsalError."""
-    world, prepared = trial.simulator.prepared([_gated(o) for o in objects if o["kind"] != "StorageClass"])
+    world, prepared = trial.simulator.prepared(
+        [_gated(o) for o in objects if o["kind"] != "StorageClass"], observed=False
+    )
     world.subscribe(_Gatekeeper(world, _assign_nodes(world, places)).on_change)
-    deployed = deploy(world, tuple(Manifest(f"{o['kind']} {o['metadata']['name']}", o) for o in prepared))
+    manifests = tuple(Manifest(f"{o['kind']} {o['metadata']['name']}", o) for o in prepared)
+    deployed = deploy(world, manifests, is_placed=True)
     index = next(i for i, a in enumerate(deployed.workloads) if any(w.title == trial.workload for w in a.workloads))
     return run_drill((deployed.pickled, index, drill, NO_RECORDING)).outcome
 
