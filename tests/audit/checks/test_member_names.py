@@ -125,9 +125,9 @@ def test_a_wrong_service_name_is_corrected_rather_than_created() -> None:
     assert finding.fix.commands == ("quorate resize statefulset/db -n default --set serviceName=db-peers",)
 
 
-def test_a_cluster_ip_is_a_warning_for_names_of_members_as_coredns_answers_them() -> None:
+def test_a_cluster_ip_leaves_the_names_of_members_to_the_lenience_of_coredns() -> None:
     (finding,) = audited(manifests([stateful_set(script="follow db-0.db"), service()]), NOT_HEADLESS).findings
-    assert finding.severity == "warning" and "names resolve with CoreDNS, not with kube-dns" in finding.proven.text
+    assert finding.severity == "error" and "NXDOMAIN for db-0.db (CoreDNS is more lenient)" in finding.proven.text
     assert finding.has_played_fix and finding.fix.immutable == "spec.clusterIP"
 
 

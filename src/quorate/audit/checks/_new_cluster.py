@@ -21,6 +21,8 @@ from quorate.rehearsal.workload import RESOURCES, is_rehearsed, namespace_of, ti
 
 PATIENCE: Duration = 5 * MINUTE
 """How long a play waits for the next member."""
+HEADLESS = "service.kubernetes.io/headless"
+"""The label of the EndpointSlices of a headless Service."""
 
 
 class NewCluster:
@@ -77,9 +79,12 @@ class NewCluster:
             raise RehearsalError(f"only {self.ready} of {self.replicas} members start in a simulated cluster")
         return self
 
-    def resolve(self, name: str) -> set[str]:
-        """Return the addresses that the cluster's DNS has for "db-0.db" or "db"; none for NXDOMAIN."""
-        result = answer(self._services(), f"{name}.{self.namespace}.svc.{ZONE}", "A", 1)
+    def resolve(self, name: str, *, as_specified: bool = False) -> set[str]:
+        """Return the addresses that the cluster's DNS has for "db-0.db" or "db"; none for NXDOMAIN.
+
+        `as_specified`: it knows the endpoints of headless Services only, as kube-dns does. CoreDNS knows those of all.
+        """
+        result = answer(self._services(as_specified), f"{name}.{self.namespace}.svc.{ZONE}", "A", 1)
         return {record.data for record in result.records}
 
     def endpoints(self, service: str) -> int:
@@ -91,12 +96,13 @@ class NewCluster:
     def addresses(self) -> set[str]:
         return {address for p in self.pods if (address := p["status"].get("podIP"))}
 
-    def _services(self) -> Indexer:
+    def _services(self, only_headless: bool = False) -> Indexer:
         """The Services and their endpoints, with the indexes that DNS needs."""
         objects = Indexer()
         for index in INDEXES:
             objects.add_index(index.resource, index.name, index.values)
         for resource in (SERVICES, ENDPOINT_SLICES):
             for obj in self.world.reader.list(resource, self.namespace):
-                objects.apply(resource, None, obj, 0)
+                if resource == SERVICES or not only_headless or HEADLESS in (obj["metadata"].get("labels") or {}):
+                    objects.apply(resource, None, obj, 0)
         return objects

@@ -28,18 +28,19 @@ from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
+from quorate.objects.pod import is_ready
 
 ID = "service-not-headless"
 TITLE = "The governing Service is not headless"
 SEVERITY = "error"
 SOURCES = ("b3",)
 EVIDENCE = "the Service that serviceName names, and the names that pod templates and ConfigMaps use"
-PROOF = "the simulated DNS answers with one virtual address, and with those of the members after the fix"
+PROOF = "the simulated DNS answers NXDOMAIN for a member, as kube-dns does, or one virtual address for all"
 FIX = "a new headless Service in serviceName; if names are in use, which must stay, make this Service headless"
 SILENT = (
     "no name is used, and there is one member, or members without volumes, or software that needs no names; a Service without a "
-    "selector; sets of an operator. It is an error if members discover each other through it, a warning if their names are used, "
-    "else a note"
+    "selector; sets of an operator. It is a warning if members whose names are used are all ready in a cluster, and a note if no "
+    "name is used"
 )
 NEEDS = (SETS, SERVICES)
 MAX_NAME = 63
@@ -66,7 +67,9 @@ def _finding(workload: AuditedWorkload, service: Obj) -> Finding | None:
     by_name = knows_members_by_name(workload)
     if use is None and not by_name and not _has_distinct_members(workload):
         return None
-    severity: Severity = "error" if discovery else "warning" if use or by_name else "note"
+    # Members that are all ready in a cluster probably have a DNS that answers their names.
+    works = bool(workload.pods) and all(map(is_ready, workload.pods))
+    severity: Severity = "error" if discovery or (use and not works) else "warning" if use or by_name else "note"
     fix, headless = (_made_headless(workload, service), name) if use or by_name else _another_service(workload)
     used = "its software knows members by name" if by_name else "no pod template or ConfigMap uses the name of a member"
     evidence = (
@@ -135,9 +138,9 @@ def _resolve(service: str, headless: str, member_name: str, trial: Trial) -> Aud
     if cluster.addresses <= cluster.resolve(service):
         return AuditProof("refuted", f"{service} resolves to its members", "dns", "their addresses", "their addresses")
     text = f"DNS gives one virtual address for its {cluster.replicas} members"
-    if member_name:
-        fate = "resolve with CoreDNS, not with kube-dns" if cluster.resolve(member_name) else "do not resolve"
-        text = f"DNS gives one virtual address; members' names {fate}"
+    if member_name and not cluster.resolve(member_name, as_specified=True):
+        unless = " (CoreDNS is more lenient)" if cluster.resolve(member_name) else ""
+        text = f"DNS as Kubernetes specifies it answers NXDOMAIN for {member_name}{unless}"
     fixed = NewCluster(trial, trial.fixed) if trial.changes else None
     helps = fixed is not None and bool(fixed.addresses) and fixed.addresses <= fixed.resolve(headless)
     return AuditProof("played", text, "dns", "a virtual address", "their addresses" if helps else "", fix_helps=helps)
