@@ -45,3 +45,8 @@ def texts(old: Obj, new: Obj) -> list[str]:
 )  # fmt: skip
 def test_changes(old: Obj, new: Obj, expected: list[str]) -> None:
     assert texts(old, new) == expected
+
+
+def test_another_order_of_keys_is_no_change() -> None:
+    old, new = {"name": "http", "containerPort": 80}, {"containerPort": 80, "name": "http"}
+    assert texts({"ports": [old]}, {"ports": [new]}) == []
