@@ -1,5 +1,6 @@
 """Small objects for the tests of backups, alerts, checklists and the inventory."""
 
+import json
 from typing import Any
 
 from quorate.audit.audit_input import AuditInput
@@ -100,3 +101,11 @@ def routes(*children: Obj, default: str = "null") -> Obj:
 def detected(check: str, given: AuditInput) -> list[Any]:
     """What a check finds or cannot tell in namespace shop, without playing it."""
     return list(check_named(check).detect(Scope(given, "shop")))
+
+
+def drilled(verdict: str, age: int) -> Obj:
+    history = obj("v1", "ConfigMap", "quorate-restore-drills")
+    history["metadata"]["annotations"] = {
+        "restore-drill.quorate.dev/db": json.dumps({"at": ago(age), "verdict": verdict})
+    }
+    return history

@@ -9,10 +9,10 @@ from scenarios.cluster import ScenarioCluster
 from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import (
     NOW,
-    ago,
     alert,
     cron_job,
     database,
+    drilled,
     obj,
     prometheus_rule,
     routes,
@@ -59,14 +59,6 @@ def grown() -> list[Obj]:
     claim, volume = volumes()
     claim["status"]["allocatedResources"] = {"storage": "10Gi"}
     return [claim, volume]
-
-
-def drilled(verdict: str, age: int) -> Obj:
-    history = obj("v1", "ConfigMap", "quorate-restore-drills")
-    history["metadata"]["annotations"] = {
-        "restore-drill.quorate.dev/db": json.dumps({"at": ago(age), "verdict": verdict})
-    }
-    return history
 
 
 def member(ready: bool) -> list[Obj]:

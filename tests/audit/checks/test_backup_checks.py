@@ -1,4 +1,4 @@
-"""backup-missing, backup-not-quiesced and no-volume-snapshot-class: their variants, and when they keep silent."""
+"""backup-missing, restore-untested, backup-not-quiesced and no-volume-snapshot-class: their variants, and when they keep silent."""
 
 from copy import deepcopy
 from dataclasses import replace
@@ -10,6 +10,7 @@ from tests.audit.backup_objects import (
     cron_job,
     database,
     detected,
+    drilled,
     obj,
     snapshot_class,
     velero_backup,
@@ -109,3 +110,25 @@ def test_the_new_class_is_played() -> None:
     assert finding.has_played_fix and "cannot find default snapshot class" in finding.proven.detail
     attempt = SnapshotAttempt("disk.example.org", (finding.fix.changes[0].new,))
     assert attempt(Trial(WorldSimulator(), (), "", ())).kind == "refuted"
+
+
+@pytest.mark.parametrize(
+    ("objects", "proof"),
+    [
+        ([volume_snapshot(HOUR)], "no restore drill is on record"),
+        ([volume_snapshot(HOUR), drilled("failed", 2 * DAY)], "the last restore drill failed, 2d ago"),
+        ([volume_snapshot(HOUR), drilled("starts", DAY)], ""),
+        ([], ""),
+        ([volume_snapshot(20 * DAY), drilled("failed", DAY)], ""),
+        ([cron_job(succeeded=HOUR)], ""),
+    ],
+)
+def test_a_restore_is_untested_only_if_a_drill_could_restore_a_recent_backup(objects: list[Obj], proof: str) -> None:
+    found = detected("restore-untested", cluster([database(), *objects], NOW))
+    assert [f.proof.text for f in found] == [proof] * bool(proof)
+
+
+def test_a_record_of_restores_that_was_not_read_is_not_missing() -> None:
+    objects = collect([database(), volume_snapshot(HOUR)])
+    given = replace(cluster([]), evidence=Evidence(objects, NOW, read=frozenset(objects.resources())))
+    assert [u.reason for u in detected("restore-untested", given)] == ["configmaps: not read"]

@@ -8,20 +8,15 @@ from quorate.audit.checklist.ticking import ItemRule, unread
 from quorate.audit.checks._alerts import covering_alerts
 from quorate.audit.checks._backups import needs_backup, newest_backup
 from quorate.audit.checks._member_volumes import MemberVolume, member_volumes
+from quorate.audit.checks._restore_drills import can_be_drilled, drill_command, list_command, newest_restore_test
 from quorate.audit.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Simulator
 from quorate.change.view import is_growing
-from quorate.diagnosis.events import instant
-from quorate.kernel.clock import DAY, Duration
 from quorate.nodes.csi.snapshotter import names as snapshots
-from quorate.objects.ages import human_duration
 from quorate.objects.claims import storage_class_name
 from quorate.objects.pod import is_ready
-from quorate.observe.restore_drills import HISTORY, newest_results
 
-RESTORE_TEST_LASTS: Duration = 31 * DAY
-"""A restore is to be tested every month."""
 NO_VOLUMES = ItemEntry("does not apply", "it has no claims")
 RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")
 
@@ -157,30 +152,20 @@ def backup_and_restore(workload: AuditedWorkload, _: Simulator) -> Iterator[Item
 
 
 def _restore_test(workload: AuditedWorkload) -> ItemEntry:
-    scope, backup = workload.scope, newest_backup(workload).backup
-    history, names = scope.get("configmaps", HISTORY), {w.ref.name for w in workload.peers}
-    results = [r for name, r in (newest_results(history) if history else ()) if name in names and instant(r.get("at"))]
-    drill = f"quorate drill restore {workload.ref.label} -n {scope.namespace}"
-    if not results:
-        if backup is not None and backup.kind in ("VolumeSnapshot", "Velero") and workload.ref.kind == "StatefulSet":
+    test, drill = newest_restore_test(workload), drill_command(workload)
+    if test is None:
+        if can_be_drilled(workload):
             return ItemEntry("not done", "no restore drill is on record", (drill,))
         return ItemEntry(
             "needs a person",
             "restore a backup apart and look at the data: a drill can do so only for the volumes of a StatefulSet",
         )
-    newest = max(results, key=lambda result: str(result["at"]))
-    age = max(0, scope.now - (instant(newest["at"]) or 0))
-    ago = f"{human_duration(age)} ago"
-    if newest.get("verdict") not in ("restorable", "starts"):
-        return ItemEntry(
-            "not done", f"the last restore drill failed, {ago}", (f"quorate drill restore --list -n {scope.namespace}",)
-        )
-    if age > RESTORE_TEST_LASTS:
-        return ItemEntry("not done", f"the last restore drill was {ago}, more than a month", (drill,))
-    if newest["verdict"] == "starts":
-        text = f"a restored member started {ago}, but its data was not checked: set $CHECK to a query of it"
+    if test.problem:
+        return ItemEntry("not done", test.problem, (list_command(workload) if test.has_failed else drill,))
+    if test.verdict == "starts":
+        text = f"a restored member started {test.ago}, but its data was not checked: set $CHECK to a query of it"
         return ItemEntry("needs a person", text, (f'{drill} --check-command "$CHECK"',))
-    return ItemEntry("done", f"a restore drill passed {ago}, with a check of the data")
+    return ItemEntry("done", f"a restore drill passed {test.ago}, with a check of the data")
 
 
 ITEMS = (
