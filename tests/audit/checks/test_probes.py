@@ -232,3 +232,28 @@ def test_neither_an_earlier_pod_nor_a_wait_for_another_member_makes_a_long_stop(
     other = running(variant(GRACE, notes={}), name="db-1", uid="other")[1]
     other["status"]["conditions"][0]["lastTransitionTime"] = at(31)
     assert not detected(GRACE, cluster([*objects, other], EPOCH + HOUR))
+
+
+def with_sidecar(image: str, probe: Obj) -> Obj:
+    obj = variant(READINESS)
+    sidecar = {"name": "beside", "image": image, "ports": [{"containerPort": 9100}], "readinessProbe": probe}
+    obj["spec"]["template"]["spec"]["containers"].append(sidecar)
+    return obj
+
+
+def test_the_probe_of_an_exporter_does_not_make_an_update_wait() -> None:
+    finding = played(READINESS, with_sidecar("etcd-exporter:1", {"httpGet": {"port": 9100}}))
+    assert finding.severity == "error" and "only its sidecar beside" in finding.message and finding.has_played_fix
+    assert not detected(READINESS, manifests([finding.fix.changes[0].new]))
+
+
+@pytest.mark.parametrize(
+    ("image", "probe"),
+    [
+        ("etcd-exporter:1", {"httpGet": {"port": 2379}}),
+        ("etcd-exporter:1", {"exec": {"command": ["etcdctl", "endpoint", "health"]}}),
+        ("health-agent:1", {"httpGet": {"port": 9100}}),
+    ],
+)
+def test_the_probe_of_a_sidecar_may_ask_the_server(image: str, probe: Obj) -> None:
+    assert not detected(READINESS, manifests([with_sidecar(image, probe)]))

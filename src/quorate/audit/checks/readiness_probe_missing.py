@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched_container
+from quorate.audit.changes import Change, patched_container, with_changes
 from quorate.audit.checks._drill_runs import drill_runner
 from quorate.audit.checks._updates import container_field, restart_caveat
 from quorate.audit.finding import AuditProof, Finding, Fix
@@ -25,7 +25,9 @@ ID = "readiness-probe-missing"
 TITLE = "An update goes on over members that do not serve"
 SEVERITY = "error"
 SOURCES = ("a13",)
-EVIDENCE = "the probes and readiness gates of the pod template"
+EVIDENCE = (
+    "the probes and readiness gates of the pod template; the probe of an exporter or a log shipper does not count"
+)
 PROOF = "the drills rolling-update and bad-update; if they fail anyway, how many members a bad update breaks"
 FIX = "a readiness probe that asks the member itself, not the quorum"
 SILENT = "one member; a startup probe or a readiness gate makes the update wait; pods without ports or data"
@@ -51,27 +53,34 @@ def detect(scope: Scope) -> Iterator[Finding]:
             patched_container(w.obj, main_container(w.obj)["name"], {"readinessProbe": ANY_PROBE}) for w in lacking
         )
         # Unknown software may well serve with the few members that an ordinary update leaves.
-        updates = Comparison(UPDATES if application.is_known else UPDATES[::-1])
+        drills = UPDATES if application.is_known else UPDATES[::-1]
+        # The probe of a sidecar passes whatever the server does, but a rehearsal would take it for the server's.
+        sidecars = [(w.obj, c["name"]) for w in lacking for c in w.pod_spec["containers"] if c.get("readinessProbe")]
+        setup = tuple(patched_container(obj, name, {"readinessProbe": None}) for obj, name in sidecars)
+        fact = f"no container of {names} has a readiness probe"
+        message = "without a readiness probe, updates do not wait for its members"
+        if sidecars:
+            fact = f"container {container['name']} of {names} has no readiness probe"
+            message = f"only its sidecar {sidecars[0][1]} has a readiness probe, so updates do not wait for its members"
         yield Finding(
             ID, workload.ref, container_field(container, "readinessProbe"),
-            "without a readiness probe, updates do not wait for its members",
-            (f"no container of {names} has a readiness probe; {who_must_serve(application)}",),
-            partial(_play, updates, () if changes else any_probes),
+            message, (f"{fact}; {who_must_serve(application)}",),
+            partial(_play, Comparison(drills), setup, () if changes else any_probes),
             Fix(f"give {names} a readiness probe that asks the member itself", changes, caveat=restart_caveat(workload)),
             workload.ref, "error" if application.holds_data else "warning",
         )  # fmt: skip
 
 
 def _is_ready_at_once(workload: AuditedWorkload) -> bool:
-    has_probe = any(c.get("readinessProbe") for c in workload.pod_spec["containers"])
+    has_probe = readiness.probed_containers(workload.obj)
     return not (
         has_probe or main_container(workload.obj).get("startupProbe") or workload.pod_spec.get("readinessGates")
     )
 
 
-def _play(updates: Comparison, any_probes: tuple[Change, ...], trial: Trial) -> AuditProof:
+def _play(updates: Comparison, setup: tuple[Change, ...], any_probes: tuple[Change, ...], trial: Trial) -> AuditProof:
     """Where each member has data of its own, a bad update fails either way. Then it counts how many members it breaks."""
-    trial = replace(trial, changes=trial.changes or any_probes)
+    trial = replace(trial, objects=with_changes(trial.objects, setup), changes=trial.changes or any_probes)
     proof = updates(trial)
     if proof.kind == "refuted":
         before, after = (_broken_members(trial, objects) for objects in (trial.objects, trial.fixed))

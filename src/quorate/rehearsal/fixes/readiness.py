@@ -8,6 +8,7 @@ from quorate.rehearsal.fixes import Fix, ManifestChange, application_at, change_
 from quorate.rehearsal.fixes._members import main_container
 from quorate.rehearsal.manifests import Manifest
 from quorate.rehearsal.workload import namespace_of, workload_of
+from quorate.software.configuration import image_name
 
 RANK = 4
 KINDS = ("StatefulSet", "Deployment")
@@ -40,12 +41,33 @@ TLS = r"--cert-file|^ETCD_CERT_FILE=|client-urls[= \"]+https:|CLIENT_URLS=https:
 """Settings of servers that answer no plain request at the port for clients."""
 FIRST_READYZ = (3, 5, 11)
 """The version of etcd from which on it has /readyz. Older ones have /health."""
+WATCHER = re.compile(r"exporter|metrics|fluent|filebeat|promtail|reloader")
+"""In the name or the image of a sidecar that answers whether the server does or not."""
+
+
+def probed_containers(workload: Obj) -> list[Obj]:
+    """Return the containers whose readiness probe may tell whether the server serves."""
+    main = main_container(workload)
+    containers = (c for c in workload["spec"]["template"]["spec"]["containers"] if c.get("readinessProbe"))
+    return [c for c in containers if c is main or not _probes_only_itself(c, main)]
+
+
+def _probes_only_itself(sidecar: Obj, main: Obj) -> bool:
+    """A command may ask the server, and so does a request to a port that is not the sidecar's."""
+    probe = sidecar["readinessProbe"]
+    request = probe.get("httpGet") or probe.get("tcpSocket") or probe.get("grpc")
+    if not request or not WATCHER.search(f"{sidecar['name']} {image_name(sidecar)}"):
+        return False
+    own, of_server = (
+        {p.get(key) for p in c.get("ports") or () for key in ("name", "containerPort")} for c in (sidecar, main)
+    )
+    return request.get("port") in own if own else request.get("port") not in of_server
 
 
 def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     stateful_set = manifests[position].obj
     workload = workload_of(stateful_set)
-    if workload.has_readiness_probe:
+    if probed_containers(stateful_set):
         return None
     containers = stateful_set["spec"]["template"]["spec"]["containers"]
     main = main_container(stateful_set)
