@@ -168,3 +168,15 @@ def test_an_unready_pod_of_the_current_revision_blocks_no_revert() -> None:
     objects[0]["spec"]["updateStrategy"] = {}
     make_unready(objects[1])
     assert not detected(REVERT, cluster(objects, LATER))
+
+
+@pytest.mark.parametrize(("operation", "severities"), [("Apply", ["note"]), ("Update", [])])
+def test_managed_fields_of_an_apply_tell_that_max_unavailable_was_dropped(
+    operation: str, severities: list[str]
+) -> None:
+    (obj,) = example(MAX_UNAVAILABLE)
+    fields = {"f:spec": {"f:updateStrategy": {"f:rollingUpdate": {"f:maxUnavailable": {}}}}}
+    entry = {"manager": "helm", "operation": operation, "fieldsV1": fields}
+    obj["metadata"] |= {"namespace": "prod", "uid": "set", "managedFields": [entry]}
+    obj["spec"]["updateStrategy"] = {"rollingUpdate": {"partition": 0}}
+    assert [f.severity for f in detected(MAX_UNAVAILABLE, cluster([obj]))] == severities

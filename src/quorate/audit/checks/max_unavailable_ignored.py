@@ -14,14 +14,13 @@ from quorate.audit.trial import Trial
 from quorate.change.guards import last_applied
 from quorate.contract.plan import Obj
 from quorate.controllers.statefulset.rolling import max_unavailable
+from quorate.diagnosis.managed_fields import spec_writes
 
 ID = "max-unavailable-ignored"
 TITLE = "The server drops maxUnavailable"
 SEVERITY = "warning"
 SOURCES: tuple[str, ...] = ()
-EVIDENCE = (
-    "maxUnavailable of the update strategy, and the version of Kubernetes; in a cluster, what kubectl applied last"
-)
+EVIDENCE = "maxUnavailable of the update strategy, and the version of Kubernetes; in a cluster, what was applied last, by kubectl's annotation or by managedFields"
 PROOF = "the simulated API server stores the set without the field; in a cluster, the set lacks it"
 FIX = "leave it out"
 SILENT = "the version is not known, or has the feature; a value that means one member; the server has kept the field"
@@ -43,6 +42,13 @@ def detect(scope: Scope) -> Iterator[Finding]:
                     (f"the configuration that was applied last has maxUnavailable: {applied}",),
                     AuditProof("observed", "it was applied, and the set does not have it"), Fix(TITLE_OF_FIX, caveat=CAVEAT), workload.ref,
                 )  # fmt: skip
+            elif stored is None and applied is None and workload.replicas > 1 and (manager := _applier(workload)):
+                yield Finding(
+                    ID, workload.ref, FIELD, "the server has dropped maxUnavailable",
+                    (f"by managedFields, {manager} has applied it; they do not tell its value, and 1 changes nothing",),
+                    AuditProof("observed", f"{manager} has applied it, and the set does not have it"),
+                    Fix(TITLE_OF_FIX, caveat=CAVEAT), workload.ref, "note",
+                )  # fmt: skip
         elif _means_several(stored, workload) and (versions := _dropped_by(scope.input.version)):
             change = patched(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": None}}}})
             yield Finding(
@@ -50,6 +56,15 @@ def detect(scope: Scope) -> Iterator[Finding]:
                 ("the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",),
                 partial(_play, workload.ref), Fix(TITLE_OF_FIX, (change,), caveat=CAVEAT), workload.ref,
             )  # fmt: skip
+
+
+def _applier(workload: AuditedWorkload) -> str:
+    """Return who has applied the field on the server's side; "" if nobody has.
+
+    The server notes the fields before it drops any. Each Apply renews its entry; that of an Update may be long out of date.
+    """
+    writes = (w for w in spec_writes(workload.obj) if w.operation == "Apply")
+    return next((w.manager for w in writes if FIELD.removeprefix("spec.") in w.fields), "")
 
 
 def _means_several(value: object, workload: AuditedWorkload) -> bool:
