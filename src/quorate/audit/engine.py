@@ -44,6 +44,8 @@ def audit(
                 suspicions.setdefault(found.key, Suspicion(found, scope))
     proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
     findings = [f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None]
+    explained = {(check, f.workload) for f in findings if f.proven.kind == "played" for check in f.explains}
+    findings = [f for f in findings if (f.check, f.workload) not in explained]
     return AuditResult(
         given.kind, given.source, tuple(sorted(findings, key=_worst_first)), tuple(dict.fromkeys(undecided)),
         tuple(c.id for c in checks), skipped, tuple(w.ref for s in scopes for w in s.workloads), given.warnings,

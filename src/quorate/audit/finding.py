@@ -66,6 +66,7 @@ class Fix:
     commands    that can be pasted, in order
     caveat      what it costs, or what to check first
     immutable   the field that a running object does not accept, e.g. "spec.serviceName"; else ""
+    written     when --fix writes the played changes. Applying some does what manifests do not show: to data, or to a canary
     """
 
     title: str
@@ -73,6 +74,7 @@ class Fix:
     commands: tuple[str, ...] = ()
     caveat: str = ""
     immutable: str = ""
+    written: Literal["always", "if named", "never"] = "always"
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +90,7 @@ class Finding:
     workload     the workload that suffers; trials play its application. None for objects that belong to none
     severity     the worst that applies to this finding; it ends as the mildest of this one, the check's and the proof's
     if_refuted   what remains if playing shows no harm: a note, or None for nothing
+    explains     the checks whose drills would show its harm as theirs. Once it is played, they keep silent about its workload
     place        "k8s/db.yaml:12"; "" for objects of a cluster. The engine sets it
     """
 
@@ -102,6 +105,7 @@ class Finding:
     severity: Severity = "error"
     if_refuted: Literal["note"] | None = None
     place: str = ""
+    explains: tuple[str, ...] = ()
 
     @property
     def key(self) -> str:

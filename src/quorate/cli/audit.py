@@ -142,7 +142,7 @@ def audit(
             given = source.read(tell)
             result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
             if fix:
-                selection = Selection(known, with_notes=bool(only) or threshold == "note")
+                selection = Selection(known, with_notes=bool(only) or threshold == "note", are_named=bool(only))
                 fixes = audit_fix.fix_files(
                     given, result, checks, configuration, selection, namespace or "", dry_run, tell
                 )

@@ -134,3 +134,13 @@ def test_a_deployment_beside_a_set_of_the_same_software_is_a_gateway() -> None:
     (gateway,) = example(DEPLOYMENT)
     brokers = {**gateway, "kind": "StatefulSet", "metadata": {"name": "brokers"}}
     assert not detected(DEPLOYMENT, [gateway, brokers])
+
+
+def test_the_writes_that_a_deployment_loses_are_not_blamed_on_its_placement() -> None:
+    result = audited(manifests(example(DEPLOYMENT)), DEPLOYMENT, "spread-missing")
+    assert [f.check for f in result.findings] == [DEPLOYMENT]
+
+
+def test_claim_templates_are_never_written_for_members_that_may_have_data() -> None:
+    (finding,) = detected(SHARED, example(SHARED))
+    assert isinstance(finding, Finding) and finding.fix.written == "never"

@@ -164,3 +164,10 @@ def test_the_drills_show_a_change_that_does_harm(monkeypatch: pytest.MonkeyPatch
     assert "rolling-update of etcd would go from pass to fail" in worse(etcd, without_probe)
     assert "would not start" in worse(etcd, invalid)
     assert worse(invalid, without_probe) == ""
+
+
+def test_some_fixes_are_written_only_if_their_check_is_named_or_never() -> None:
+    on_request, advice = (replace(finding("a"), fix=Fix("correct it", written=w)) for w in ("if named", "never"))
+    assert "--fix --check a writes it" in Selection({}, with_notes=True).objection(on_request)
+    assert not Selection({}, are_named=True).objection(on_request)
+    assert Selection({}, with_notes=True, are_named=True).objection(advice)

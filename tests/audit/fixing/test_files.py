@@ -1,11 +1,12 @@
 """quorate audit --fix changes files safely, or not at all."""
 
 import codecs
+import json
 import os
 from pathlib import Path
 
 import pytest
-from tests.audit.auditing import example_file, input_of_file
+from tests.audit.auditing import example, example_file, input_of_file
 
 from quorate.assemble.audit_fixing import fix_files
 from quorate.audit.configuration import Configuration
@@ -110,3 +111,15 @@ def test_bytes_that_are_no_text_would_be_lost(file: Path) -> None:
     file.write_bytes(b"# caf\xe9\n")
     with pytest.raises(ManifestFileError, match="not valid utf-8"):
         read_for_writing(file)
+
+
+def test_recreate_is_written_although_a_bad_update_then_takes_effect(
+    file: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(regressions, "default_drills", lambda: [drill_named("bad-update")])
+    claim, deployment = example("shared-claim")
+    deployment["kind"], deployment["spec"]["replicas"] = "Deployment", 1
+    del deployment["spec"]["serviceName"]
+    deployment["spec"]["template"]["spec"]["containers"][0]["readinessProbe"] = {"tcpSocket": {"port": 5432}}
+    file.write_text(f"{json.dumps(claim)}\n---\n{json.dumps(deployment)}\n")
+    assert audit("--check", "set-as-deployment", "--fix") == 0 and "Recreate" in file.read_text()

@@ -94,7 +94,7 @@ def _will_hold_back(workload: AuditedWorkload) -> Finding:
     return Finding(
         ID, workload.ref, FIELD, f"every update stops at partition {partition_of(workload)}",
         (f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",),
-        _play, Fix("set the partition to 0", (change,), caveat=caveat), workload.ref, "note",
+        _play, Fix("set the partition to 0", (change,), caveat=caveat, written="if named"), workload.ref, "note",
     )  # fmt: skip
 
 

@@ -46,6 +46,11 @@ DATA = lazy_regex(r"data|/var/lib/|stor(?:e|age)")
 """In the name or the path of a mount."""
 NEW_CLAIM = {"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
 RECREATE = {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}
+EXPLAINS = (
+    "readiness-probe-missing", "spread-missing", "zones-missing", "members-together-now", "members-even", "budget-missing",
+    "budget-too-loose",
+)  # fmt: skip
+"""Their drills replace pods, and a replaced pod does harm here whatever the probes, the placement and the budgets are."""
 MIGRATION = "a new StatefulSet begins with empty volumes: move the data with the software's own tools, and keep the Deployment until then"
 
 
@@ -108,7 +113,7 @@ def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:
         ID, workload.ref, "spec.strategy", f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
         ("the strategy RollingUpdate starts the new pod before it stops the old one", f"both mount the claim {name}"),
         partial(_replace_pods, change),
-        Fix("use the strategy Recreate", (change,), commands, "each update is then a short outage"), workload.ref,
+        Fix("use the strategy Recreate", (change,), commands, "each update is then a short outage, and a bad one lasts until it is reverted"), workload.ref,
     )  # fmt: skip
 
 
@@ -134,7 +139,7 @@ def _needs_set(
         title = "run one replica with the strategy Recreate; for more, a StatefulSet with volumeClaimTemplates and replication"
     return Finding(
         ID, workload.ref, "kind", message, (fact, f"its software is {workload.application.software.name}"),
-        partial(play, change), Fix(title, caveat=MIGRATION), workload.ref,
+        partial(play, change), Fix(title, caveat=MIGRATION), workload.ref, explains=EXPLAINS,
     )  # fmt: skip
 
 

@@ -49,7 +49,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
 
 
 def _fix(workload: AuditedWorkload, claim: Obj, change: Change) -> Fix:
-    """The change is offered only where no data can be left behind unnoticed."""
+    """The change is shown only where no data is known. It is never written: manifests do not tell whether members run."""
     name, title = claim["metadata"]["name"], "give each member a volume of its own, by volumeClaimTemplates"
     caveat = f"the members then begin with empty volumes: keep claim {name} until its data is copied"
     if workload.obj["spec"].get("volumeClaimTemplates"):
@@ -57,4 +57,6 @@ def _fix(workload: AuditedWorkload, claim: Obj, change: Change) -> Fix:
     has_data = workload.scope.is_live or not claim["spec"].keys().isdisjoint(
         ("volumeName", "dataSource", "dataSourceRef", "selector")
     )
-    return Fix(title, () if has_data else (change,), caveat=caveat, immutable="spec.volumeClaimTemplates")
+    return Fix(
+        title, () if has_data else (change,), caveat=caveat, immutable="spec.volumeClaimTemplates", written="never"
+    )

@@ -48,10 +48,21 @@ class Selection:
 
     baseline     the findings that are accepted, and stay
     with_notes   whether notes are fixed. They often rest on what manifests do not tell, such as whether the cluster has zones
+    are_named    whether the user has named the checks
     """
 
     baseline: Baseline
     with_notes: bool = False
+    are_named: bool = False
+
+    def objection(self, finding: Finding) -> str:
+        """Return why its fix is not wanted; "" if it is."""
+        fix, request = finding.fix, f"--fix --check {finding.check} writes it"
+        if fix.written == "never":
+            return f"a person has to make this change: {fix.caveat}"
+        if fix.written == "if named" and not self.are_named:
+            return f"only on request, {request}. Mind: {fix.caveat}"
+        return f"it is only a note: {request}" if finding.severity == "note" and not self.with_notes else ""
 
 
 class Combiner:
@@ -88,9 +99,7 @@ class Combiner:
     def _why_unwritable(self, finding: Finding) -> str:
         files = (found[0] for c in finding.fix.changes if (found := file_and_line(c.place)) is not None)
         reasons = (self.unwritable[file] for file in files if file in self.unwritable)
-        is_unwanted = finding.severity == "note" and not self.selection.with_notes
-        only_a_note = f"it is only a note: --fix --check {finding.check} writes it" if is_unwanted else ""
-        return why_without_file(finding, self.start.given) or next(reasons, only_a_note)
+        return why_without_file(finding, self.start.given) or next(reasons, self.selection.objection(finding))
 
     def _add(self, keys: Sequence[str]) -> None:
         findings = [f for f in self._writable(self._current) if f.key in keys]

@@ -12,9 +12,11 @@ from quorate.audit.trial_objects import trial_objects
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
-from quorate.rehearsal.drill import default_drills
+from quorate.rehearsal.drill import default_drills, drill_named
 from quorate.rehearsal.ports import Mapper, RehearsalError
 from quorate.rehearsal.severity import severity, verdict_texts
+
+BAD_UPDATE = "bad-update"
 
 
 def new_findings(before: AuditResult, after: AuditResult) -> list[Finding]:
@@ -57,10 +59,20 @@ def compare_drills(changed: ChangedApplication) -> str:
             return f"{workload} would not start: {error}" if _starts(simulator, changed.before) else ""
         if severity(after) and _starts(simulator, changed.before):
             before = simulator.outcome(changed.before, workload, drill)
-            if severity(after) > severity(before):
+            if severity(after) > severity(before) and not (
+                drill.name == BAD_UPDATE and _frees_updates(simulator, changed)
+            ):
                 without, with_fix = verdict_texts(before, after)
                 return f"the drill {drill.name} of {workload} would go from {without} to {with_fix}: {after.why}"
     return ""
+
+
+def _frees_updates(simulator: Simulator, changed: ChangedApplication) -> bool:
+    """Whether an ordinary update fails only without the fixes. A bad one was then harmless merely as it never took effect."""
+    drill = drill_named("rolling-update")
+    assert drill is not None
+    before, after = (simulator.outcome(objects, changed.workload, drill) for objects in (changed.before, changed.after))
+    return before.verdict == "fail" != after.verdict and not before.longest_outage
 
 
 def _starts(simulator: Simulator, objects: Sequence[Obj]) -> bool:

@@ -49,5 +49,7 @@ def _conclusion(combination: Combination, is_written: bool) -> str:
     files = ", ".join(combination.changed_texts)
     if files:
         done = f"Wrote {files}." if is_written else f"Without --dry-run this is written to {files}."
-        return f"{done} With all these edits no default drill ends worse."
+        is_freed = any(f.check == "set-as-deployment" for f in combination.fixed)
+        but = ", except that a bad update can now take effect, as any update can" if is_freed else ""
+        return f"{done} With all these edits no default drill ends worse{but}."
     return "Nothing was written." if combination.refused else "Nothing was written: there is no played fix to make."
