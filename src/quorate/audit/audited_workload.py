@@ -6,8 +6,11 @@ from typing import TYPE_CHECKING
 
 from quorate.audit.changes import ObjectRef
 from quorate.contract.plan import Obj
-from quorate.diagnosis.external_owners import owner_of_object
+from quorate.diagnosis.external_owners import Owner, owner_of_object
+from quorate.diagnosis.managed_fields import spec_writes
 from quorate.objects.config_references import config_references
+from quorate.objects.owners import controller_of
+from quorate.objects.pod import is_finished
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec
 from quorate.rehearsal.applications import applications_of, software_set
@@ -61,8 +64,15 @@ class AuditedWorkload:
     @cached_property
     def operator(self) -> str:
         """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if people write it."""
-        owner = owner_of_object(self.pods[0] if self.is_equivalent and self.pods else self.obj, self.scope.evidence)
-        return owner.label if owner is not None and owner.label else "its custom resource" if self.is_equivalent else ""
+        if self.owner is not None and self.owner.label:
+            return self.owner.label
+        return "its custom resource" if self.is_equivalent or _has_operator_as_manager(self.obj) else ""
+
+    @cached_property
+    def owner(self) -> Owner | None:
+        """The operator or GitOps tool that its references and marks name."""
+        obj = self.pods[0] if self.is_equivalent and self.pods else self.obj
+        return owner_of_object(_owned_by_strimzi_cluster(obj), self.scope.evidence)
 
     @cached_property
     def pods(self) -> Sequence[Obj]:
@@ -76,9 +86,27 @@ class AuditedWorkload:
         return [p for p in named if matches(selector, p["metadata"].get("labels"))]
 
     @cached_property
+    def pods_by_member(self) -> dict[str, Obj]:
+        """Its pods by the names that its application knows. An operator's pg-1, pg-3 and pg-4 are pg-1 to pg-3 there."""
+        pods = {p["metadata"]["name"]: p for p in self.pods if not is_finished(p)}
+        if not self.is_equivalent or self.rehearsed is None:
+            return pods
+        numbered = {int(n): p for name, p in pods.items() if (n := name.removeprefix(f"{self.ref.name}-")).isdecimal()}
+        if len(numbered) != self.replicas:
+            return pods
+        names = map(self.rehearsed.pod_name, self.rehearsed.ordinals)
+        return dict(zip(names, (numbered[n] for n in sorted(numbered)), strict=False))
+
+    @cached_property
     def budgets(self) -> Sequence[Obj]:
         """The PodDisruptionBudgets that select the labels of its template."""
         return self.scope.budget_index.matching(self.pod_labels)
+
+    @cached_property
+    def budgets_with_roles(self) -> Sequence[Obj]:
+        """Those, and the ones that select pods by a label that they get while they run, such as role=primary."""
+        by_pods = (b for p in self.pods for b in self.scope.budget_index.matching(p["metadata"].get("labels") or {}))
+        return list({id(b): b for b in (*self.budgets, *by_pods)}.values())
 
     @cached_property
     def services(self) -> Sequence[Obj]:
@@ -102,6 +130,23 @@ class AuditedWorkload:
         governing = self.governing_service
         services = [*self.services, *([governing] if governing is not None and governing not in self.services else ())]
         return [*services, *self.configuration]
+
+
+def _has_operator_as_manager(obj: Obj) -> bool:
+    """Some operators set no ownerReferences, such as Zalando's for PostgreSQL."""
+    label = (obj["metadata"].get("labels") or {}).get("app.kubernetes.io/managed-by") or ""
+    managers = (w.manager for w in spec_writes(obj) if any(f.startswith("selector") for f in w.fields))
+    return any(str(name).endswith("-operator") and "helm" not in name for name in (label, *managers))
+
+
+def _owned_by_strimzi_cluster(obj: Obj) -> Obj:
+    """People write the Kafka. Its operator overwrites the StrimziPodSet, which owns the pods and is seldom read."""
+    labels, owner = obj["metadata"].get("labels") or {}, controller_of(obj) or {}
+    kind, name = labels.get("strimzi.io/kind"), labels.get("strimzi.io/cluster")
+    if owner.get("kind") != "StrimziPodSet" or not (kind and name):
+        return obj
+    cluster = {"apiVersion": "kafka.strimzi.io/v1", "kind": kind, "name": name, "controller": True}
+    return {**obj, "metadata": {**obj["metadata"], "ownerReferences": [cluster]}}
 
 
 def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:

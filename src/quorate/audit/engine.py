@@ -9,6 +9,7 @@ from quorate.audit.checks import Check, check_named
 from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
 from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
 from quorate.audit.resources import SETS
+from quorate.audit.restarts import restart_risk
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
@@ -75,6 +76,13 @@ def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
     given, workload = scope.input, scope.workload(finding.workload)
     place = given.places.get(finding.object) or given.places.get(finding.workload or finding.object, "")
     fix = replace(finding.fix, changes=tuple(_as_written(c, finding, place, given) for c in finding.fix.changes))
+    if risk := restart_risk(scope, finding.fix.changes):
+        fix = replace(
+            fix,
+            caveat=". ".join(filter(None, (risk, fix.caveat[:1].upper() + fix.caveat[1:]))),
+            commands=(),
+            is_risky=True,
+        )
     if workload is not None and workload.operator:
         # What an operator does in a failure is not simulated, and it takes back what others write.
         severity = mildest(severity, "warning")

@@ -66,6 +66,7 @@ class Fix:
     commands    that can be pasted, in order
     caveat      what it costs, or what to check first
     immutable   the field that a running object does not accept, e.g. "spec.serviceName"; else ""
+    is_risky    whether the changes would cost quorum or data if they were applied now; the caveat says why. The engine sets it
     written     when --fix writes the played changes. Applying some does what manifests do not show: to data, or to a canary
     """
 
@@ -74,6 +75,7 @@ class Fix:
     commands: tuple[str, ...] = ()
     caveat: str = ""
     immutable: str = ""
+    is_risky: bool = False
     written: Literal["always", "if named", "never"] = "always"
 
 

@@ -8,6 +8,7 @@ from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
 from quorate.audit.checks._alert_replay import SITUATION, fires, firing_alerts, replay_command
 from quorate.audit.checks._alerts import covering_alerts, loaded_rules
+from quorate.audit.checks._live_nodes import are_apart_by_volumes
 from quorate.audit.checks._member_volumes import member_volumes
 from quorate.audit.checks._spread_rules import member_groups
 from quorate.audit.inventory.entries import budget_text
@@ -28,11 +29,11 @@ def budget(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     elif workload.scope.is_live and (unknown := unread(workload, BUDGETS)):
         yield unknown
     else:
-        budgets = {b["metadata"]["name"]: b for peer in workload.peers for b in peer.budgets}
+        budgets = {b["metadata"]["name"]: b for peer in workload.peers for b in peer.budgets_with_roles}
         yield from (
             ItemEntry("done", f"PodDisruptionBudget {name} has {budget_text(b)}") for name, b in budgets.items()
         )
-        for peer in (p for p in workload.peers if not p.budgets and (p.replicas > 1 or not budgets)):
+        for peer in (p for p in workload.peers if not p.budgets_with_roles and (p.replicas > 1 or not budgets)):
             yield ItemEntry("not done", f"no PodDisruptionBudget selects the pods of {peer.ref.label}")
 
 
@@ -70,6 +71,8 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
             yield ItemEntry("not done", f"no rule keeps {group.text} apart{now}")
         elif group.is_covered_by([r for r in group.rules if r.is_required and r.key == HOSTNAME]):
             yield ItemEntry("done", f"{rules}{now}")
+        elif are_apart_by_volumes(group, HOSTNAME):
+            yield ItemEntry("done", f"{rules}{now}, and their volumes keep them apart")
         else:
             command = f"quorate rehearse {source} --drill node-crash --drill zone-loss"
             yield ItemEntry(

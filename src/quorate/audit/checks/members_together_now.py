@@ -15,7 +15,6 @@ from quorate.audit.checks._live_nodes import (
     label_of,
     nodes_with_data,
     other_node,
-    running_pods,
     usable_nodes,
 )
 from quorate.audit.checks._spread_rules import MemberGroup, domain_word, elsewhere, member_groups
@@ -50,7 +49,8 @@ MAX_CORDONED = 8
 
 def detect(scope: Scope) -> Iterator[Finding]:
     for group in (g for g in member_groups(scope) if g.first.ref.kind == "StatefulSet"):
-        pods = {p["metadata"]["name"]: p for w in group.first.peers for p in running_pods(w) if not is_terminating(p)}
+        members = (member for w in group.first.peers for member in w.pods_by_member.items())
+        pods = {name: p for name, p in members if p["spec"].get("nodeName") and not is_terminating(p)}
         nodes = {name: node for name, p in pods.items() if (node := scope.get(NODES, p["spec"]["nodeName"]))}
         if not set(group.members) <= set(nodes):
             continue
@@ -98,11 +98,14 @@ def _finding(group: MemberGroup, key: str, pods: dict[str, Obj], places: Places,
     how_many = f"all of {group.text}" if len(together) == group.size else f"{len(together)} of {group.text}"
     return Finding(
         ID, group.first.ref, f"pods[{key}]", f"{how_many} run {where}",
-        (f"{join_words(together)} run {where}", who_must_serve(group.application)),
+        (f"{_names(together, pods)} run {where}", who_must_serve(group.application)),
         LivePlacement(group.application, key, places, better),
         _fix(group, key, pods, domains, together, sum(better[m] != places[m] for m in places)), group.first.ref,
-        if_refuted="note",
     )  # fmt: skip
+
+
+def _names(members: list[str], pods: dict[str, Obj]) -> str:
+    return join_words([pods[member]["metadata"]["name"] for member in members])
 
 
 def _fix(
@@ -113,16 +116,17 @@ def _fix(
     full = {d for d, count in counts.items() if count >= len(together) - 1}
     in_full = (n for n in scope.list(NODES) if _place(n)[key == ZONE] in full)
     excluded = {n["metadata"]["name"] for n in in_full if not _is_cordoned(n)}
-    owners = {p["metadata"]["name"]: w for w in group.workloads for p in w.pods}
+    owners = {member: w for w in group.workloads for member in w.pods_by_member}
     movable = next((m for m in reversed(together) if other_node(owners[m], pods[m], excluded) is not None), None)
-    member = movable or together[-1]
-    if movable is None and not are_volumes_known(scope, [pods[member]]):
+    pod, owner = pods[movable or together[-1]], owners[movable or together[-1]]
+    member = pod["metadata"]["name"]
+    if movable is None and not are_volumes_known(scope, [pod]):
         return Fix(
             f"move {member} to another {word}",
             caveat="the volumes were not read: first see that its volume can be used there",
         )
     if movable is None:
-        names = nodes_with_data(scope, pods[member])
+        names = nodes_with_data(scope, pod)
         if names is None or not names <= excluded:
             return Fix(
                 f"make room for {member} {elsewhere(key)}, then evict it",
@@ -134,21 +138,22 @@ def _fix(
             "time as the manual of the software says, while all others are healthy",
         )  # fmt: skip
     title = f"evict {member} to another {word}"
-    if blocker := _blocker(group, owners[member], pods):
+    if blocker := _blocker(group, owner, pods):
         return Fix(title, caveat=blocker)
     if len(excluded) > MAX_CORDONED:
         return Fix(title, caveat=f"first require a spread over {word}s: without it the scheduler may put {member} back")
     again = f". Then audit again: {moves} members have to move, one at a time" if moves > 1 else ""
     by_hand = f" ({group.application.manual_step('restart')})" if group.application.restart_needs_a_person else ""
     caveat = f"{member} restarts{by_hand}; if it leads, another one must take over"
-    return Fix(title, commands=_eviction(pods[member], sorted(excluded)), caveat=caveat + again)
+    others = [pods[m]["metadata"]["name"] for m in group.members if pods[m] is not pod]
+    return Fix(title, commands=_eviction(pod, others, sorted(excluded)), caveat=caveat + again)
 
 
 def _blocker(group: MemberGroup, owner: AuditedWorkload, pods: dict[str, Obj]) -> str:
     """Return why no member may be evicted now; "" if one may."""
     application = group.application
     if ill := [member for member in group.members if not is_ready(pods[member])]:
-        return f"not now: {join_words(ill)} must be ready first"
+        return f"not now: {_names(ill, pods)} must be ready first"
     if application.holds_data and owner.rehearsed is not None and not owner.rehearsed.has_volumes:
         return "it has no volume, so it loses its data: first see that the others have all of them"
     if (
@@ -161,8 +166,8 @@ def _blocker(group: MemberGroup, owner: AuditedWorkload, pods: dict[str, Obj]) -
     return f"not now: PodDisruptionBudget {strict['metadata']['name']} allows no eviction" if strict is not None else ""
 
 
-def _eviction(pod: Obj, nodes: list[str]) -> tuple[str, ...]:
-    """Return commands that evict one pod and keep it from these nodes.
+def _eviction(pod: Obj, others: list[str], nodes: list[str]) -> tuple[str, ...]:
+    """Return commands that evict one pod, if the others are still ready, and keep it from these nodes.
 
     kubectl has no command for one eviction, and a drain with a selector would hit pods of all namespaces.
     """
@@ -171,10 +176,11 @@ def _eviction(pod: Obj, nodes: list[str]) -> tuple[str, ...]:
         {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}, separators=(",", ":")
     )
     evict = f"echo '{body}' | kubectl create --raw /api/v1/namespaces/{namespace}/pods/{name}/eviction -f -"
+    ready = f"kubectl wait --for=condition=Ready --timeout=0 pod {' '.join(others)} -n {namespace}"
     node = f"kubectl get pod {name} -n {namespace} --ignore-not-found -o jsonpath='{{.spec.nodeName}}'"
     return (
         f"kubectl cordon {' '.join(nodes)}",
-        f"{evict} && until {node} | grep -vxF {pod['spec']['nodeName']}; do sleep 5; done",
+        f"{ready} && {evict} && until {node} | grep -vxF {pod['spec']['nodeName']}; do sleep 5; done",
         f"kubectl uncordon {' '.join(nodes)}",
     )
 
@@ -194,8 +200,8 @@ class LivePlacement:
         before, after = (outcome_at(trial, trial.objects, places, drill) for places in (self.now, self.better))
         if not is_less_harm(before, after):
             text = "its loss stops no writes while the leader is elsewhere, but then no member could take over"
-            return AuditProof(
-                "refuted", "other places would not shorten the outage" if before.longest_outage else text, drill.name
-            )
+            if before.longest_outage:
+                return AuditProof("refuted", "other places would not shorten the outage", drill.name)
+            return AuditProof("played", text, drill.name, at_most="note")
         text = f"its loss {harm(before, self.application)}"
         return AuditProof("played", text, drill.name, *verdict_texts(before, after), before.why)

@@ -44,7 +44,7 @@ PROOF = "the drill node-crash, with the worst placement that the rules allow"
 FIX = "required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members"
 SILENT = (
     "one member; one usable node; members that are tied to one node, or kept apart by a host port; a preferred rule for "
-    "interchangeable members without data"
+    "interchangeable members without data, or for members whose volumes keep them apart"
 )
 NEEDS = (SETS,)
 
@@ -53,6 +53,8 @@ TITLE_OF_FIX = "require anti-affinity per node"
 
 def detect(scope: Scope) -> Iterator[Finding]:
     for group in filter(may_share_a_node, member_groups(scope)):
+        if _effective_rules(group) and are_apart_by_volumes(group, HOSTNAME):
+            continue  # the rule has placed them, and the volumes hold them there
         if not any(r.key == HOSTNAME for w in group.workloads for r in idle_rules(w)):
             yield _finding(group)
 

@@ -64,7 +64,7 @@ def _entry(workload: AuditedWorkload) -> InventoryEntry:
         sum(map(is_ready, workload.pods)) if scope.is_live and scope.was_read(PODS) else None,
         _known(None if v.class_name is None else v.class_name or "no class" for v in volumes),
         _known(_sizes(volumes)), _known(v.reclaim_policy or None for v in volumes),
-        _known(map(budget_text, workload.budgets)) if workload.budgets or scope.was_read(BUDGETS) else None,
+        _known(map(budget_text, workload.budgets_with_roles)) if workload.budgets or scope.was_read(BUDGETS) else None,
         tuple(dict.fromkeys(f"{domain_word(r.key)}s{'' if r.is_required else ' (preferred)'}" for r in rules)),
         newest_backup(workload) if has_data else None,
     )  # fmt: skip

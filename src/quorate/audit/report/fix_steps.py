@@ -16,6 +16,7 @@ from quorate.audit.report.commands import (
 from quorate.audit.report.owners import Writer
 from quorate.audit.report.places import file_of, is_written
 from quorate.audit.report.report import Report
+from quorate.audit.restarts import restarts_pods
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 
@@ -116,16 +117,16 @@ def _in_cluster(change: Change, finding: Finding, report: Report) -> Iterator[St
         if writer.command:
             yield Step("", _source_command(writer, report))
     elif any(writes(command, ObjectRef.of(change.new)) for command in finding.fix.commands):
-        yield from [Step("This restarts its pods.")] if _restarts(change) else ()
-    elif change.old is not None and _is_immutable(change, finding):
+        yield from [Step("This restarts its pods.")] if restarts_pods(change) else ()
+    elif finding.fix.is_risky or (change.old is not None and _is_immutable(change, finding)):
         yield Step(f"In {label}:", compact_yaml(fields), "yaml")
     else:
-        yield Step("This restarts its pods:" if _restarts(change) else "", kubectl_command(change, report.kubeconfig))
-
-
-def _restarts(change: Change) -> bool:
-    old, new = (change.old or change.new).get("spec") or {}, change.new.get("spec") or {}
-    return old.get("template") != new.get("template") and (new.get("updateStrategy") or {}).get("type") != "OnDelete"
+        command = kubectl_command(change, report.kubeconfig)
+        restarted = {ObjectRef.of(c.new) for c in finding.fix.changes if restarts_pods(c)}
+        if restarts_pods(change) and len(restarted) > 1:  # else each of the sets would stop a member at the same time
+            wait = f"kubectl rollout status {quote(label)}{namespace_option(ObjectRef.of(change.new))}"
+            command += f"\n{for_cluster(wait, report.kubeconfig)}"
+        yield Step("This restarts its pods:" if restarts_pods(change) else "", command)
 
 
 def _is_immutable(change: Change, finding: Finding) -> bool:

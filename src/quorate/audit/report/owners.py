@@ -1,11 +1,12 @@
 """Who writes an object of a cluster, and would take back a change by kubectl."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import Finding
 from quorate.audit.ignoring import objects_by_ref
+from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.external_owners import helm_release, owner_of_object
@@ -26,14 +27,19 @@ class Writer:
     is_gitops: bool = False
 
 
-def writers_of(findings: Iterable[Finding], given: AuditInput) -> dict[ObjectRef, Writer]:
+def writers_of(findings: Sequence[Finding], given: AuditInput) -> dict[ObjectRef, Writer]:
     """Return the writers of the findings' objects and workloads, and of the objects that their fixes change."""
     if not given.is_live:
         return {}
     objects, writers = objects_by_ref(given), {}
+    namespaces = {f.workload.namespace for f in findings if f.workload is not None}
+    operated = {w.ref: w for name in namespaces for w in Scope(given, name).workloads if w.operator}
     for finding in findings:
         for ref in (finding.object, finding.workload, *(ObjectRef.of(c.old) for c in finding.fix.changes if c.old)):
-            if ref in objects and (writer := _writer(objects[ref], given.evidence)) is not None:
+            if (workload := operated.get(ref)) is not None:
+                edit = workload.owner.edit if workload.owner is not None else ""
+                writers[ref] = Writer(f"{workload.operator}, from which an operator makes it", edit, is_operator=True)
+            elif ref in objects and (writer := _writer(objects[ref], given.evidence)) is not None:
                 writers[ref] = writer
     return writers
 

@@ -1,0 +1,61 @@
+"""Whether the restarts that a fix causes in a cluster would cost its quorum or its data."""
+
+from collections.abc import Iterator, Sequence
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.changes import Change, ObjectRef, with_changes
+from quorate.audit.resources import PODS
+from quorate.audit.scope import Scope
+from quorate.contract.plan import Obj
+from quorate.objects.pod import is_ready, is_terminating
+from quorate.rehearsal.unavailability import join_words
+
+
+def restarts_pods(change: Change) -> bool:
+    old, new = (change.old or change.new).get("spec") or {}, change.new.get("spec") or {}
+    return old.get("template") != new.get("template") and (new.get("updateStrategy") or {}).get("type") != "OnDelete"
+
+
+def restart_risk(scope: Scope, changes: Sequence[Change]) -> str:
+    """Return why these changes must not simply be applied now; "" if they may."""
+    refs = dict.fromkeys(ObjectRef.of(c.new) for c in changes if scope.is_live and restarts_pods(c))
+    workloads = (w for ref in refs if (w := scope.workload(ref)) is not None and not w.operator)
+    return next((risk for w in workloads for risk in _risks(w, with_changes([w.obj], changes)[0]["spec"])), "")
+
+
+def _risks(workload: AuditedWorkload, spec: Obj) -> Iterator[str]:
+    application = workload.application
+    if application is None or not application.holds_data:
+        return
+    if not application.has_volumes:
+        yield "it has no volumes, so a member that restarts loses its data: save them first"
+    if workload.ref.kind != "StatefulSet":
+        return
+    if workload.scope.was_read(PODS) and (ill := _not_waited_for(workload)):
+        yield f"wait for {join_words(ill)} to be ready: the update would not, and would stop a further member"
+    has_probe = any(c.get("readinessProbe") or c.get("startupProbe") for c in spec["template"]["spec"]["containers"])
+    if workload.replicas > 1 and not has_probe and not spec.get("minReadySeconds"):
+        yield "add a readiness probe with it or before: else the update stops each member before the last one is back"
+
+
+def _not_waited_for(workload: AuditedWorkload) -> list[str]:
+    """Return the members that are away while an update of this set stops one that serves.
+
+    With Parallel the controller waits only for the higher ordinals; and it never looks at other sets.
+    """
+    own = _readiness(workload)
+    highest = max((position for position, (_, serves) in enumerate(own) if serves), default=None)
+    if highest is None:
+        return []
+    lower = own[:highest] if workload.obj["spec"].get("podManagementPolicy") == "Parallel" else []
+    others = (member for peer in workload.peers if peer is not workload for member in _readiness(peer))
+    return [name for name, serves in (*lower, *others) if not serves]
+
+
+def _readiness(workload: AuditedWorkload) -> list[tuple[str, bool]]:
+    """Return (name, whether it serves) for the members of a StatefulSet, the lowest ordinal first."""
+    rehearsed = workload.rehearsed
+    if rehearsed is None or workload.ref.kind != "StatefulSet":
+        return []
+    serving = {name for name, pod in workload.pods_by_member.items() if is_ready(pod) and not is_terminating(pod)}
+    return [(name, name in serving) for name in map(rehearsed.pod_name, rehearsed.ordinals)]
