@@ -58,11 +58,12 @@ def test_no_command_stops_a_second_member(policy: str, ill: int, is_safe: bool) 
     assert ("kubectl patch" in text) == is_safe and ("wait for etcd-0 to be ready" in text) != is_safe
 
 
-def test_no_command_restarts_members_without_a_probe_or_without_volumes() -> None:
+def test_no_command_restarts_members_without_a_probe_or_volumes_or_a_member_to_spare() -> None:
     volatile = members(container=PROBED)
     del volatile["spec"]["volumeClaimTemplates"]
-    for obj, why in ((members(), "add a readiness probe"), (volatile, "loses its data")):
-        text = printed_fix(running(obj, nodes("aaa"), "012"))
+    pair = members(2, container=PROBED)
+    for obj, why in ((members(), "add a readiness probe"), (volatile, "loses its data"), (pair, "stops writes")):
+        text = printed_fix(running(obj, nodes("aaa"), "012"[: obj["spec"]["replicas"]]))
         assert why in text and "podAntiAffinity" in text and "kubectl patch" not in text
 
 

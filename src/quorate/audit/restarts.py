@@ -8,6 +8,7 @@ from quorate.audit.resources import PODS
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.objects.pod import is_ready, is_terminating
+from quorate.rehearsal.judged_as import who_must_serve
 from quorate.rehearsal.unavailability import join_words
 
 
@@ -33,6 +34,9 @@ def _risks(workload: AuditedWorkload, spec: Obj) -> Iterator[str]:
         return
     if workload.scope.was_read(PODS) and (ill := _not_waited_for(workload)):
         yield f"wait for {join_words(ill)} to be ready: the update would not, and would stop a further member"
+    needs_all = application.is_known and application.replicas > 1 and not application.has_copies_to_promote
+    if needs_all and not any(application.are_enough_without([member.name]) for member in application.members):
+        yield f"each restart stops writes until the member is back, as {who_must_serve(application)}: choose a time for it"
     has_probe = any(c.get("readinessProbe") or c.get("startupProbe") for c in spec["template"]["spec"]["containers"])
     if workload.replicas > 1 and not has_probe and not spec.get("minReadySeconds"):
         yield "add a readiness probe with it or before: else the update stops each member before the last one is back"

@@ -154,8 +154,7 @@ def test_volumes_without_statistics_are_unknown_once_in_a_namespace() -> None:
     objects.copied("Pod", "db-1")["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"] = "data-db-1"
     (found,) = detected(objects.input, objects.check)
     assert (
-        isinstance(found, Undecided)
-        and found.reason == "the usage of 2 volumes is unknown: their driver reports nothing"
+        isinstance(found, Undecided) and found.reason == "the usage of volumes is unknown: their driver reports nothing"
     )
 
 

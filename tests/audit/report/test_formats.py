@@ -132,3 +132,33 @@ def test_text_of_manifests_becomes_no_markup() -> None:
     assert "<img" not in html(report) and "http" not in html(report).replace("http-equiv", "")
     assert "<img" not in markdown(report) and "@team" not in markdown(report) and "````sh" in markdown(report)
     assert "\x1b" not in terminal_text(report, 80).plain and fromstring(junit(report)).get("failures") == "1"
+
+
+def test_warnings_that_say_the_same_of_a_cluster_share_a_row() -> None:
+    alike = [
+        finding(f"db-{i}", f"team-{i // 7}", "", check=OTHER, severity="warning", message=f"Delete on {i} volumes")
+        for i in range(14)
+    ]
+    errors = [finding(name, place="") for name in "abc"]
+    report = Report(result(*errors, *alike, finding("last", place="", check="budget-blocks", severity="note")))
+    for text in (terminal_text(report, None).plain, markdown(report)):
+        assert (
+            text.count("Delete on") == 1
+            and "likewise 13 more: db-1, db-2, db-3, db-4, db-5, db-6 in team-0; db-7" in text
+        )
+        assert text.count("no budget covers it") == 4 and "5. statefulset/last" in text
+    assert terminal_text(replace(report, verbose=True), None).plain.count("Delete on") == 14
+
+
+def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> None:
+    undecided = [
+        Undecided(f"check-{i}", n, "pods: not in the dump", f"kubectl get pods -n {n} -o yaml")
+        for n in "ab"
+        for i in range(9)
+    ]
+    undecided += [
+        Undecided(CHECK, "a", f"the operator of {owner} may take backups") for owner in ("Kafka/bus", "Cluster/pg")
+    ]
+    text = terminal_text(Report(result(undecided=tuple(undecided))), None).plain
+    assert "9 checks, for namespace a and namespace b\n    kubectl get pods -A -o yaml" in text
+    assert text.count("may take backups") == 1

@@ -84,6 +84,8 @@ def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     found = [
         e for obj in objects if "uid" in obj["metadata"] for e in workload.scope.evidence.events_of(obj) if e.warning
     ]
+    placed = {pod["metadata"]["name"] for pod in workload.pods if pod["spec"].get("nodeName")}
+    found = [e for e in found if not (e.reason == "FailedScheduling" and e.name in placed)]
     newest = {event.reason: event for event in sorted(found, key=lambda event: event.last)}
     if not newest:
         text = "its pods and claims have no warnings; events are kept for about an hour"

@@ -118,4 +118,5 @@ def _unread(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
         if scope.input.kind == "dump":
             yield f"{resource}: not in the dump", f"kubectl get {resource} {where} -o yaml"
         else:
-            yield f"{resource}: {message}", f"kubectl auth can-i list {resource} {where}"
+            advice = f"kubectl auth can-i list {resource} {where}" if message == "forbidden" else ""
+            yield f"{resource}: {message}", advice

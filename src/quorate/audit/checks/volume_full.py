@@ -18,7 +18,6 @@ from quorate.audit.resources import CLAIMS, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.volume_stats import VolumeStats
 from quorate.contract.plan import Obj
-from quorate.diagnosis.case import plural
 from quorate.kernel.clock import DAY
 from quorate.objects import quantity
 from quorate.objects.ages import human_duration
@@ -73,7 +72,7 @@ def _undecided(scope: Scope, nodes: dict[str, str]) -> Undecided:
     advice = f"kubectl get --raw /api/v1/nodes/{node}/proxy/stats/summary"
     if scope.input.kind == "dump" and not scope.input.volume_stats:
         why, advice = "not in the dump", f"{advice} > {node}.json"
-    return Undecided(ID, scope.namespace, f"the usage of {plural(len(nodes), 'volume')} is unknown: {why}", advice)
+    return Undecided(ID, scope.namespace, f"the usage of volumes is unknown: {why}", advice)
 
 
 def _finding(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> Finding:

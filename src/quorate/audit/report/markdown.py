@@ -10,14 +10,13 @@ from quorate.audit.report.report import (
     accepted,
     counted,
     evidence,
-    fixes_to_show,
     gaps,
-    more_fixes,
     object_name,
     skipped_line,
     statement,
     summary_line,
 )
+from quorate.audit.report.rows import fixes_to_show, more_fixes, rows_of
 from quorate.rehearsal.report.markdown import escaped, fence_for, folded, table_row
 
 SIGNS = {"error": "❌", "warning": "⚠️", "note": "💡", "could not tell": "❓", "passed": "✅", "nothing to audit": "➖"}
@@ -28,7 +27,7 @@ def markdown(report: Report) -> str:
 
 
 def _lines(report: Report) -> Iterator[str]:
-    result = report.result
+    result, shown = report.result, rows_of(report)
     yield from (
         f"## {SIGNS[report.verdict]} Audit of {escaped(report.subject)}",
         "",
@@ -40,14 +39,15 @@ def _lines(report: Report) -> Iterator[str]:
             table_row(("#", "Severity", "Check", "Object", "What is wrong, and the proof")),
             table_row(["---"] * 5),
         )
-    for number, f in enumerate(result.findings, 1):
-        where = "<br>".join(escaped(text) for text in (object_name(f.object), shown_place(f.place)) if text)
+    for row in shown:
+        number, f = row.number, row.finding
+        where = "<br>".join(escaped(text) for text in (object_name(f.object), shown_place(f.place), row.others) if text)
         yield table_row(
             (str(number), f"{SIGNS[f.severity]} {f.severity}", f.check, where, escaped(statement(f, result)))
         )
     if result.findings:
         yield from ("", "### Fixes")
-    for number, finding, more in fixes_to_show(report):
+    for number, finding, more in fixes_to_show(report, shown):
         yield from folded(f"{number}. {finding.object.label}: {fix_title(finding)}", _fix(finding, more, report))
     if found := gaps(report):
         yield from (

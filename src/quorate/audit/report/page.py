@@ -8,7 +8,6 @@ from quorate.audit.report.check_texts import description
 from quorate.audit.report.fix_steps import fix_steps, fix_title
 from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import (
-    MAX_FIXES,
     Report,
     accepted,
     counted,
@@ -18,6 +17,7 @@ from quorate.audit.report.report import (
     statement,
     summary_line,
 )
+from quorate.audit.report.rows import MAX_FIXES
 from quorate.rehearsal.report.page.document import badge, copyable, document, table
 from quorate.rehearsal.report.page.markup import Markup, join, tag
 

@@ -13,8 +13,10 @@ from quorate.audit.result import AuditResult, Ignored
 from quorate.kernel.dataclass import dataclass
 from quorate.rehearsal.unavailability import join_words
 
-MAX_FIXES = 12
-"""With more findings than these, text shows one fix for each check."""
+MAX_CHECKS = 8
+"""More checks that could not tell for one reason are only counted."""
+VARYING = re.compile(r"\d+(?: (\w+?)s?\b)?|\b[A-Z]\w+/[\w.-]+")
+"""Numbers with the plural of their nouns, and objects such as Kafka/prod."""
 STATEFUL = "StatefulSets, and Deployments that hold data"
 
 
@@ -86,33 +88,28 @@ def evidence(finding: Finding) -> list[str]:
     return [*finding.evidence, *played]
 
 
-def fixes_to_show(report: Report) -> list[tuple[int, Finding, int]]:
-    """Return (number, finding, how many further findings of its check it stands for)."""
-    numbered = list(enumerate(report.result.findings, 1))
-    if report.verbose or len(numbered) <= MAX_FIXES:
-        return [(number, finding, 0) for number, finding in numbered]
-    counts = Counter(f.check for _, f in numbered)
-    return [(number, f, counts.pop(f.check) - 1) for number, f in numbered if f.check in counts]
-
-
-def more_fixes(finding: Finding, more: int) -> str:
-    return f"{counted(more, 'more finding')} of this check; for their fixes add: --check {finding.check} -v"
-
-
 def gaps(report: Report) -> list[Gap]:
-    """Return what could not be told, by reason. Reasons that differ only in numbers are one, unless the report is verbose."""
+    """Return what could not be told, by reason. Reasons that differ only in numbers and objects are one, unless verbose."""
     by_reason: dict[str, list[Undecided]] = {}
     for undecided in report.result.undecided:
-        like = undecided.reason if report.verbose else re.sub(r"\d+(?: (\w+?)s?\b)?", r"\1", undecided.reason)
+        like = undecided.reason if report.verbose else VARYING.sub(r"\1", undecided.reason)
         by_reason.setdefault(like, []).append(undecided)
     found = [Gap(reason, "no check has seen it") for reason in report.result.unread]
     for group in by_reason.values():
         first, *others = _distinct(u.reason for u in group)
         reason = f"{first} (and {len(others)} like it)" if others else first
         checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
-        advice = for_cluster(next((u.advice for u in group if u.advice), ""), report.kubeconfig)
-        found.append(Gap(reason, f"{', '.join(checks)}, for {join_words(places)}", advice))
+        which = ", ".join(checks) if report.verbose or len(checks) <= MAX_CHECKS else counted(len(checks), "check")
+        found.append(Gap(reason, f"{which}, for {join_words(places)}", for_cluster(_advice(group), report.kubeconfig)))
     return found
+
+
+def _advice(group: Sequence[Undecided]) -> str:
+    """Return the first advice; for all namespaces if each has been given the same for itself."""
+    own = _distinct(u.advice for u in group if u.advice)
+    general = _distinct(re.sub(r" -n [\w-]+", " -A", advice) for advice in own)
+    is_listing = len(own) > 1 and len(general) == 1 and re.match(r"kubectl (auth can-i list|get) [\w.]+ -A", general[0])
+    return general[0] if is_listing else next(iter(own), "")
 
 
 def place_of_undecided(undecided: Undecided) -> str:

@@ -14,14 +14,13 @@ from quorate.audit.report.report import (
     accepted,
     counted,
     evidence,
-    fixes_to_show,
     gaps,
-    more_fixes,
     object_name,
     skipped_line,
     statement,
     summary_line,
 )
+from quorate.audit.report.rows import Row, fixes_to_show, more_fixes, rows_of
 from quorate.rehearsal.report.terminal import GAP, wrap
 
 COLOURS = {"error": "bold red", "warning": "yellow", "note": "cyan", "could not tell": "yellow", "passed": "green"}
@@ -38,10 +37,12 @@ UNLIMITED = 100_000
 def terminal_text(report: Report, width: int | None) -> Text:
     """`width` None: no line is broken, as for grep and the logs of CI servers."""
     columns = max(40, width or UNLIMITED)
+    rows = rows_of(report)
     last = (*_wrapped(skipped_line(report.result), columns, style="dim"),
             *_wrapped(summary_line(report), columns, style=COLOURS.get(report.verdict, "")))  # fmt: skip
     sections = (
-        _wrapped(f"Audit of {report.subject}", columns, style="bold"), _table(report, columns), _fixes(report, columns),
+        _wrapped(f"Audit of {report.subject}", columns, style="bold"), _table(report, rows, columns),
+        _fixes(report, rows, columns),
         _gaps(report, columns), _accepted(report, columns), last,
     )  # fmt: skip
     return Text("\n\n").join(Text("\n").join(lines) for lines in map(list, sections) if lines)
@@ -61,13 +62,11 @@ def _code(code: str, indent: str) -> Iterator[Text]:
     return (Text(printable(indent + line).rstrip()) for line in code.split("\n"))
 
 
-def _table(report: Report, width: int) -> Iterator[Text]:
-    findings = report.result.findings
-    if not findings:
+def _table(report: Report, shown: Sequence[Row], width: int) -> Iterator[Text]:
+    if not shown:
         return
-    rows = [
-        (str(n), f.severity, f.check, name) for n, (f, name) in enumerate(zip(findings, _names(report), strict=True), 1)
-    ]
+    named = zip(shown, _names(report, shown), strict=True)
+    rows = [(str(row.number), row.finding.severity, row.finding.check, name) for row, name in named]
     headers = ("#", "SEVERITY", "CHECK", "OBJECT")
     widths = [
         max(len(cell) for cell in column if len(cell) <= MAX_COLUMN) for column in zip(headers, *rows, strict=True)
@@ -78,25 +77,27 @@ def _table(report: Report, width: int) -> Iterator[Text]:
         widths[2:] = 0, 0
     header = _padded(headers, widths)
     yield Text(header + "WHAT IS WRONG, AND THE PROOF" if is_beside else header.rstrip(), style="bold")
-    for row, finding in zip(rows, findings, strict=True):
-        head, text = _padded(row, widths), statement(finding, report.result)
+    below = " " * (widths[0] + 2 * len(GAP))
+    for cells, row in zip(rows, shown, strict=True):
+        head, text = _padded(cells, widths), statement(row.finding, report.result)
         if is_beside:
             first, *rest = _wrapped(text, width, head, " " * start)
         else:
-            first, rest = Text(printable(head.rstrip())), list(_wrapped(text, width, " " * (widths[0] + 2 * len(GAP))))
-        first.stylize(COLOURS[finding.severity], widths[0] + len(GAP), widths[0] + len(GAP) + widths[1])
-        yield from (first, *rest)
+            first, rest = Text(printable(head.rstrip())), list(_wrapped(text, width, below))
+        first.stylize(COLOURS[row.finding.severity], widths[0] + len(GAP), widths[0] + len(GAP) + widths[1])
+        indent = " " * (start - widths[-1] - len(GAP)) if is_beside else below
+        yield from (first, *rest, *_wrapped(row.others, width, indent, style="dim"))
 
 
-def _names(report: Report) -> list[str]:
-    """Name the object of each finding: with its namespace if there are several, with its file if another has its name."""
+def _names(report: Report, rows: Sequence[Row]) -> list[str]:
+    """Name the object of each row: with its namespace if there are several, with its file if another has its name."""
     findings = report.result.findings
     several = len({ref.namespace for ref in (*report.result.workloads, *(f.object for f in findings))} - {""}) > 1
     files = Counter(ref for ref, _ in {(f.object, file_of(f.place)) for f in findings})
     return [
         (object_name(f.object) if several else f.object.label)
         + (f" ({file_of(f.place)})" if files[f.object] > 1 else "")
-        for f in findings
+        for f in (row.finding for row in rows)
     ]
 
 
@@ -105,8 +106,8 @@ def _padded(cells: Sequence[str], widths: Sequence[int]) -> str:
     return number.rjust(widths[0]) + GAP + "".join(c.ljust(w) + GAP for c, w in zip(others, widths[1:], strict=True))
 
 
-def _fixes(report: Report, width: int) -> Iterator[Text]:
-    shown, names = fixes_to_show(report), _names(report)
+def _fixes(report: Report, rows: Sequence[Row], width: int) -> Iterator[Text]:
+    shown, names = fixes_to_show(report, rows), _names(report, rows)
     if shown:
         yield Text("How to fix them" if len(report.result.findings) > 1 else "How to fix it", style="bold")
     for number, finding, more in shown:
