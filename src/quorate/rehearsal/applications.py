@@ -163,7 +163,7 @@ def _belong_together(one: SoftwareSet, other: SoftwareSet) -> bool:
         return False  # such as the shards of a database, which know each other's members
     if _names_members(one, other) or _names_members(other, one):
         return True
-    if name != other_name or (_lists_own_members(one) and _lists_own_members(other)):
+    if name != other_name or (_lists_only_own_members(one, other) and _lists_only_own_members(other, one)):
         return False
     service = one.obj["spec"].get("serviceName")
     return bool(service and service == other.obj["spec"].get("serviceName")) or (
@@ -182,8 +182,10 @@ def _names_members(one: SoftwareSet, other: SoftwareSet) -> bool:
     return bool(services) and one.recognised.configuration.find(pattern, own=True) is not None
 
 
-def _lists_own_members(one: SoftwareSet) -> bool:
-    """Whether its configuration names several of its own pods, as the complete list of a group's first members does."""
+def _lists_only_own_members(one: SoftwareSet, other: SoftwareSet) -> bool:
+    """Whether its configuration names several of its own pods, as the list of a group's first members does, and not the other's."""
+    if any(f"{other.workload.pod_name(o)}.".lower() in one.own_text for o in other.workload.ordinals[:1]):
+        return False
     return sum(f"{one.workload.pod_name(o)}.".lower() in one.own_text for o in one.workload.ordinals[:2]) == 2
 
 

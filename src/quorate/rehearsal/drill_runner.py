@@ -116,7 +116,7 @@ class DrillRunner:
             return [name for name in ranked if pods[name]["metadata"]["uid"] in self.broken_pods]
         if member == "random":
             return [self.rng.choice(ranked)]
-        return ranked if member == "all" else ranked[:1]
+        return ranked if member == "all" else [member] if member in ranked else ranked[:1]
 
     def nodes_of(self, members: Any) -> list[str]:
         """Return the names of the members' nodes, each once."""

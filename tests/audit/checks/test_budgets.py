@@ -152,7 +152,9 @@ FOUND = {
 def test_one_mistake_is_one_finding_and_its_fix_makes_no_other(case: str) -> None:
     check, objects = FOUND[case]
     (finding,) = suspected(objects)
-    assert finding.check == check and not suspected(fixed(objects, finding))
+    # Two budgets for one quorum are a second mistake, which shows once both select their pods.
+    remaining = ["budget-too-loose"] if case == "a set beside one with a budget" else []
+    assert finding.check == check and [f.check for f in suspected(fixed(objects, finding))] == remaining
 
 
 @pytest.mark.parametrize("case", ["only one of two sets has a budget", "no limit", "the minimum of an autoscaler"])
@@ -231,3 +233,24 @@ def test_a_single_member_that_is_broken_now_is_kept() -> None:
 def test_broken_pods_are_not_reported_if_the_drain_ends() -> None:
     ordered = [members(2), budget(maxUnavailable=1)]
     assert suspected(ordered) and not audited(manifests(ordered), "budget-keeps-broken-pods").findings
+
+
+def set_per_zone(replicas: int, zones: str) -> list[Obj]:
+    """One group of etcd, with a set and a budget for each zone."""
+    peers = ",".join(f"etcd-{z}-{i}=http://etcd-{z}-{i}.etcd:2380" for z in zones for i in range(replicas))
+    sets = [members(replicas, f"etcd-{zone}", app="etcd", zone=zone) for zone in zones]
+    for obj in sets:
+        obj["spec"]["serviceName"] = "etcd"
+        obj["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "ETCD_INITIAL_CLUSTER", "value": peers}]
+    return [*sets, *(budget(zone, {"app": "etcd", "zone": zone}, maxUnavailable=1) for zone in zones)]
+
+
+@pytest.mark.parametrize(("replicas", "away"), [(1, 2), (2, 3)])
+def test_budgets_that_each_allow_one_eviction_may_break_one_quorum_together(replicas: int, away: int) -> None:
+    (finding,) = audited(manifests(set_per_zone(replicas, "abc")), "budget-too-loose").findings
+    assert f"together let {away} members go" in finding.message and finding.severity == "error"
+    assert finding.proven.after != "fail" and not finding.fix.changes
+
+
+def test_budgets_that_together_leave_the_quorum_are_not_too_loose() -> None:
+    assert not audited(manifests(set_per_zone(3, "abc")), "budget-too-loose").findings
