@@ -4,9 +4,13 @@ from collections.abc import Iterator
 
 import pytest
 from tests.audit.auditing import audited, example
+from tests.audit.backup_objects import NOW, database
 
 from quorate.assemble.audit_cluster import input_of_cluster
+from quorate.audit.audit_input import AuditInput
 from quorate.audit.reading import LISTINGS
+from quorate.audit.resources import POLICIES, POLICY_BINDINGS
+from quorate.diagnosis.evidence import Evidence, UnreadResource, collect
 from quorate.edge.api_connection import ClusterError
 from quorate.edge.cluster_client import MAX_REQUESTS
 from quorate.edge.connect import connect
@@ -43,8 +47,35 @@ def test_it_reads_everything_within_the_limit_and_plays_what_it_finds(cluster: C
     assert (finding.severity, finding.proven.kind, str(finding.object)) == ("error", "played", "StatefulSet prod/etcd")
 
 
-def test_all_lists_and_the_discovery_fit_the_limit() -> None:
-    assert len(LISTINGS) + 1 <= MAX_REQUESTS
+def test_all_but_the_admission_policies_fit_the_limit_with_the_discovery() -> None:
+    assert [listing.resource for listing in LISTINGS[MAX_REQUESTS - 1 :]] == [POLICY_BINDINGS, POLICIES]
+
+
+def test_a_namespace_without_workloads_takes_few_requests(cluster: Cluster) -> None:
+    client = connect(cluster.kubeconfig)
+    result = audited(input_of_cluster(client, "default"))
+    assert client.requests <= 6 and not result.findings and not result.undecided
+
+
+def test_roles_and_policies_are_read_only_for_a_script_and_show_that_its_fix_is_in_place() -> None:
+    with Cluster(nodes=3) as made:
+        made.apply(example("claims-unprotected"), "default")
+        made.advance("1m")
+        client = connect(made.kubeconfig)
+        given = input_of_cluster(client, "default")
+        assert not given.evidence.list("clusterroles.rbac.authorization.k8s.io")
+        (finding,) = audited(given, "claims-unprotected").findings
+        made.apply([change.new for change in finding.fix.changes])
+        assert audited(input_of_cluster(client, "default"), "claims-unprotected").status(finding.check) == "passed"
+
+
+@pytest.mark.parametrize(
+    "check", ["backup-missing", "backup-not-quiesced", "restore-untested", "alert-missing", "runbook-missing"]
+)
+def test_forbidden_objects_of_velero_and_prometheus_are_no_pass(check: str) -> None:
+    unread = [UnreadResource(listing.resource, "", "forbidden") for listing in LISTINGS[-8:] if listing.everywhere]
+    result = audited(AuditInput("cluster", "test", Evidence(collect([database()]), NOW, unread=unread)), check)
+    assert not result.findings and result.undecided[0].reason.endswith(": forbidden")
 
 
 def test_a_forbidden_list_is_no_pass(cluster: Cluster) -> None:

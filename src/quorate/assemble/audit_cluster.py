@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from quorate.assemble.audit_volume_stats import with_stats_of_kubelets
 from quorate.audit.audit_input import AuditInput
-from quorate.audit.reading import LISTINGS, Listing, needs_version
+from quorate.audit.reading import LISTINGS, Listing, ReadSoFar
 from quorate.audit.resources import SETS, is_namespaced
 from quorate.diagnosis.evidence import Evidence, UnreadResource, collect
 from quorate.diagnosis.latest import latest_time, time_of_cluster
@@ -35,9 +35,9 @@ def input_of_cluster(
             raise ClusterError(
                 f"{cluster.source}: cannot list {SETS} in all namespaces: {reader.unread[0].message}; audit one with -n NAMESPACE"
             )
-        if listing.resource == SETS and not version and needs_version(reader.objects):
-            with suppress(StatusError):
-                version = cluster.version()
+    if not version and reader.so_far.needs_version():
+        with suppress(StatusError):
+            version = cluster.version()
     if namespace is not None:
         _check_exists(cluster, namespace, reader.objects)
     evidence = Evidence(
@@ -55,18 +55,20 @@ class _Reader:
         self.objects, self.latest = Indexer(), 0
         self.listed: set[str] = set()
         self.unread: list[UnreadResource] = []
+        self._unread_resources: set[str] = set()
+        self.so_far = ReadSoFar(self.objects, self._unread_resources)
         self._discovery_error = ""
 
     def read(self, listing: Listing) -> None:
         resource = listing.resource
         namespace = self.namespace if is_namespaced(resource) and not listing.everywhere else ""
         try:
-            # What could not be read may be what calls for it.
-            is_needed = bool(self.unread) or listing.is_needed(self.objects)
+            is_needed = listing.is_needed(self.so_far)
             items = self.cluster.list(resource, namespace) if is_needed and self._is_served(resource) else []
         except StatusError as error:
             if error.message != NOT_SERVED:
                 self.unread.append(UnreadResource(resource, namespace, error.message))
+                self._unread_resources.add(resource)
                 return
             items = []
         collect(items, self.objects)

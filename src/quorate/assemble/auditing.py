@@ -9,6 +9,7 @@ from quorate.assemble.dump_evidence import read_repaired
 from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.audit_input import AuditInput, input_of_manifests
 from quorate.audit.checks import Check, load
+from quorate.audit.complete_dump import listed_resources
 from quorate.audit.engine import audit
 from quorate.audit.result import AuditResult
 from quorate.edge.dump import DumpFiles
@@ -34,9 +35,11 @@ def input_of_documents(
 def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = "") -> AuditInput:
     """`namespace` "": all. Raises DumpError."""
     files = DumpFiles(paths)
-    evidence = read_repaired(files)
+    evidence = read_repaired(files, as_lists=True)
     # The reader of dumps knows only the built-in resources as complete.
     evidence.read = (evidence.read or frozenset()) | {r for r in evidence.objects.resources() if by_resource(r) is None}
+    for note in (m for m in files.members if Path(m.path).name == "listed.yaml"):
+        evidence.read |= listed_resources(note.read().decode(errors="replace"))
     namespaces = (namespace,) if namespace else None
     given = AuditInput("dump", evidence.source, evidence, namespaces, version=version, warnings=evidence.remarks)
     return with_stats_of_dump(given, files)

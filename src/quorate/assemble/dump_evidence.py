@@ -31,9 +31,14 @@ def read_all(files: DumpFiles, now: Instant | None = None) -> Evidence:
     return _evidence(files.read(raw_events=True), now, Scope())
 
 
-def read_repaired(files: DumpFiles, now: Instant | None = None) -> Evidence:
-    """Read all objects, without values that the API cannot have at their place. Raises DumpError."""
+def read_repaired(files: DumpFiles, now: Instant | None = None, *, as_lists: bool = False) -> Evidence:
+    """Read all objects, without values that the API cannot have at their place. Raises DumpError.
+
+    `as_lists`: documents of their own count as the items of a List do: they are all that there is of their kind.
+    """
     dump = files.read()
+    if as_lists and not dump.printed:
+        dump.complete |= dump.listed
     repaired: list[dict[str, Any]] = []
     wrong: list[str] = []
     for obj in dump.objects:

@@ -6,6 +6,9 @@ SETS, DEPLOYMENTS, PODS, SERVICES, NODES = "statefulsets.apps", "deployments.app
 BUDGETS = "poddisruptionbudgets.policy"
 CLAIMS, VOLUMES, CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io"
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
+CRON_JOBS = "cronjobs.batch"
+POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
+POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io"
 CLUSTER_SCOPED = frozenset(
     {"volumesnapshotclasses.snapshot.storage.k8s.io", "volumesnapshotcontents.snapshot.storage.k8s.io"}
 )

@@ -7,6 +7,7 @@ from functools import cached_property
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
 from quorate.audit.changes import ObjectRef
+from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.audit.finding import Undecided
 from quorate.audit.resources import BUDGETS, SERVICES, is_namespaced
 from quorate.contract.plan import Obj
@@ -52,8 +53,7 @@ class Scope:
         """Return that a check could not tell, as this resource was not read: why not, and what to do."""
         where = f" -n {self.namespace}" if is_namespaced(resource) else ""
         if self.input.kind == "dump":
-            advice = f"kubectl get {resource}{where} -o yaml"
-            return Undecided(check, self.namespace, f"{resource}: not in the dump", advice)
+            return Undecided(check, self.namespace, f"{resource}: {NOT_IN_DUMP}", DUMP_COMMAND)
         message = next((u.message for u in self.evidence.unread if u.resource == resource), "not read")
         advice = f"kubectl auth can-i list {resource}{where}" if message == "forbidden" else ""
         return Undecided(check, self.namespace, f"{resource}: {message}", advice)

@@ -165,14 +165,14 @@ def _split_yaml(stream: IO[bytes], first: bytes) -> Iterator[Piece]:
         found = rest.split(separator)
         rest = found.pop()
         for text in found:
-            if b"\n---" in text:
+            if b"\n---" in text or b"\napiVersion:" in text:
                 raise SplitError
             yield Piece("yaml", text)
         block = stream.read(BLOCK)
         if not block:
             break
         rest += block
-    if b"\n---" in rest:
+    if b"\n---" in rest or b"\napiVersion:" in rest:
         raise SplitError
     after = _END_OF_LIST.search(rest)
     yield Piece("yaml", rest[: after.start()] if after else rest)

@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator
+from itertools import pairwise
 from typing import Any
 
 import orjson
@@ -87,9 +88,18 @@ def _next_document(text: str, at: int, logs: Logs) -> int:
 
 def parse_yaml(data: bytes) -> Iterator[Any]:
     """Return all documents. Raises ParseError."""
-    try:
-        for document in yaml_documents.documents(yaml_documents.decode(data)):
-            yield document.value
-    except YamlError as error:
-        at = f" at line {error.line}" if error.line else ""
-        raise ParseError(f"not YAML{at}: {error}") from None
+    text = yaml_documents.decode(data)
+    for start, end in pairwise((0, *_starts_of_outputs(text), len(text))):
+        try:
+            for document in yaml_documents.documents(text[start:end]):
+                yield document.value
+        except YamlError as error:
+            before = text.count("\n", 0, start)
+            at = f" at line {before + error.line}" if error.line else ""
+            raise ParseError(f"not YAML{at}: {error}") from None
+
+
+def _starts_of_outputs(text: str) -> Iterator[int]:
+    """Yield where an output of kubectl follows another without "---". As one document, only the last would remain."""
+    marks = re.finditer(r"^(?:---|apiVersion:)", text, re.MULTILINE)
+    return (mark.start() for last, mark in pairwise(marks) if last[0] == mark[0] == "apiVersion:")

@@ -9,6 +9,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import ObjectRef
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.checks import Check, load
+from quorate.audit.complete_dump import DUMP_COMMAND
 from quorate.audit.finding import Finding
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
@@ -92,6 +93,9 @@ def _of_finding(finding: Finding, given: AuditInput) -> ItemEntry:
 
 def _unknown(reason: str, advice: str, about: ObjectRef | None = None) -> ItemEntry:
     """Advice is a command, or a sentence."""
+    if advice == DUMP_COMMAND:  # too long to stand under every item
+        advice = "quorate audit of this dump prints the command that makes a complete one"
+        return ItemEntry("could not tell", f"{reason}; {advice}", (), about)
     if advice.startswith(("kubectl ", "quorate ")):
         return ItemEntry("could not tell", reason, (advice,), about)
     return ItemEntry("could not tell", f"{reason}: {advice}" if advice else reason, (), about)

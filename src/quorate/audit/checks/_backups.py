@@ -5,9 +5,10 @@ from contextlib import suppress
 from typing import Literal
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backup_sources import Backup, BackupSchedule, backups_of, schedules_of
+from quorate.audit.checks._backup_sources import SCHEDULES, Backup, BackupSchedule, backups_of, schedules_of
 from quorate.audit.checks._backup_tools import CRON_JOBS, other_tool
 from quorate.audit.checks._member_volumes import member_volumes
+from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.change.velero import BACKUPS
 from quorate.kernel.clock import DAY, HOUR, Duration, Instant
 from quorate.kernel.dataclass import dataclass
@@ -90,7 +91,7 @@ def _status(workload: AuditedWorkload) -> BackupStatus:
         return BackupStatus("fresh", newest, age, schedules)
     if any(s.created and scope.now <= max(_deadlines(s.created, [s])) for s in active):
         return BackupStatus("scheduled", newest, age, schedules)
-    if obstacle := next(_unread(workload), None) or other_tool(workload):
+    if obstacle := next(unread_sources(workload), None) or other_tool(workload):
         return BackupStatus("unknown", newest, age, schedules, *obstacle)
     return BackupStatus("none" if newest is None else "stale", newest, age, schedules)
 
@@ -105,18 +106,21 @@ def _deadlines(since: Instant, schedules: list[BackupSchedule]) -> Iterator[Inst
                 yield second + HOUR
 
 
-def _unread(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
+def unread_sources(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
     """Yield (reason, advice) for each resource that could show a backup and was not read."""
     scope, evidence = workload.scope, workload.scope.evidence
-    for resource in (SNAPSHOTS, CRON_JOBS, BACKUPS):
-        is_read = evidence.was_read(BACKUPS) if resource == BACKUPS else scope.was_read(resource)
+    # A dump with Velero's Backups shows enough without the Schedules.
+    refused = [SCHEDULES] if any(u.resource == SCHEDULES for u in evidence.unread) else []
+    for resource in (SNAPSHOTS, CRON_JOBS, BACKUPS, *refused):
+        is_velero = resource in (BACKUPS, SCHEDULES)
+        is_read = evidence.was_read(resource) if is_velero else scope.was_read(resource)
         message = next((u.message for u in evidence.unread if u.resource == resource), "not read")
-        where = "-A" if resource == BACKUPS else f"-n {scope.namespace}"
+        where = "-A" if is_velero else f"-n {scope.namespace}"
         is_undefined = resource != CRON_JOBS and evidence.list(CRDS) and not evidence.get(CRDS, "", resource)
         if is_read or is_undefined or message == "not served":
             continue
         if scope.input.kind == "dump":
-            yield f"{resource}: not in the dump", f"kubectl get {resource} {where} -o yaml"
+            yield f"{resource}: {NOT_IN_DUMP}", DUMP_COMMAND
         else:
             advice = f"kubectl auth can-i list {resource} {where}" if message == "forbidden" else ""
             yield f"{resource}: {message}", advice

@@ -1,6 +1,7 @@
 """Claims that a pod template names, so that all its pods share them, but that only one node can attach."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef
@@ -42,8 +43,7 @@ def one_node_claims(workload: AuditedWorkload) -> dict[str, Obj]:
 def unread_claims(check: str, workload: AuditedWorkload) -> Iterator[Undecided]:
     scope = workload.scope
     if any(named_claims(workload.obj)) and not scope.was_read(CLAIMS):
-        advice = f"kubectl get {CLAIMS} -n {scope.namespace} -o yaml"
-        yield Undecided(check, scope.namespace, f"{CLAIMS}: not read", advice, workload.ref)
+        yield replace(scope.unread(check, CLAIMS), object=workload.ref)
 
 
 def access_mode(claim: Obj) -> str:

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checks._backup_sources import copies_files, is_sharded, pod_annotations
 from quorate.audit.checks._backup_tools import member_claims, other_tool
-from quorate.audit.checks._backups import BackupStatus, needs_backup, newest_backup
-from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.checks._backups import BackupStatus, needs_backup, newest_backup, unread_sources
+from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
@@ -28,10 +28,12 @@ NEEDS = (SETS,)
 HOOK = "pre.hook.backup.velero.io/command"
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+def detect(scope: Scope) -> Iterator[Finding | Undecided]:
     for workload in filter(needs_backup, scope.applications):
         status = newest_backup(workload)
         copies = _copies(status)
+        if not copies and scope.input.kind == "cluster":
+            yield from [Undecided(ID, scope.namespace, *unread) for unread in unread_sources(workload)][:1]
         if not copies or any(s.kind == "CronJob" for s in status.schedules) or other_tool(workload):
             continue
         if _has_hook(workload, [spec for _, spec in copies]):

@@ -13,7 +13,7 @@ from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks._access import Grant, grants_to_delete
 from quorate.audit.checks._api_server import BareServer
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
-from quorate.audit.resources import CLAIMS, SETS
+from quorate.audit.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
@@ -23,15 +23,11 @@ from quorate.rehearsal.live_objects import without_server_fields
 from quorate.rehearsal.unavailability import join_words
 from quorate.rehearsal.workload import named_claims
 
-CRON_JOBS = "cronjobs.batch"
-
 ID = "claims-unprotected"
 TITLE = "A script may delete the claims"
 SEVERITY = "note"
 SOURCES = ("a17", "a20")
-EVIDENCE = (
-    "CronJobs, their service accounts, roles and bindings; ValidatingAdmissionPolicies among manifests and in dumps"
-)
+EVIDENCE = "CronJobs, their service accounts, roles and bindings; ValidatingAdmissionPolicies"
 PROOF = "an access review and a deletion in the simulated API server, without and with the policy"
 FIX = "a ValidatingAdmissionPolicy (from Kubernetes 1.30): the script deletes claims with the labels of the workload only after a person has released them"
 SILENT = "people, operators and CSI drivers; CronJobs with an administrator's role whose commands delete no claims; a policy refuses it"
@@ -39,7 +35,7 @@ NEEDS = (SETS, CRON_JOBS)
 
 RELEASED = "quorate.dev/may-delete"
 ADMISSION = "admissionregistration.k8s.io"
-POLICIES = (f"validatingadmissionpolicies.{ADMISSION}", f"validatingadmissionpolicybindings.{ADMISSION}")
+POLICY_RESOURCES = (POLICIES, POLICY_BINDINGS)
 _DELETES_CLAIMS = re.compile(r"\bdelete\b[^\n]*\b(?:pvc|persistentvolumeclaims?)\b")
 
 
@@ -91,9 +87,9 @@ def _finding(scope: Scope, job: ObjectRef, user: User, claims: Sequence[Claim], 
     account = user.name.rpartition(":")[2]
     policy = _policy(f"protect-claims.{scope.namespace}.{account}", user)
     bindings = [_binding(policy["metadata"]["name"], claim) for claim in claims]
-    present = tuple(without_server_fields(o) for resource in POLICIES for o in scope.list(resource))
+    present = tuple(without_server_fields(o) for resource in POLICY_RESOURCES for o in scope.list(resource))
     evidence = [f"it runs as service account {account}, which has {grant}"]
-    if scope.is_live and not all(map(scope.was_read, POLICIES)):
+    if scope.is_live and not all(map(scope.was_read, POLICY_RESOURCES)):
         evidence.append("admission policies were not read: one may refuse it already")
     fix = Fix(
         f"add a ValidatingAdmissionPolicy that lets {account} delete these claims only with the label {RELEASED}=true",

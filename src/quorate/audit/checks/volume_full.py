@@ -13,6 +13,7 @@ from quorate.audit.checks._storage import (
     resize_command,
     size_text,
 )
+from quorate.audit.complete_dump import NOT_IN_DUMP, STATS_COMMAND
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import CLAIMS, PODS, SETS
 from quorate.audit.scope import Scope
@@ -71,7 +72,7 @@ def _undecided(scope: Scope, nodes: dict[str, str]) -> Undecided:
     why = scope.input.unread_stats.get(node) or "their driver reports nothing"
     advice = f"kubectl get --raw /api/v1/nodes/{node}/proxy/stats/summary"
     if scope.input.kind == "dump" and not scope.input.volume_stats:
-        why, advice = "not in the dump", f"{advice} > {node}.json"
+        why, advice = NOT_IN_DUMP, STATS_COMMAND
     return Undecided(ID, scope.namespace, f"the usage of volumes is unknown: {why}", advice)
 
 

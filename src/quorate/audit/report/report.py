@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field
 
 from quorate.audit.changes import ObjectRef
+from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.owners import Writer
@@ -93,11 +94,13 @@ def gaps(report: Report) -> list[Gap]:
     by_reason: dict[str, list[Undecided]] = {}
     for undecided in report.result.undecided:
         like = undecided.reason if report.verbose else VARYING.sub(r"\1", undecided.reason)
-        by_reason.setdefault(like, []).append(undecided)
+        by_reason.setdefault(NOT_IN_DUMP if undecided.advice == DUMP_COMMAND else like, []).append(undecided)
     found = [Gap(reason, "no check has seen it") for reason in report.result.unread]
     for group in by_reason.values():
         first, *others = _distinct(u.reason for u in group)
         reason = f"{first} (and {len(others)} like it)" if others else first
+        if group[0].advice == DUMP_COMMAND and others:
+            reason = f"{', '.join(r.partition(':')[0].partition('.')[0] for r in (first, *others))}: {NOT_IN_DUMP}"
         checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
         which = ", ".join(checks) if report.verbose or len(checks) <= MAX_CHECKS else counted(len(checks), "check")
         found.append(Gap(reason, f"{which}, for {join_words(places)}", for_cluster(_advice(group), report.kubeconfig)))

@@ -137,7 +137,7 @@ def _gaps(report: Report, width: int) -> Iterator[Text]:
     for gap in shown:
         yield from _wrapped(gap.reason, width, "- ", "  ", COLOURS["could not tell"])
         yield from _wrapped(gap.concerns, width, "  ")
-        is_command = gap.advice.startswith(("kubectl ", "quorate ", "helm ", "velero "))
+        is_command = gap.advice.startswith(("kubectl ", "quorate ", "helm ", "velero ", "mkdir "))
         yield from _code(gap.advice, "    ") if is_command else _wrapped(gap.advice, width, "  ")
     if len(found) > len(shown):
         yield Text(f"and {counted(len(found) - len(shown), 'more reason')}: add -v", style="dim")
