@@ -456,6 +456,24 @@
   env: {SONAR_CLUSTER_ES_HOSTS: "search-0.search,search-1.search"}
 - id: victoriametrics
   image: victoriametrics/vmstorage:v1.110.0-cluster
+- id: victoriametrics-gateway
+  image: victoriametrics/victoria-logs:v1.52.0
+  command: /victoria-logs-prod --storageNode=logs-0.logs:9491
+- id: ozone-manager
+  image: apache/ozone:2.1.1
+  command: ozone om
+- id: ozone-scm
+  image: apache/ozone:2.1.1
+  command: ozone scm
+- id: ozone
+  image: apache/ozone:2.1.1
+  command: ozone datanode
+- id: memgraph-coordinator
+  image: memgraph/memgraph:3.12.0
+  command: memgraph --management-port=10000 --coordinator-id=1
+- id: memgraph
+  image: memgraph/memgraph:3.12.0
+  command: memgraph --management-port=10000
 - id: victoriametrics-single
   image: victoriametrics/victoria-metrics:v1.110.0
 - id: ignite

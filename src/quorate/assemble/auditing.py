@@ -1,6 +1,7 @@
 """Audit manifests, a dump or a live cluster, using all cores of the machine."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from quorate.assemble.audit_cluster import input_of_cluster as input_of_cluster
@@ -29,7 +30,8 @@ def input_of_documents(
     """Return the input for what `quorate.edge.manifests.read_manifests` has read."""
     manifests = [Manifest(d.source, d.obj) for d in documents if not d.skipped]
     warnings = [warning for d in documents for warning in d.warnings]
-    return input_of_manifests(manifests, source, namespace=namespace, version=version, warnings=warnings)
+    given = input_of_manifests(manifests, source, namespace=namespace, version=version, warnings=warnings)
+    return replace(given, helm_output=frozenset(d.source for d in documents if d.template and d.chart is None))
 
 
 def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = "") -> AuditInput:

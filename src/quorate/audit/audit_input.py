@@ -31,6 +31,7 @@ class AuditInput:
     monitoring   what Prometheus and Alertmanager have loaded
     volume_stats how full the volumes are, as far as that was reported
     unread_stats node -> why its kubelet has not reported
+    helm_output  the places of documents that helm has rendered elsewhere, for a cluster that is not known
     """
 
     kind: Literal["manifests", "cluster", "dump"]
@@ -45,6 +46,7 @@ class AuditInput:
     monitoring: Monitoring = NO_MONITORING
     volume_stats: Mapping[ClaimKey, VolumeStats] = field(default_factory=dict)
     unread_stats: Mapping[str, str] = field(default_factory=dict)
+    helm_output: frozenset[str] = frozenset()
 
     @property
     def is_live(self) -> bool:

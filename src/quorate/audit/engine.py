@@ -15,6 +15,7 @@ from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
 from quorate.contract.plan import Obj
 from quorate.rehearsal.ports import Mapper
+from quorate.rehearsal.verdict import without_counts
 from quorate.rehearsal.workload import REHEARSED
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
@@ -73,6 +74,7 @@ def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
         finding.severity, check_named(finding.check).severity, proof.at_most,
         "error" if proof.kind == "played" else "note" if proof.kind == "refuted" else "warning",
     )  # fmt: skip
+    proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
     given, workload = scope.input, scope.workload(finding.workload)
     place = given.places.get(finding.object) or given.places.get(finding.workload or finding.object, "")
     fix = replace(finding.fix, changes=tuple(_as_written(c, finding, place, given) for c in finding.fix.changes))

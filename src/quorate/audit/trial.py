@@ -128,14 +128,15 @@ class Comparison:
                     *verdict_texts(before, after), before.why, fix_helps=True, at_most="error" if is_certain else "warning",
                 )  # fmt: skip
         names = [d if isinstance(d, str) else d.name for d, _ in self.drills]
-        return AuditProof("refuted", f"{' and '.join(names)} went no worse than with the fix", names[0], worst, worst)
+        text = "no harm shows in" if worst == "pass" else "the fix alone does not improve"
+        return AuditProof("refuted", f"{text} {' and '.join(names)}", names[0], worst, worst)
 
 
 def consequence(outcome: Outcome, application: ApplicationSpec) -> str:
     """Return the harm of a drill as a predicate: "stops writes for 16s"."""
     duration = short_duration(outcome.longest_outage)
     if outcome.lost_writes:
-        return f"loses {outcome.lost_writes} acknowledged writes" if application.is_known else "loses data"
+        return "destroys acknowledged writes" if application.is_known else "destroys data"
     if outcome.longest_outage and outcome.recovery is not None:
         if not application.is_known:
             return f"leaves no member running for {duration}"

@@ -3,10 +3,12 @@
 from collections.abc import Callable, Iterable, Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.contract.plan import Obj
 from quorate.objects.claims import storage_class_name
+from quorate.rehearsal.application_spec import NO_JUDGEMENT
+from quorate.rehearsal.applications import SETTINGS, software_set
 from quorate.rehearsal.deployments import as_rehearsed
 from quorate.rehearsal.fixes import Fix as RehearsedFix
 from quorate.rehearsal.live_objects import without_server_fields
@@ -19,7 +21,10 @@ Proposer = Callable[[tuple[Manifest, ...], int], RehearsedFix | None]
 def trial_objects(workload: AuditedWorkload, changes: Iterable[Change] = ()) -> tuple[Obj, ...]:
     """Return the application of a workload as manifests, with all objects that these changes concern."""
     workloads = _sharing_a_budget(workload)
-    objects = [*(o for w in workloads for o in _parts(w)), *(c.old for c in changes if c.old is not None)]
+    objects = [
+        *(o for w in workloads for o in _parts(w, _with_settings_of_others(w))),
+        *(c.old for c in changes if c.old is not None),
+    ]
     by_ref: dict[ObjectRef, Obj] = {}
     for obj in objects:
         by_ref.setdefault(ObjectRef.of(obj), obj)
@@ -38,9 +43,9 @@ def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:
     return [*workload.peers, *(w for w in others if not budgets.isdisjoint(map(id, w.budgets)))]
 
 
-def _parts(workload: AuditedWorkload) -> Iterator[Obj]:
+def _parts(workload: AuditedWorkload, obj: Obj) -> Iterator[Obj]:
     scope = workload.scope
-    yield as_rehearsed(workload.obj)
+    yield obj
     yield from (*workload.budgets, *workload.context)
     claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
     yield from claims
@@ -50,9 +55,28 @@ def _parts(workload: AuditedWorkload) -> Iterator[Obj]:
         yield from (v for v in scope.list(VOLUMES) if storage_class_name(v) in names)
 
 
+def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
+    """Some settings stand with the software on which it depends, such as the number of copies. That is not in the trial."""
+    obj, application = as_rehearsed(workload.obj), workload.application
+    if application is None or not application.software.depends_on:
+        return obj
+    own = software_set(obj, workload.context, NO_JUDGEMENT).recognised
+    if own.software.id != application.software.id:
+        return obj
+    settings = [
+        f"{name}={value.number:g}{'s' if own.software.settings[name].unit else ''}"
+        for name, value in application.recognised.settings.items()
+        if value.number != own.settings[name].number and not own.settings[name].where
+    ]
+    if not settings:
+        return obj
+    given = (obj["metadata"].get("annotations") or {}).get(SETTINGS, "")
+    return patched(obj, {"metadata": {"annotations": {SETTINGS: ",".join([*settings, given]).rstrip(",")}}}).new
+
+
 def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Change, ...]:
     """Return the changes that a module of quorate.rehearsal.fixes proposes; none if it has no fix. It sees only the application."""
-    own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer)}
+    own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer, as_rehearsed(peer.obj))}
     objects = list(own.values())
     fix = propose(tuple(Manifest("", o) for o in objects), list(own).index(workload.ref))
     changes = fix.changes if fix is not None else ()

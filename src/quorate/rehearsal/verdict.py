@@ -1,5 +1,6 @@
 """The verdict on a drill (pass, degraded, fail or skipped) and its reason in one sentence."""
 
+import re
 from dataclasses import replace
 from typing import Literal
 
@@ -150,6 +151,11 @@ def _lost_writes(spec: ApplicationSpec, report: GroupReport) -> str:
     if not spec.is_known:
         return f"data were lost with {lost_with}; whether other members have a copy is not known"
     return f"{report.lost_writes} acknowledged writes were lost with {lost_with}"
+
+
+def without_counts(why: str) -> str:
+    """Return a reason without the numbers of lost writes, which mean something only beside the simulated rate of writes."""
+    return re.sub(r"\b\d+ (?=acknowledged writes)| \(\d+ at \d+ a second\)", "", why)
 
 
 def _shared_data(spec: ApplicationSpec, duration: Duration) -> str:

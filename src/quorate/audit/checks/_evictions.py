@@ -15,8 +15,10 @@ from quorate.kernel.dataclass import dataclass
 from quorate.objects.pod import is_ready
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.drill import Drill, drill_named
+from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.ports import RehearsalError
-from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE
+from quorate.rehearsal.severity import verdict_texts
+from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 
 NAMESPACE = "default"
 PODS_PER_NODE = 100
@@ -143,7 +145,18 @@ def _lasting_outage(trial: Trial) -> AuditProof | None:
         before, after = (trial.simulator.outcome(o, trial.workload, drill) for o in (trial.objects, trial.fixed))
     except RehearsalError:
         return None
+    if before.recovery is not None and after.recovery is not None:
+        return _shorter_outage(drill, before, after)
     if before.recovery is not None or not before.longest_outage > MAX_UNPLANNED_OUTAGE >= after.longest_outage:
         return None
     text = "a drain of two nodes at once stops writes until a person steps in"
     return AuditProof("played", text, drill.name, "never recovers", "the drain waits", before.why, fix_helps=True)
+
+
+def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> AuditProof | None:
+    """A slow takeover fails the drill with any budget, too. But with a good one there is only that takeover."""
+    if before.longest_outage < 1.5 * after.longest_outage or after.lost_writes or not after.longest_outage:
+        return None
+    without, with_it = (short_duration(o.longest_outage) for o in (before, after))
+    text = f"a drain of two nodes at once stops writes for {without} instead of {with_it}"
+    return AuditProof("played", text, drill.name, *verdict_texts(before, after), before.why, True, "warning")

@@ -101,6 +101,13 @@ def knows_members_by_name(workload: AuditedWorkload) -> bool:
     application = workload.application
     if application is None or not application.is_known or application.replicas < 2:
         return False
+    service = workload.governing_service
+    if (
+        workload.replicas == 1
+        and service is not None
+        and [w for w in workload.peers if service in w.services] == [workload]
+    ):
+        return False  # a Service for each member: its name is the member's
     return application.software.leadership in ("elected", "shared") and not application.software.any_name
 
 

@@ -161,10 +161,12 @@ class MemberGroup:
         terms = [{"topologyKey": key, "labelSelector": s} for s in selectors]
         return tuple(_with_terms(w, terms) for w in self.workloads)
 
-    def with_constraint(self, key: str, max_skew: int = 1) -> tuple[Change, ...]:
+    def with_constraint(self, key: str, max_skew: int = 1, **fields: str | int) -> tuple[Change, ...]:
         common = self.common_selector()
         return tuple(
-            patched_pod_spec(w.obj, constraint_patch(w.pod_spec, key, common or w.obj["spec"]["selector"], max_skew))
+            patched_pod_spec(
+                w.obj, constraint_patch(w.pod_spec, key, common or w.obj["spec"]["selector"], max_skew, **fields)
+            )
             for w in self.workloads
         )
 
@@ -191,11 +193,11 @@ def with_replaced_term(workload: AuditedWorkload, rule: SpreadRule, term: Obj) -
     return patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": new}})
 
 
-def constraint_patch(pod_spec: Obj, key: str, selector: Obj, max_skew: int) -> Obj:
+def constraint_patch(pod_spec: Obj, key: str, selector: Obj, max_skew: int, **fields: str | int) -> Obj:
     """Return a merge patch with a required constraint. It replaces those over the same key, by which patches merge the list."""
     others = [c for c in pod_spec.get(CONSTRAINTS) or () if c.get("topologyKey") != key]
     new = {"maxSkew": max_skew, "topologyKey": key, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector}
-    return {CONSTRAINTS: [*others, new]}
+    return {CONSTRAINTS: [*others, {**new, **fields}]}
 
 
 def member_groups(scope: Scope) -> Iterator[MemberGroup]:

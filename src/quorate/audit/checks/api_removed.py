@@ -1,6 +1,7 @@
 """A manifest has an apiVersion that this version of Kubernetes, or the next one, no longer serves."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks._api_server import BareServer
@@ -19,7 +20,7 @@ TITLE = "A manifest has an API version that is no longer served"
 SEVERITY = "error"
 SOURCES = ()
 EVIDENCE = "apiVersion and kind of the manifests; --kubernetes-version, else the version of the simulated API server"
-PROOF = "the simulated API server refuses it, and accepts the converted manifest"
+PROOF = "the simulated API server refuses it, and accepts the converted manifest; a warning in the output of helm template, which may differ from what helm installs"
 FIX = "the converted manifest"
 SILENT = "a version that this and the next version of Kubernetes serve; objects of a cluster, which it converts itself"
 NEEDS = ()
@@ -33,7 +34,19 @@ def detect(scope: Scope) -> Iterator[Finding]:
     for ref, obj in documents(scope):
         removed = removed_in(obj)
         if removed is not None and removed <= (target[0], target[1] + 1):
-            yield _finding(ref, obj, "{}.{}".format(*removed), is_next=removed > target)
+            finding = _finding(ref, obj, "{}.{}".format(*removed), is_next=removed > target)
+            yield _as_rendered(finding) if scope.input.places.get(ref) in scope.input.helm_output else finding
+
+
+def _as_rendered(finding: Finding) -> Finding:
+    """Many charts ask .Capabilities.APIVersions for the kind. helm template knows no kinds, so they write the old version."""
+    fact = "helm template has rendered it; a chart that asks .Capabilities may write another version with helm install"
+    fix = Fix(
+        "audit the chart itself, with quorate audit --chart CHART; if this output is what you apply, render it with "
+        "helm template --api-versions GROUP/VERSION/KIND, or correct the template"
+    )
+    message = f"{finding.message} (helm install may choose a newer one)"
+    return replace(finding, message=message, evidence=(*finding.evidence, fact), fix=fix, severity="warning")
 
 
 def _finding(ref: ObjectRef, obj: Obj, removed: str, *, is_next: bool) -> Finding:

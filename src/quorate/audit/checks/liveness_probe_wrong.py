@@ -148,9 +148,10 @@ def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
     asks = " ".join(" ".join((probe.get("exec") or {}).get("command") or ()).split()) or (
         probe.get("httpGet") or {}
     ).get("path")
+    what = f"asks {asks}, which" if len(str(asks)) <= 80 else "runs a script that"
     return Finding(
         ID, workload.ref, container_field(container, "livenessProbe"), f"its liveness probe passes {passes}",
-        (f"the liveness probe of container {container['name']} asks {str(asks)[:80]}, which {workload.application.software.name} passes {passes}",),
+        (f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",),
         partial(_play_failing_group, only_leader, patience_of(probe) + period_of(probe) + MINUTE),
         Fix(
             "remove the liveness probe, or let it ask only the member's own process",

@@ -5,8 +5,9 @@ from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched_container, with_changes
+from quorate.audit.changes import Change, patched, patched_container, with_changes
 from quorate.audit.checks._drill_runs import drill_runner
+from quorate.audit.checks._member_names import is_headless, member_name_in_use
 from quorate.audit.checks._updates import container_field, restart_caveat
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import SETS
@@ -29,7 +30,7 @@ EVIDENCE = (
     "the probes and readiness gates of the pod template; the probe of an exporter or a log shipper does not count"
 )
 PROOF = "the drills rolling-update and bad-update; if they fail anyway, how many members a bad update breaks"
-FIX = "a readiness probe that asks the member itself, not the quorum"
+FIX = "a readiness probe that asks the member itself, not the quorum; with it publishNotReadyAddresses, if the names of members are in use"
 SILENT = "one member; a startup probe or a readiness gate makes the update wait; pods without ports or data"
 NEEDS = (SETS,)
 
@@ -66,9 +67,36 @@ def detect(scope: Scope) -> Iterator[Finding]:
             ID, workload.ref, container_field(container, "readinessProbe"),
             message, (f"{fact}; {who_must_serve(application)}",),
             partial(_play, Comparison(drills), setup, () if changes else any_probes),
-            Fix(f"give {names} a readiness probe that asks the member itself", changes, caveat=restart_caveat(workload)),
+            _fix(lacking, changes),
             workload.ref, "error" if application.holds_data else "warning",
         )  # fmt: skip
+
+
+def _fix(lacking: Sequence[AuditedWorkload], probes: tuple[Change, ...]) -> Fix:
+    """With a probe, a member that starts has no name in DNS, and under OrderedReady no successor. So far it had both."""
+    first, names = lacking[0], join_words(w.ref.name for w in lacking)
+    assert first.application is not None
+    services = {s["metadata"]["name"]: s for w in lacking if (s := _service_that_would_hide(w)) is not None}
+    published = tuple(patched(s, {"spec": {"publishNotReadyAddresses": True}}) for s in services.values())
+    title = f"give {names} a readiness probe that asks the member itself"
+    title += f", and set publishNotReadyAddresses in Service {join_words(services)}" if services else ""
+    fix = Fix(title, probes and probes + published, caveat=restart_caveat(first))
+    software, rehearsed = first.application.software, first.rehearsed
+    if rehearsed is not None and rehearsed.ordered and any(step.after == "full stop" for step in software.hand):
+        caveat = (
+            f"after a stop of all members {software.name} may wait for its peers, and under OrderedReady they are created "
+            f"only when the first is ready: try that before you rely on it. Also, {fix.caveat}"
+        )
+        return replace(fix, caveat=caveat, written="never")
+    return fix
+
+
+def _service_that_would_hide(workload: AuditedWorkload) -> Obj | None:
+    """Return its headless Service if the names of members are in use, and it gives names only to those that are ready."""
+    service = workload.governing_service
+    if service is None or not is_headless(service) or service["spec"].get("publishNotReadyAddresses"):
+        return None
+    return service if member_name_in_use(workload, service["metadata"]["name"]) else None
 
 
 def _is_ready_at_once(workload: AuditedWorkload) -> bool:

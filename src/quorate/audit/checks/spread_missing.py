@@ -10,6 +10,7 @@ from math import ceil
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched_pod_spec
 from quorate.audit.checks._domain_loss import DomainLoss, crowded_domain, node_crash
+from quorate.audit.checks._evictions import fewest_that_stop
 from quorate.audit.checks._idle_rules import idle_rules
 from quorate.audit.checks._live_nodes import (
     are_apart_by_volumes,
@@ -41,7 +42,7 @@ SEVERITY = "error"
 SOURCES = ("r3", "b2")
 EVIDENCE = "pod anti-affinity and topology spread constraints; in a cluster also the nodes and the volumes"
 PROOF = "the drill node-crash, with the worst placement that the rules allow"
-FIX = "required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members"
+FIX = "required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members, and in manifests from 8 members on"
 SILENT = (
     "one member; one usable node; members that are tied to one node, or kept apart by a host port; a preferred rule for "
     "interchangeable members without data, or for members whose volumes keep them apart"
@@ -49,6 +50,10 @@ SILENT = (
 NEEDS = (SETS,)
 
 TITLE_OF_FIX = "require anti-affinity per node"
+MANY = 8
+"""From so many members on, a node for each cannot be taken for granted."""
+FEWEST_NODES = 4
+"""Over which so many are spread at least, so that a node has about a quarter of them."""
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
@@ -116,6 +121,8 @@ def _finding(group: MemberGroup) -> Finding:
         message = f"its rules let some of {group.text} share a node"
     elif rules:
         message, severity = f"keeping {group.text} apart is only preferred", "warning"
+    if group.size >= MANY and fewest_that_stop(application) >= MANY // 2:
+        severity = "warning"  # the scheduler seldom puts so many on one node
     if are_apart_by_volumes(group, HOSTNAME):
         message, severity = f"only their present volumes keep {group.text} on different nodes", "note"
     evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule selects its own pods"]
@@ -154,11 +161,19 @@ def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
     is_open = not group.are_interchangeable and not any(r.is_required and r.key != HOSTNAME for r in group.rules)
     may_have_zones = not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1
     zones = ". With several zones, spread over them too" if is_open and may_have_zones else ""
+    if not scope.is_live and group.size >= MANY:
+        # Without Honor a tainted node counts as an empty one, so that no other gets a second member. With it, cordoned
+        # nodes do not count either, and only minDomains keeps the members from gathering on the last one.
+        even = group.with_constraint(HOSTNAME, nodeTaintsPolicy="Honor", minDomains=FEWEST_NODES)
+        caveat = f"members share the nodes evenly; some stay Pending with fewer than {FEWEST_NODES} nodes, or if the emptiest is full or lacks their volume"
+        return even, Fix("add a spread constraint per node", even, caveat=caveat + zones)
     if not scope.is_live:
         volumes = (
             ", or if its volume is already bound to another's node or zone" if group.application.has_volumes else ""
         )
         caveat = f"a member stays Pending with fewer than {needed} nodes{volumes}{zones}"
+        if group.application.holds_data and not group.application.has_volumes:
+            caveat += ". The change restarts the members, and without volumes each begins empty"
         return rule, Fix(TITLE_OF_FIX, rule, caveat=caveat)
     nodes = len(usable_nodes(scope, group.first.pod_spec))
     if not has_nodes(scope) or nodes >= needed:

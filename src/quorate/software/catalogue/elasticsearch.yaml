@@ -30,6 +30,8 @@ arbiter: ^(?:node[._])?data["']?\s*[=:]\s*"?false|^(?:node\.roles|(?:ELASTICSEAR
 no-vote: ^(?:node[._])?master["']?\s*[=:]\s*"?false|^(?:node\.roles|(?:ELASTICSEARCH|OPENSEARCH)_NODE_ROLES)\s*[=:](?!.*(?:master|cluster_manager))
 groups-by: ^(?:cluster\.name|(?:ELASTICSEARCH_)?CLUSTER_NAME|OPENSEARCH_CLUSTER_NAME)\s*[=:]\s*["']?([\w-]+)
 probes:
+- read: _cluster/health[^|\n]*\|\s*grep[^\n]*(?:green|yellow)
+  tells: group
 - read: _cluster/health|healthcheck|green
   tells: member
 grows-if: seed_hosts|initial_(?:master|cluster_manager)_nodes|discovery\.zen

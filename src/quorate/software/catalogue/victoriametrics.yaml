@@ -1,7 +1,10 @@
 name: VictoriaMetrics' or VictoriaLogs' storage nodes
+rank: 30
 leadership: shared
 recognise:
 - image: [vmstorage, vlstorage]
+- image: victoria-logs
+  text: ^StatefulSet \S*vlstorage\S* of
 needed: one
 votes: one
 copies: copies

@@ -1,0 +1,10 @@
+name: Ozone's managers
+leadership: elected
+recognise:
+- image: ozone
+  text: \bozone\s+om\b
+takeover:
+  stopped: [5, 10]
+  killed: [5, 10]
+  hung: [5, 10]
+source: documented (Ozone Manager HA, a Raft group); the times are assumed
