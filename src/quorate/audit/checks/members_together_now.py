@@ -182,6 +182,7 @@ def _eviction(pod: Obj, others: list[str], nodes: list[str]) -> tuple[str, ...]:
         f"kubectl cordon {' '.join(nodes)}",
         f"{ready} && {evict} && until {node} | grep -vxF {pod['spec']['nodeName']}; do sleep 5; done",
         f"kubectl uncordon {' '.join(nodes)}",
+        f"kubectl wait --for=condition=Ready --timeout=30m pod {name} -n {namespace}",
     )
 
 

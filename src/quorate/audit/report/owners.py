@@ -36,7 +36,7 @@ def writers_of(findings: Sequence[Finding], given: AuditInput) -> dict[ObjectRef
     operated = {w.ref: w for name in namespaces for w in Scope(given, name).workloads if w.operator}
     for finding in findings:
         for ref in (finding.object, finding.workload, *(ObjectRef.of(c.old) for c in finding.fix.changes if c.old)):
-            if (workload := operated.get(ref)) is not None:
+            if ref is not None and (workload := operated.get(ref)) is not None:
                 edit = workload.owner.edit if workload.owner is not None else ""
                 writers[ref] = Writer(f"{workload.operator}, from which an operator makes it", edit, is_operator=True)
             elif ref in objects and (writer := _writer(objects[ref], given.evidence)) is not None:
