@@ -142,3 +142,14 @@ def test_a_changed_file_leads_to_its_overlays_and_its_chart(monkeypatch: pytest.
     assert not list(changed.units(["k8s/db.yaml", "db/templates/set.yaml", "db/values-prod.yaml", "plain/Chart.yaml"]))
     assert [why.partition(":")[0] for why in changed.unread] == ["dev", "prod", "db", "db"]
     assert "-f db/values-prod.yaml" in changed.unread[-1]
+
+
+def test_a_report_replaces_no_manifest(audit: Audit) -> None:
+    write("k8s/budget.json", json.dumps(budget()))
+    assert audit("k8s --report k8s/budget.json")[0] == 2 and json.loads(Path("k8s/budget.json").read_text()) == budget()
+    assert [audit("k8s --report a.json")[0] for _ in range(2)] == [0, 0]
+
+
+def test_what_would_pass_whatever_it_holds(audit: Audit) -> None:
+    assert "no check is left" in audit(f"k8s --skip {CHECK} --check volume-full")[2]
+    assert "no name of a namespace" in audit("k8s -n Prod")[2]

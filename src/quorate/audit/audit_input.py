@@ -6,7 +6,7 @@ from typing import Literal
 
 from quorate.audit.changes import ObjectRef
 from quorate.audit.monitoring import NO_MONITORING, Monitoring
-from quorate.audit.resources import is_namespaced
+from quorate.audit.resources import AUTOSCALERS, DEPLOYMENTS, SETS, is_namespaced
 from quorate.audit.volume_stats import ClaimKey, VolumeStats
 from quorate.diagnosis.evidence import Evidence, resource_of
 from quorate.kernel.dataclass import dataclass
@@ -32,6 +32,8 @@ class AuditInput:
     volume_stats how full the volumes are, as far as that was reported
     unread_stats node -> why its kubelet has not reported
     helm_output  the places of documents that helm has rendered elsewhere, for a cluster that is not known
+    mistyped     object -> the first field that is left out of it, as its value has a wrong type
+    autoscaled   workloads whose manifest has no replicas; in the evidence they have the minimum of their autoscaler
     """
 
     kind: Literal["manifests", "cluster", "dump"]
@@ -47,6 +49,8 @@ class AuditInput:
     volume_stats: Mapping[ClaimKey, VolumeStats] = field(default_factory=dict)
     unread_stats: Mapping[str, str] = field(default_factory=dict)
     helm_output: frozenset[str] = frozenset()
+    mistyped: Mapping[ObjectRef, str] = field(default_factory=dict)
+    autoscaled: frozenset[ObjectRef] = frozenset()
 
     @property
     def is_live(self) -> bool:
@@ -59,10 +63,12 @@ def input_of_manifests(
 ) -> AuditInput:
     """Index manifests. `namespace` is for those that name none, as with kubectl apply -n."""
     given, replaced = latest([m for m in manifests if not is_helm_test(m)])
-    served = [Manifest(m.source, well_formed(m.obj, _ignore)) for m in read_as_successors(given)[0]]
+    successors = read_as_successors(given)[0]
+    left_out: list[list[str]] = [[] for _ in successors]
+    served = [Manifest(m.source, well_formed(m.obj, own.append)) for m, own in zip(successors, left_out, strict=True)]
     moved, assumed = (served, ()) if namespace else in_common_namespace(served)
-    objects, places, implicit = Indexer(), {}, set()
-    for written, manifest in zip(served, moved, strict=True):
+    objects, places, implicit, mistyped = Indexer(), {}, set(), {}
+    for written, manifest, paths in zip(served, moved, left_out, strict=True):
         stored = resource_of(manifest.obj)
         own = manifest.obj["metadata"].get("namespace") or namespace or "default"
         meta = {**manifest.obj["metadata"], "name": name_of(manifest.obj), "namespace": own}
@@ -74,11 +80,25 @@ def input_of_manifests(
         places[ref] = manifest.source
         if not written.obj["metadata"].get("namespace"):
             implicit.add(ref)
+        if paths:
+            mistyped[ref] = paths[0]
+    autoscaled = _scale_to_minimum(objects)
     return AuditInput(
         "manifests", source, Evidence(objects, 0, source=source), None, tuple(given), places, frozenset(implicit), version,
-        (*warnings, *replaced, *assumed),
+        (*warnings, *replaced, *assumed), mistyped=mistyped, autoscaled=autoscaled,
     )  # fmt: skip
 
 
-def _ignore(path: str) -> None:
-    """The check "schema" reports values of a wrong type."""
+def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:
+    """Do what the autoscalers will. The manifest of an autoscaled workload should have no replicas, which apply would reset."""
+    scaled = set()
+    for autoscaler in objects.list(AUTOSCALERS):
+        spec = autoscaler.get("spec") or {}
+        target, minimum = spec.get("scaleTargetRef") or {}, spec.get("minReplicas") or 1
+        ref = ObjectRef(target.get("kind", ""), autoscaler["metadata"]["namespace"], target.get("name", ""))
+        resource = {"StatefulSet": SETS, "Deployment": DEPLOYMENTS}.get(ref.kind, "")
+        obj = objects.get(resource, ref.namespace, ref.name) if resource and minimum > 1 else None
+        if obj is not None and obj.get("spec") and "replicas" not in obj["spec"]:
+            objects.apply(resource, obj, {**obj, "spec": {**obj["spec"], "replicas": minimum}}, 0)
+            scaled.add(ref)
+    return frozenset(scaled)

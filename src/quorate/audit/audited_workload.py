@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from quorate.audit.scope import Scope
 
 SETS_OF_OPERATORS = ("statefulsets.apps.kruise.io", "petsets.apps.k8s.appscode.com", "strimzipodsets.core.strimzi.io")
+MOST_MEMBERS = 1000
+"""A larger number is mostly a slip, and comparing that many members takes minutes."""
 
 
 class AuditedWorkload:
@@ -157,6 +159,7 @@ def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:
     titles = {w.title for w in workloads}  # rehearsals name workloads without their kind
     deployments = (d for d in scope.list("deployments.apps") if _is_complete(d) and title_of(d) not in titles)
     workloads += [w for d in deployments if holds_data(d, (w := AuditedWorkload(scope, d, False)).context)]
+    workloads = [w for w in workloads if w.replicas <= MOST_MEMBERS]
     _find_applications(workloads)
     return workloads
 

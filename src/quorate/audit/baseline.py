@@ -25,6 +25,8 @@ def parse_baseline(text: str, source: str) -> Baseline:
         data = json.loads(text)
     except json.JSONDecodeError as error:
         raise BaselineError(f"{source}:{error.lineno}: not a baseline of quorate audit: {error.msg}") from None
+    except RecursionError:
+        data = None
     if not isinstance(data, dict) or data.get("kind") != KIND or not isinstance(data.get("findings"), dict):
         raise BaselineError(f"{source}: not a baseline of quorate audit")
     if data.get("apiVersion") != API_VERSION:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from quorate.audit.audit_input import AuditInput
-from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.checks import Check, check_named
 from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
 from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
@@ -13,6 +13,7 @@ from quorate.audit.restarts import restart_risk
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
+from quorate.audit.unjudged import unjudged
 from quorate.contract.plan import Obj
 from quorate.rehearsal.ports import Mapper
 from quorate.rehearsal.verdict import without_counts
@@ -20,6 +21,8 @@ from quorate.rehearsal.workload import REHEARSED
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
 NEEDS_MANIFESTS = "needs manifests"
+MOST_PLAYED = 100
+"""Members of an application. The time of a drill grows faster than their number."""
 
 
 def _ignore_progress(message: str) -> None:
@@ -43,11 +46,12 @@ def audit(
             if isinstance(found, Undecided):
                 undecided.append(found)
             else:
-                suspicions.setdefault(found.key, Suspicion(found, scope))
+                suspicions.setdefault(found.key, Suspicion(_playable(found, scope), scope))
     proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
     findings = [f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None]
     explained = {(check, f.workload) for f in findings if f.proven.kind == "played" for check in f.explains}
     findings = [f for f in findings if (f.check, f.workload) not in explained]
+    undecided += unjudged(scopes, checks, findings)
     return AuditResult(
         given.kind, given.source, tuple(sorted(findings, key=_worst_first)), tuple(dict.fromkeys(undecided)),
         tuple(c.id for c in checks), skipped, tuple(w.ref for s in scopes for w in s.workloads), given.warnings,
@@ -63,6 +67,15 @@ def _detect(check: Check, scope: Scope) -> Iterator[Finding | Undecided]:
         yield from check.detect(scope)
     except MALFORMED_ERRORS as error:
         yield Undecided(check.id, scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})")
+
+
+def _playable(finding: Finding, scope: Scope) -> Finding:
+    workload = scope.workload(finding.workload)
+    members = sum(peer.replicas for peer in workload.peers) if workload is not None else 0
+    if members <= MOST_PLAYED or isinstance(finding.proof, AuditProof):
+        return finding
+    proof = AuditProof("not played", f"more than {MOST_PLAYED} members take too long")
+    return replace(finding, proof=proof)
 
 
 def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
@@ -98,6 +111,8 @@ def _as_written(change: Change, finding: Finding, place: str, given: AuditInput)
     """Return the change without what the audit has added to the objects."""
     ref = ObjectRef.of(change.old) if change.old is not None else finding.workload or finding.object
     old, new = (o and _without_additions(o, ref in given.implicit) for o in (change.old, change.new))
+    if old and new and ref in given.autoscaled and old["spec"]["replicas"] == new["spec"].get("replicas"):
+        old, new = (patched(o, {"spec": {"replicas": None}}).new for o in (old, new))
     return Change(old, new or change.new, given.places.get(ref, place) if old is not None else place)
 
 

@@ -1,11 +1,13 @@
 """The objects with which a finding is played: its application, and no more, so that the effort does not grow with the namespace."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, patched
+from quorate.audit.changes import Change, ObjectRef, patched, patched_pod_spec
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.contract.plan import Obj
+from quorate.nodes.simulated.images import name_error
 from quorate.objects.claims import storage_class_name
 from quorate.rehearsal.application_spec import NO_JUDGEMENT
 from quorate.rehearsal.applications import SETTINGS, software_set
@@ -45,7 +47,7 @@ def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:
 
 def _parts(workload: AuditedWorkload, obj: Obj) -> Iterator[Obj]:
     scope = workload.scope
-    yield obj
+    yield obj if scope.is_live else _with_valid_images(obj)
     yield from (*workload.budgets, *workload.context)
     claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
     yield from claims
@@ -72,6 +74,25 @@ def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
         return obj
     given = (obj["metadata"].get("annotations") or {}).get(SETTINGS, "")
     return patched(obj, {"metadata": {"annotations": {SETTINGS: ",".join([*settings, given]).rstrip(",")}}}).new
+
+
+def _with_valid_images(obj: Obj) -> Obj:
+    """A pipeline fills in such images as ${REGISTRY}/postgres:${TAG}. As they are, no pod would start and nothing be played."""
+    spec = obj["spec"]["template"]["spec"]
+    fields = [f for f in ("containers", "initContainers") if any(map(_has_invalid_image, spec.get(f) or ()))]
+    if not fields:
+        return obj
+    return patched_pod_spec(obj, {f: list(map(_with_valid_image, spec[f])) for f in fields}).new
+
+
+def _has_invalid_image(container: Obj) -> bool:
+    return bool(container.get("image") and name_error(container["image"]))
+
+
+def _with_valid_image(container: Obj) -> Obj:
+    if not _has_invalid_image(container):
+        return container
+    return {**container, "image": re.sub(r"[^a-z0-9./:-]+", "x", container["image"].partition("@")[0].lower())}
 
 
 def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Change, ...]:

@@ -141,6 +141,7 @@ def audit(
         else:
             given = source.read(tell)
             result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
+            audit_checks.check_some_ran(result)
             if fix:
                 selection = Selection(known, with_notes=bool(only) or threshold == "note", are_named=bool(only))
                 fixes = audit_fix.fix_files(

@@ -9,6 +9,7 @@ from quorate.cli.errors import UsageError
 
 if TYPE_CHECKING:
     from quorate.audit.checks import Check
+    from quorate.audit.result import AuditResult
 
 
 def complete_check(incomplete: str) -> list[str]:
@@ -55,3 +56,10 @@ def chosen_checks(only: Sequence[str], skip: Sequence[str]) -> "list[Check]":
     if not chosen:
         raise UsageError("--skip leaves no check to run")
     return chosen
+
+
+def check_some_ran(result: "AuditResult") -> None:
+    """Raise UsageError if none of the chosen checks applies to the input: that would pass whatever it holds."""
+    if result.skipped and not result.checks:
+        id, why = next(iter(result.skipped.items()))
+        raise UsageError(f"no check is left to run: {id} {why}")

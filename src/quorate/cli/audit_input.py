@@ -13,6 +13,7 @@ import typer
 
 from quorate.cli import diagnose_complete, rehearse_input
 from quorate.cli.errors import UsageError
+from quorate.objects.names import dns1123_label_errors
 
 if TYPE_CHECKING:
     from quorate.audit.audit_input import AuditInput
@@ -113,6 +114,8 @@ class Source:
             raise UsageError("give -A or -n, not both")
         if not self.is_cluster and (self.kubeconfig or self.context):
             raise UsageError("--context and --kubeconfig are for a cluster, not for manifests or a dump")
+        if self.namespace and dns1123_label_errors(self.namespace):
+            raise UsageError(f"-n {self.namespace}: that is no name of a namespace")
         if self.version and not re.fullmatch(r"v?1\.\d+(\.\d+)?", self.version):
             raise UsageError(f"--kubernetes-version {self.version}: write it like 1.36 or 1.35.2")
 

@@ -1,6 +1,7 @@
 """The output of quorate audit: the report in each format, and what it says about its checks."""
 
 import os
+import re
 import shutil
 import sys
 from collections.abc import Sequence
@@ -37,7 +38,18 @@ def check_files(reports: Sequence[Path], others: Sequence[Path | str | None]) ->
             raise UsageError(f"--report {file}: its name must end in one of {', '.join(SUFFIXES)}")
         if file.resolve() in taken:
             raise UsageError(f"--report {file}: the command has this file twice")
+        if file.suffix == ".json" and _has_manifests(file):
+            raise UsageError(f"--report {file}: it holds Kubernetes objects, and is not overwritten")
         taken.add(file.resolve())
+
+
+def _has_manifests(file: Path) -> bool:
+    from quorate.edge.manifests import ManifestError, read_manifests
+
+    try:
+        return file.is_file() and bool(read_manifests([str(file)]))
+    except ManifestError:
+        return False
 
 
 def threshold(fail_on: str) -> Severity | None:
@@ -112,6 +124,7 @@ def file_content(report: Report, file: Path) -> list[bytes]:
 def formatted(report: Report, output: str) -> str:
     """Return the report in any format but the table."""
     from quorate.audit.report import data, junit, markdown, page, sarif
+    from quorate.audit.report.terminal import printable
     from quorate.edge.repository import folders_up_to_root
     from quorate.objects import go_yaml
 
@@ -122,4 +135,5 @@ def formatted(report: Report, output: str) -> str:
         return orjson.dumps(value, option=orjson.OPT_INDENT_2).decode() + "\n"
     if output == "yaml":
         return go_yaml.dump(data.report_data(report))
-    return {"junit": junit.junit, "markdown": markdown.markdown, "html": page.html}[output](report)
+    text = {"junit": junit.junit, "markdown": markdown.markdown, "html": page.html}[output](report)
+    return re.sub(r"[^\t\n]+", lambda part: printable(part[0]), text)

@@ -37,10 +37,13 @@ def is_kustomization(folder: Path) -> bool:
 
 
 def contents_of(folder: Path) -> FolderContents:
-    """Return what to read in the folder and below it, except in hidden folders. Raises ChoiceError."""
+    """Return what to read in the folder and below it, except in hidden folders. Raises ChoiceError.
+
+    A link to nothing is among the files: reading it is an error, as for kubectl.
+    """
     if is_kustomization(folder):
         return FolderContents((), (folder,))
-    paths = [p for p in sorted(folder.rglob("*")) if not _is_hidden(p, folder) and p.is_file()]
+    paths = [p for p in sorted(folder.rglob("*")) if not _is_hidden(p, folder) and (p.is_file() or not p.exists())]
     charts = _outermost([p.parent for p in paths if p.name == CHART])
     paths = [p for p in paths if not _is_below(p, charts)]
     kustomizations = {p.parent: references_of(p) for p in paths if p.name in KUSTOMIZATIONS}
@@ -68,7 +71,7 @@ def _check_charts(folder: Path, charts: Sequence[Path], others: Sequence[Path]) 
 
 
 def _has_stateful_set(file: Path) -> bool:
-    return b"StatefulSet" in file.read_bytes()
+    return file.exists() and b"StatefulSet" in file.read_bytes()
 
 
 def _values_files(chart: Path) -> list[Path]:

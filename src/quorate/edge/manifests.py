@@ -21,6 +21,7 @@ from quorate.objects.go_yaml import YamlError
 TEMPLATE = lazy_regex(r"^# Source: (\S+/templates/\S+)$", re.MULTILINE)
 """The comment that helm writes above each object."""
 HELM_HOOK = "helm.sh/hook"
+HEAD = frozenset(("apiVersion", "kind", "metadata"))
 
 
 class ManifestError(Exception):
@@ -36,6 +37,7 @@ class Manifest:
     template   the template of a chart from which helm rendered it, e.g. "shop/charts/redis/templates/set.yaml"; else ""
     chart      the chart, if it was rendered here
     is_broken  whether a skipped document was meant to be an object, but lacks its name or the like
+    unseparated  the place above which "---" is missing, so that this object has replaced the one before; else ""
     """
 
     source: str
@@ -45,6 +47,7 @@ class Manifest:
     template: str = ""
     chart: Chart | None = None
     is_broken: bool = False
+    unseparated: str = ""
 
 
 class _NotAnObjectError(Exception):
@@ -148,10 +151,14 @@ def manifests_in(text: str, source: str = "<text>", *, strict: bool = True) -> l
 
 
 def check_complete(manifests: Sequence[Manifest]) -> None:
-    """Raise ManifestError for a document that was skipped although it is meant to be an object."""
+    """Raise ManifestError for a document that is meant to be an object, but was skipped or replaced by the next one."""
     for manifest in manifests:
         if manifest.is_broken:
             raise ManifestError(manifest.skipped.removesuffix(": skipped"))
+        if manifest.unseparated and not manifest.template:  # who renders a chart often may not edit it
+            raise ManifestError(
+                f"{manifest.unseparated}: --- is missing above this object; kubectl would drop the one before"
+            )
 
 
 def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
@@ -163,9 +170,11 @@ def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
                 for line, key in document.duplicates
             )
             _, template = templates[bisect(templates, document.line, key=itemgetter(0)) - 1]
+            twice = {key: line for line, key in reversed(document.duplicates)}
+            unseparated = f"{file}:{min(map(twice.__getitem__, HEAD))}" if twice.keys() >= HEAD else ""
             try:
                 for manifest in _objects(f"{file}:{document.line}", document.value):
-                    yield replace(manifest, warnings=warnings, template=template)
+                    yield replace(manifest, warnings=warnings, template=template, unseparated=unseparated)
                     warnings = ()
             except _NotAnObjectError as error:
                 if strict:
@@ -179,6 +188,8 @@ def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
 
 def _is_meant(value: Any) -> bool:
     """Whether a document is meant to be an object of Kubernetes. The values of a chart may have a kind, but no spec."""
+    if isinstance(value, list):
+        return any(isinstance(item, dict) and item.keys() >= HEAD and _is_meant(item) for item in value)
     if not isinstance(value, dict) or not value.keys() & {"metadata", "spec", "items"}:
         return False
     return any(r.kind == value.get("kind") or r.api_version == value.get("apiVersion") for r in built_in_resources())

@@ -150,6 +150,11 @@ class ApplicationSpec:
         return not self.is_single and self.rules.leadership in ("elected", "shared")
 
     @property
+    def are_separate_servers(self) -> bool:
+        """Whether its members each keep data of their own, such as several replicas of the plain image of a database."""
+        return not self.is_single and self.is_known and self.holds_data and self.rules.leadership == "separate"
+
+    @property
     def has_copies_to_promote(self) -> bool:
         """Whether nobody takes over from the primary, but a person can make a copy the new one."""
         return not self.is_single and self.rules.leadership == "fixed"

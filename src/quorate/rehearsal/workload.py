@@ -126,8 +126,8 @@ def named_claims(obj: Obj) -> Iterator[str]:
 def claims_of_pod(pod: Obj) -> Iterator[str]:
     """Yield the claims that a pod or a pod template mounts."""
     for volume in pod["spec"].get("volumes") or ():
-        if volume.get("persistentVolumeClaim"):
-            yield str(volume["persistentVolumeClaim"]["claimName"])
+        if name := (volume.get("persistentVolumeClaim") or {}).get("claimName"):
+            yield str(name)
 
 
 def title(namespace: str, name: str) -> str:

@@ -121,13 +121,19 @@ class Drains:
 
     nodes           how many are drained then
     is_far_fetched  whether harm that needs so many is only a warning
+    harmless        the text of the proof if the budget changes nothing
     """
 
     nodes: int
     is_far_fetched: bool = True
     setup: tuple[Change, ...] = ()
+    harmless: str = ""
 
     def __call__(self, trial: Trial) -> AuditProof:
+        proof = self._play(trial)
+        return replace(proof, text=self.harmless) if proof.kind == "refuted" and self.harmless else proof
+
+    def _play(self, trial: Trial) -> AuditProof:
         proof = Comparison((("node-drain", "a drain of two nodes at once"),), self.setup)(trial)
         if proof.kind == "refuted" and proof.before == "fail":
             proof = _lasting_outage(replace(trial, objects=with_changes(trial.objects, self.setup))) or proof

@@ -19,10 +19,12 @@ TITLE = "Nothing limits evictions of the members"
 SEVERITY = "error"
 SOURCES = ("b2", "r1")
 EVIDENCE = "the members, the budgets and their selectors"
-PROOF = "the drill node-drain; a warning if it takes more than two nodes at once, if a budget only shortens the outage, or if the software holds no data; a note if a budget changes nothing for a group with data"
+PROOF = "the drill node-drain; a warning if it takes more than two nodes at once, if a budget only shortens the outage, or if the software holds no data; a note if a budget changes nothing for a group with data, or for separate servers"
 FIX = "a budget with maxUnavailable: 1; if other sets of the application have one, that one for all"
 SILENT = "one member, also if replicas is absent; an operator makes the budget; caches; a misspelt budget (budget-selects-nothing)"
 NEEDS = (SETS, BUDGETS)
+
+SEPARATE = "they are separate servers, not copies: with a budget, too, a drain stops writes to each in turn"
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
@@ -45,10 +47,12 @@ def detect(scope: Scope) -> Iterator[Finding]:
         evidence = [f"no budget selects the labels of its pods; {who_must_serve(application)}"]
         if application.holds_data and not application.has_volumes:
             evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
+        is_separate = application.are_separate_servers
+        drains = Drains(fewest_that_stop(application), harmless=SEPARATE if is_separate else "")
         yield Finding(
             ID, uncovered[0].ref, "spec.replicas", f"no PodDisruptionBudget covers {which}",
-            tuple(evidence), Drains(fewest_that_stop(application)), fix, uncovered[0].ref, "error" if application.holds_data else "warning",
-            if_refuted="note" if application.holds_data and application.can_take_over else None,
+            tuple(evidence), drains, fix, uncovered[0].ref, "error" if application.holds_data else "warning",
+            if_refuted="note" if is_separate or (application.holds_data and application.can_take_over) else None,
         )  # fmt: skip
 
 

@@ -32,7 +32,7 @@ EVIDENCE = (
 )
 PROOF = "the drill node-drain, with as many nodes as it takes"
 FIX = "maxUnavailable: 1, which keeps the quorum at any size; one budget for all sets of an application"
-SILENT = "caches, sharded stores and other software without a quorum; budgets that together leave the quorum"
+SILENT = "caches, sharded stores and other software without a quorum, unless all members with data may go at once; budgets that together leave the quorum"
 NEEDS = (SETS, BUDGETS)
 
 
@@ -55,8 +55,11 @@ def detect(scope: Scope) -> Iterator[Finding]:
 
 def _too_many(budget: Budget, workload: AuditedWorkload, application: ApplicationSpec) -> int:
     """Return the fewest members that the budget lets go and the others cannot do without; 0 if there is no such number."""
-    if len(workload.budgets) > 1 or not _has_quorum(application):
+    if len(workload.budgets) > 1:
         return 0
+    if not _has_quorum(application):
+        is_open = budget.allowed >= application.replicas > 1 and all(budget.obj in p.budgets for p in workload.peers)
+        return application.replicas if is_open and application.holds_data and not application.recognised.cache_by else 0
     names, are_enough = _members(budget, workload, application), _are_enough_without(application)
     return next((n for n in range(2, min(budget.allowed, len(names)) + 1) if not are_enough(names[:n])), 0)
 
@@ -88,9 +91,11 @@ def _finding(budget: Budget, workload: AuditedWorkload, application: Application
     evidence = [f"it selects {g.ref.label} with replicas: {g.replicas}" for g in budget.groups]
     if "%" in budget.limit and budget.field == "spec.maxUnavailable":
         evidence.append(f"percentages are rounded up: of {budget.pods} that is {budget.allowed}")
+    has_quorum = _has_quorum(application)
+    but = f"but {who_must_serve(application)}" if has_quorum else "which is all its members"
     return Finding(
-        ID, budget.ref, budget.field, f"{budget.limit} lets {budget.allowed} pods go at once, but {who_must_serve(application)}",
-        tuple(evidence), Drains(away, is_far_fetched=False, setup=setup),
+        ID, budget.ref, budget.field, f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
+        tuple(evidence), Drains(away, is_far_fetched=not has_quorum, setup=setup),
         Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)), workload.ref,
     )  # fmt: skip
 

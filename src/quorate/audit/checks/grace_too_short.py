@@ -29,7 +29,7 @@ SOURCES = ("b5",)
 EVIDENCE = "the grace period; sim.quorate.dev/stop-after; the sleep of a preStop hook; exit code 137 after a deletion; stops that took the whole period"
 PROOF = "a member is deleted, as by an update, and its stop is timed; or a stop in the cluster"
 FIX = "a longer terminationGracePeriodSeconds; preStop counts within it"
-SILENT = "no stop is declared or was seen, unless a database has 5 s or less: a note; hooks of sidecars"
+SILENT = "no stop is declared or was seen, unless a database has 5 s or less, or other software with volumes 0 s: a note; hooks of sidecars"
 NEEDS = (SETS,)
 
 STOP_AFTER = "sim.quorate.dev/stop-after"
@@ -50,7 +50,9 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         keeps_data = application.holds_data and application.has_volumes
         found = _declared(workload, keeps_data)
         if found is None and keeps_data:
-            found = _seen(workload) or (_few_seconds(workload) if application.is_known else None)
+            found = _seen(workload) or (
+                _few_seconds(workload) if application.is_known or not _grace_of(workload) else None
+            )
         if found is not None:
             yield found
         elif keeps_data:
@@ -174,7 +176,7 @@ def _few_seconds(workload: AuditedWorkload) -> Finding | None:
     grace = _grace_of(workload)
     if grace > FEW_SECONDS or declared_duration(workload, STOP_AFTER) or workload.application is None:
         return None
-    message = f"{workload.application.software.name} has only {duration_text(grace)} to stop cleanly"
+    message = f"{workload.application.software.name if workload.application.is_known else 'it'} has only {duration_text(grace)} to stop cleanly"
     proof = AuditProof("not played", f"no stop was measured; declare one with {STOP_AFTER}")
     return _finding(
         workload,

@@ -4,6 +4,7 @@ A preferred rule is not enough: the scheduler passes over it when the other node
 and nothing moves the members apart afterwards. As it mostly works, it makes a warning, not an error.
 """
 
+import re
 from collections.abc import Iterator
 from math import ceil
 
@@ -29,6 +30,7 @@ from quorate.audit.checks._spread_rules import (
     allowed_values,
     is_zone,
     member_groups,
+    rules_of,
 )
 from quorate.audit.finding import Finding, Fix, Severity
 from quorate.audit.resources import CLAIMS, NODES, PODS, SETS
@@ -83,7 +85,16 @@ def may_share_a_node(group: MemberGroup) -> bool:
 def _effective_rules(group: MemberGroup) -> list[SpreadRule]:
     """Anti-affinity over a label that no node has keeps no pod from any node."""
     scope = group.first.scope
-    return [r for r in group.rules if r.is_constraint or not has_nodes(scope) or domains_of(scope.list(NODES), r.key)]
+    if not has_nodes(scope):
+        return [r for r in group.rules if r.is_constraint or not _is_misspelt(r.key)]
+    return [r for r in group.rules if r.is_constraint or domains_of(scope.list(NODES), r.key)]
+
+
+def _is_misspelt(key: str) -> bool:
+    """Whether it is meant to be the label of the host. Labels in other domains may be the cluster's own."""
+    return key != HOSTNAME and bool(
+        re.fullmatch(r"((\w+\.)?(kubernetes|k8s)\.io[/.])?host-?name|kubernetes\.io/(host|node)", key.lower())
+    )
 
 
 def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
@@ -121,6 +132,8 @@ def _finding(group: MemberGroup) -> Finding:
         message = f"its rules let some of {group.text} share a node"
     elif rules:
         message, severity = f"keeping {group.text} apart is only preferred", "warning"
+    elif group.rules:
+        message += f": no node has the label {group.rules[0].key}"
     if group.size >= MANY and fewest_that_stop(application) >= MANY // 2:
         severity = "warning"  # the scheduler seldom puts so many on one node
     if are_apart_by_volumes(group, HOSTNAME):
@@ -130,10 +143,14 @@ def _finding(group: MemberGroup) -> Finding:
     rule, fix = _fix(group)
     how_many = "several" if is_required else group.all_word
     harmless = "with one copy of the data, the loss of any member stops writes to part of it"
+    if application.are_separate_servers:
+        harmless = "they are separate servers, not copies: the loss of any node stops writes to those on it"
+    setup = (*_as_in_one_zone(group), *_without_idle_terms(group, rules))
+    is_worth_a_note = _needs_every_member(group) or (application.are_separate_servers and not rules)
     return Finding(
         ID, group.first.ref, f"spec.template.spec.{ANTI_AFFINITY}", message, (*evidence, who_must_serve(application)),
-        DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, _as_in_one_zone(group)),
-        fix, group.first.ref, severity, "note" if not is_required and _needs_every_member(group) else None,
+        DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup),
+        fix, group.first.ref, severity, "note" if not is_required and is_worth_a_note else None,
     )  # fmt: skip
 
 
@@ -152,6 +169,15 @@ def _as_in_one_zone(group: MemberGroup) -> tuple[Change, ...]:
         for w in group.workloads
         if (constraints := w.pod_spec.get(CONSTRAINTS))
     )
+
+
+def _without_idle_terms(group: MemberGroup, effective: list[SpreadRule]) -> Iterator[Change]:
+    """Simulated nodes get each label that a rule names, also one that real nodes lack."""
+    idle = [r.term for r in group.rules if r not in effective and r.is_required]
+    for workload in group.workloads:
+        terms = [r.term for r in rules_of(workload.pod_spec) if r.is_required and not r.is_constraint]
+        if (kept := [t for t in terms if t not in idle]) != terms:
+            yield patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: kept}}})
 
 
 def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
