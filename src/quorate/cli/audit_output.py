@@ -1,5 +1,6 @@
 """The output of quorate audit: the report in each format, and what it says about its checks."""
 
+import io
 import os
 import re
 import shutil
@@ -114,6 +115,8 @@ def print_report(report: Report, output: str) -> None:
     if output == "table":
         Console(highlight=False).print(terminal_text(report, terminal_width()), soft_wrap=True)
     else:
+        if isinstance(sys.stdout, io.TextIOWrapper):  # these formats are UTF-8, whatever the locale
+            sys.stdout.reconfigure(encoding="utf-8")
         print(formatted(report, output), end="")
 
 
