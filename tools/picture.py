@@ -1,13 +1,17 @@
-"""Write the pictures of the README: a rehearsal of an etcd manifest without a budget, and a diagnosis of a recorded dump."""
+"""Write the pictures of the README: a rehearsal of an etcd manifest without a budget, an audit, and a diagnosis of a dump."""
 
 import re
 from collections.abc import Callable
+from contextlib import chdir
 from pathlib import Path
 
 from rich.console import Console
 
+from quorate.assemble.auditing import input_of_documents, run_audit
 from quorate.assemble.diagnosing import DiagnosisRequest, diagnose_dump
 from quorate.assemble.rehearsing import rehearse_manifests
+from quorate.audit.report.report import Report
+from quorate.audit.report.terminal import terminal_text
 from quorate.diagnosis.report import terminal
 from quorate.diagnosis.target import Target
 from quorate.edge.manifests import read_manifests
@@ -23,6 +27,13 @@ def rehearsal(console: Console) -> None:
     report = rehearse_manifests(read_manifests([str(ROOT / MANIFEST)]), default_drills(), seed=0)
     console.print(f"$ quorate rehearse {MANIFEST}")
     print_report(report, console)
+
+
+def audit(console: Console) -> None:
+    with chdir(ROOT):
+        result = run_audit(input_of_documents(read_manifests([MANIFEST]), MANIFEST))
+    console.print(f"$ quorate audit {MANIFEST}")
+    console.print(terminal_text(Report(result), console.width))
 
 
 def diagnosis(console: Console) -> None:
@@ -45,6 +56,7 @@ def picture(name: str, title: str, width: int, draw: Callable[[Console], None]) 
 
 def main() -> None:
     picture("rehearse", "quorate rehearse", 110, rehearsal)
+    picture("audit", "quorate audit", 116, audit)
     picture("diagnose", "quorate diagnose", 116, diagnosis)
 
 

@@ -60,6 +60,11 @@ def test_only_what_was_played_is_an_error(result: AuditProof | Exception, severi
     assert [f.severity for f in audited_with(result, [etcd("db")]).findings] == severities
 
 
+def test_what_may_be_an_error_but_could_not_be_played_is_no_pass() -> None:
+    assert audited_with(RehearsalError("never became ready"), [etcd("db")]).exit_code("error") == 2
+    assert audited_with(AuditProof("observed", "a fact"), [etcd("db")]).exit_code("error") == 0
+
+
 def test_what_an_operator_runs_is_no_error_as_the_operator_is_not_simulated() -> None:
     obj = etcd("db")
     obj["metadata"]["ownerReferences"] = [

@@ -13,6 +13,7 @@ from quorate.audit.checks import Check, load
 from quorate.audit.complete_dump import listed_resources
 from quorate.audit.engine import audit
 from quorate.audit.result import AuditResult
+from quorate.diagnosis.latest import NOW_HINT
 from quorate.edge.dump import DumpFiles
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.parallel import ParallelMap
@@ -43,7 +44,8 @@ def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = 
     for note in (m for m in files.members if Path(m.path).name == "listed.yaml"):
         evidence.read |= listed_resources(note.read().decode(errors="replace"))
     namespaces = (namespace,) if namespace else None
-    given = AuditInput("dump", evidence.source, evidence, namespaces, version=version, warnings=evidence.remarks)
+    warnings = tuple(remark.removesuffix(NOW_HINT) for remark in evidence.remarks)  # an option of diagnose only
+    given = AuditInput("dump", evidence.source, evidence, namespaces, version=version, warnings=warnings)
     return with_stats_of_dump(given, files)
 
 

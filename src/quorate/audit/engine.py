@@ -52,6 +52,7 @@ def audit(
     explained = {(check, f.workload) for f in findings if f.proven.kind == "played" for check in f.explains}
     findings = [f for f in findings if (f.check, f.workload) not in explained]
     undecided += unjudged(scopes, checks, findings)
+    undecided += [u for f in findings if (u := _unproven(suspicions[f.key], f.proven)) is not None]
     return AuditResult(
         given.kind, given.source, tuple(sorted(findings, key=_worst_first)), tuple(dict.fromkeys(undecided)),
         tuple(c.id for c in checks), skipped, tuple(w.ref for s in scopes for w in s.workloads), given.warnings,
@@ -67,6 +68,19 @@ def _detect(check: Check, scope: Scope) -> Iterator[Finding | Undecided]:
         yield from check.detect(scope)
     except MALFORMED_ERRORS as error:
         yield Undecided(check.id, scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})")
+
+
+def _unproven(suspicion: Suspicion, proof: AuditProof) -> Undecided | None:
+    """A finding whose play has failed is no error, but it may well be one."""
+    finding, workload = suspicion.finding, suspicion.scope.workload(suspicion.finding.workload)
+    has_failed = proof.kind == "not played" and not isinstance(finding.proof, AuditProof)
+    is_capped = mildest(finding.severity, check_named(finding.check).severity) != "error" or (
+        workload and workload.operator
+    )
+    if not has_failed or is_capped:
+        return None
+    reason = f"whether the finding in {finding.object.label} is an error, as it could not be played"
+    return Undecided(finding.check, finding.object.namespace, reason, object=finding.object)
 
 
 def _playable(finding: Finding, scope: Scope) -> Finding:

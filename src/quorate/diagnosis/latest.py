@@ -61,6 +61,7 @@ def time_of_cluster(server_time: Instant, latest: Instant) -> Instant:
     return server_time if latest - MINUTE <= server_time <= latest + HOUR or not latest else latest
 
 
+NOW_HINT = " (set it with --now TIME)"
 ASSUMED_AGE = 10 * MINUTE
 """Assumed time between the last change in a dump and the dump, if it has no Leases or nodes to derive its time from."""
 
@@ -75,5 +76,5 @@ def dump_time(latest: Instant, written: Instant, *, has_heartbeats: bool) -> tup
         return written, ""
     if has_heartbeats:
         return latest, ""
-    remark = "the dump does not contain its time: assuming ten minutes after its last change (set it with --now TIME)"
+    remark = f"the dump does not contain its time: assuming ten minutes after its last change{NOW_HINT}"
     return latest + ASSUMED_AGE, remark
