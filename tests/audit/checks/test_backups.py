@@ -5,7 +5,7 @@ from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import NOW, cron_job, database, obj, velero_backup, velero_schedule, volume_snapshot
 
 from quorate.audit.audit_input import AuditInput
-from quorate.audit.checks._backups import BackupStatus, newest_backup
+from quorate.audit.backups.status import BackupStatus, newest_backup
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence, UnreadResource, collect

@@ -13,8 +13,8 @@ from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import with_changes
 from quorate.audit.checks import check_named
 from quorate.audit.checks._scheduling import bare_node
-from quorate.audit.checks._spread_rules import CONSTRAINTS, PREFERRED, REQUIRED
 from quorate.audit.finding import Finding
+from quorate.audit.placement.spread_rules import CONSTRAINTS, PREFERRED, REQUIRED
 from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE

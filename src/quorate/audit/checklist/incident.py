@@ -6,10 +6,10 @@ from shlex import quote
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.backups.status import needs_backup
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.checklist.ticking import unread
-from quorate.audit.checks._backups import needs_backup
-from quorate.audit.checks._member_volumes import own_volumes
+from quorate.audit.member_volumes import own_volumes
 from quorate.audit.resources import CLAIMS, PODS
 from quorate.audit.scope import scopes_of
 from quorate.change.leadership import claims_to_lead

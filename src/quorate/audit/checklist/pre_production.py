@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 
+from quorate.audit.alerts.rules import covering_alerts
 from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.backups.restore_drills import can_be_drilled, drill_command, list_command, newest_restore_test
+from quorate.audit.backups.status import needs_backup, newest_backup
 from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
-from quorate.audit.checks._alerts import covering_alerts
-from quorate.audit.checks._backups import needs_backup, newest_backup
-from quorate.audit.checks._member_volumes import MemberVolume, member_volumes
-from quorate.audit.checks._restore_drills import can_be_drilled, drill_command, list_command, newest_restore_test
+from quorate.audit.member_volumes import MemberVolume, member_volumes
 from quorate.audit.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Simulator

@@ -3,15 +3,15 @@
 from collections.abc import Iterator
 from shlex import join, quote
 
+from quorate.audit.alerts.replay import SITUATION, fires, firing_alerts, replay_command
+from quorate.audit.alerts.rules import covering_alerts, loaded_rules
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
-from quorate.audit.checks._alert_replay import SITUATION, fires, firing_alerts, replay_command
-from quorate.audit.checks._alerts import covering_alerts, loaded_rules
-from quorate.audit.checks._live_nodes import are_apart_by_volumes
-from quorate.audit.checks._member_volumes import member_volumes
-from quorate.audit.checks._spread_rules import member_groups
 from quorate.audit.inventory.entries import budget_text
+from quorate.audit.member_volumes import member_volumes
+from quorate.audit.placement.live_nodes import are_apart_by_volumes
+from quorate.audit.placement.spread_rules import member_groups
 from quorate.audit.resources import BUDGETS, CLAIMS, VOLUMES
 from quorate.audit.trial import Simulator, Trial
 from quorate.audit.trial_objects import trial_objects

@@ -11,8 +11,8 @@ from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.objects.selectors import Requirement, selector
 from quorate.rehearsal.deployments import as_rehearsed
-from quorate.rehearsal.fixes._members import selector_of_members
 from quorate.rehearsal.manifests import is_custom
+from quorate.rehearsal.member_sets import selector_of_members
 
 WITH_TEMPLATES = (
     SETS, DEPLOYMENTS, "daemonsets.apps", "replicasets.apps", "replicationcontrollers", "jobs.batch", "cronjobs.batch",

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from quorate.audit.changes import patched_pod_spec
-from quorate.audit.checks._live_nodes import SCHEDULING
+from quorate.audit.placement.live_nodes import SCHEDULING
 from quorate.audit.resources import NODES, PODS
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj

@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from difflib import SequenceMatcher
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._spread_rules import SpreadRule, rules_of
+from quorate.audit.placement.spread_rules import SpreadRule, rules_of
 from quorate.audit.resources import DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.objects.selectors import matches
-from quorate.rehearsal.fixes._members import pod_labels
+from quorate.rehearsal.member_sets import pod_labels
 
 SIMILAR = 0.75
 """From this ratio of difflib on, one word is taken for a misspelling of the other."""

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._live_nodes import SCHEDULING, lasting_taints
-from quorate.audit.checks._spread_rules import labels_of_pods
+from quorate.audit.placement.live_nodes import SCHEDULING, lasting_taints
+from quorate.audit.placement.spread_rules import labels_of_pods
 from quorate.audit.resources import NODES, PODS
 from quorate.audit.trial import Simulator
 from quorate.contract.plan import Obj

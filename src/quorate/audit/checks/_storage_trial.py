@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._live_nodes import lasting_taints
 from quorate.audit.checks._storage import ClaimSource
+from quorate.audit.placement.live_nodes import lasting_taints
 from quorate.audit.resources import CLAIMS, CLASSES, NODES, PODS, SETS
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj

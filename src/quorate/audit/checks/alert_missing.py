@@ -3,9 +3,9 @@ is then noticed by the users."""
 
 from collections.abc import Iterator, Sequence
 
+from quorate.audit.alerts.replay import DRILL, AlertReplay, replay_command
+from quorate.audit.alerts.rules import RULES, AlertRule, covering_alerts, loaded_rules, out_of_reach
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._alert_replay import DRILL, AlertReplay, replay_command
-from quorate.audit.checks._alerts import RULES, AlertRule, covering_alerts, loaded_rules, out_of_reach
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backup_sources import SCHEDULES, BackupSchedule
-from quorate.audit.checks._backup_tools import other_tool
-from quorate.audit.checks._backups import BackupStatus, needs_backup, newest_backup, snapshot_command
+from quorate.audit.backups.sources import SCHEDULES, BackupSchedule
+from quorate.audit.backups.status import BackupStatus, needs_backup, newest_backup, snapshot_command
+from quorate.audit.backups.tools import other_tool
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope

@@ -5,9 +5,9 @@ together."""
 from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backup_sources import copies_files, is_sharded, pod_annotations
-from quorate.audit.checks._backup_tools import member_claims, other_tool
-from quorate.audit.checks._backups import BackupStatus, needs_backup, newest_backup, unread_sources
+from quorate.audit.backups.sources import copies_files, is_sharded, pod_annotations
+from quorate.audit.backups.status import BackupStatus, needs_backup, newest_backup, unread_sources
+from quorate.audit.backups.tools import member_claims, other_tool
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope

@@ -18,9 +18,9 @@ from quorate.audit.trial import Comparison, Trial
 from quorate.contract.plan import Obj
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import ApplicationSpec
-from quorate.rehearsal.fixes._members import selector_of_members
 from quorate.rehearsal.judged_as import who_must_serve
 from quorate.rehearsal.live_objects import without_server_fields
+from quorate.rehearsal.member_sets import selector_of_members
 from quorate.rehearsal.unavailability import join_words
 
 ID = "budget-too-loose"

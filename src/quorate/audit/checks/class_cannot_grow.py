@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from functools import partial
 
 from quorate.audit.changes import ObjectRef, patched
-from quorate.audit.checks._drivers import EXPANDING, has_own_size
 from quorate.audit.checks._storage import audited_sources, claim_sources, class_of, keeps_data
 from quorate.audit.checks._storage_trial import NAMESPACE, bound_claim
 from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.provisioners import EXPANDING, has_own_size
 from quorate.audit.resources import CLAIMS, CLASSES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial

@@ -20,7 +20,7 @@ from quorate.kernel.clock import MINUTE, SECOND, Duration
 from quorate.nodes.simulated import hooks
 from quorate.objects.pod import condition, grace_period
 from quorate.objects.times import duration_text
-from quorate.rehearsal.fixes._members import main_container
+from quorate.rehearsal.member_sets import main_container
 
 ID = "grace-too-short"
 TITLE = "Members are killed before they have stopped cleanly"

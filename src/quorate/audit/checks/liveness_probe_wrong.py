@@ -28,7 +28,7 @@ from quorate.kernel.clock import MINUTE, SECOND, Duration
 from quorate.objects.times import duration_text
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.fixes import startup
-from quorate.rehearsal.fixes._members import main_container
+from quorate.rehearsal.member_sets import main_container
 from quorate.rehearsal.steps import conditions
 from quorate.rehearsal.workload import is_rehearsed, title_of
 from quorate.software.configuration import configuration_of

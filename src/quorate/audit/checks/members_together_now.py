@@ -10,15 +10,15 @@ from collections.abc import Iterator
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checks._domain_loss import by_domain, crowded_domain, harm, is_less_harm, node_crash
 from quorate.audit.checks._given_placement import Places, outcome_at
-from quorate.audit.checks._live_nodes import (
+from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.placement.live_nodes import (
     are_volumes_known,
     label_of,
     nodes_with_data,
     other_node,
     usable_nodes,
 )
-from quorate.audit.checks._spread_rules import MemberGroup, domain_word, elsewhere, member_groups
-from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.placement.spread_rules import MemberGroup, domain_word, elsewhere, member_groups
 from quorate.audit.resources import NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial

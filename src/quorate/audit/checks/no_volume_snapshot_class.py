@@ -3,11 +3,11 @@ nor by hand before a risky change."""
 
 from collections.abc import Iterator
 
+from quorate.audit.backups.status import needs_backup, newest_backup
+from quorate.audit.backups.tools import other_tool
 from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.checks._backup_tools import other_tool
-from quorate.audit.checks._backups import needs_backup, newest_backup
-from quorate.audit.checks._member_volumes import member_volumes
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
+from quorate.audit.member_volumes import member_volumes
 from quorate.audit.resources import CLAIMS, SETS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial

@@ -17,8 +17,8 @@ from quorate.audit.trial_objects import proposed_changes
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE
 from quorate.rehearsal.fixes import readiness
-from quorate.rehearsal.fixes._members import main_container
 from quorate.rehearsal.judged_as import who_must_serve
+from quorate.rehearsal.member_sets import main_container
 from quorate.rehearsal.members import BAD, revision_of
 from quorate.rehearsal.unavailability import join_words
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.backups.status import newest_backup
 from quorate.audit.changes import ObjectRef, patched
-from quorate.audit.checks._backups import newest_backup
 from quorate.audit.checks._retention import deleting_rules
 from quorate.audit.checks._storage import (
     claim_sources,

@@ -3,10 +3,7 @@
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backup_sources import Backup
-from quorate.audit.checks._backup_tools import other_tool
-from quorate.audit.checks._backups import needs_backup, newest_backup
-from quorate.audit.checks._restore_drills import (
+from quorate.audit.backups.restore_drills import (
     RestoreTest,
     can_be_drilled,
     drill_command,
@@ -14,6 +11,9 @@ from quorate.audit.checks._restore_drills import (
     list_command,
     newest_restore_test,
 )
+from quorate.audit.backups.sources import Backup
+from quorate.audit.backups.status import needs_backup, newest_backup
+from quorate.audit.backups.tools import other_tool
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
+from quorate.audit.alerts.rules import covering_alerts, out_of_reach
 from quorate.audit.changes import ObjectRef
-from quorate.audit.checks._alerts import covering_alerts, out_of_reach
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope

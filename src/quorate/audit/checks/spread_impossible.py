@@ -8,9 +8,10 @@ from math import ceil
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched_pod_spec
-from quorate.audit.checks._live_nodes import domains_of, has_nodes, label_of, rolled_out, selected_nodes, usable_nodes
 from quorate.audit.checks._scheduling import bare_node, bare_pods, copy_of_node, left_pending
-from quorate.audit.checks._spread_rules import (
+from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.placement.live_nodes import domains_of, has_nodes, label_of, rolled_out, selected_nodes, usable_nodes
+from quorate.audit.placement.spread_rules import (
     CONSTRAINTS,
     REQUIRED,
     SpreadRule,
@@ -20,7 +21,6 @@ from quorate.audit.checks._spread_rules import (
     rules_of,
     with_replaced_term,
 )
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import DEPLOYMENTS, NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial

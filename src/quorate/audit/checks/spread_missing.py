@@ -13,7 +13,8 @@ from quorate.audit.changes import Change, patched_pod_spec
 from quorate.audit.checks._domain_loss import DomainLoss, crowded_domain, node_crash
 from quorate.audit.checks._evictions import fewest_that_stop
 from quorate.audit.checks._idle_rules import idle_rules
-from quorate.audit.checks._live_nodes import (
+from quorate.audit.finding import Finding, Fix, Severity
+from quorate.audit.placement.live_nodes import (
     are_apart_by_volumes,
     domains_of,
     has_nodes,
@@ -21,7 +22,7 @@ from quorate.audit.checks._live_nodes import (
     schedulable_fix,
     usable_nodes,
 )
-from quorate.audit.checks._spread_rules import (
+from quorate.audit.placement.spread_rules import (
     ANTI_AFFINITY,
     CONSTRAINTS,
     REQUIRED,
@@ -32,7 +33,6 @@ from quorate.audit.checks._spread_rules import (
     member_groups,
     rules_of,
 )
-from quorate.audit.finding import Finding, Fix, Severity
 from quorate.audit.resources import CLAIMS, NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.objects.node_labels import HOSTNAME, ZONE

@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change
 from quorate.audit.checks._idle_rules import idle_rules
-from quorate.audit.checks._live_nodes import schedulable_fix
 from quorate.audit.checks._scheduling import bare_node, bare_pods, left_pending
-from quorate.audit.checks._spread_rules import (
+from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.placement.live_nodes import schedulable_fix
+from quorate.audit.placement.spread_rules import (
     CONSTRAINTS,
     REQUIRED,
     MemberGroup,
@@ -19,7 +20,6 @@ from quorate.audit.checks._spread_rules import (
     member_groups,
     with_replaced_term,
 )
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial

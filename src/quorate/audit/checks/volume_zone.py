@@ -5,8 +5,6 @@ from dataclasses import replace
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import ObjectRef, patched
-from quorate.audit.checks._drivers import is_zonal
-from quorate.audit.checks._live_nodes import label_of, usable_nodes
 from quorate.audit.checks._storage import ClaimSource, claim_sources, class_of, volumes_of_claims
 from quorate.audit.checks._storage_trial import (
     FIRST_START,
@@ -18,6 +16,8 @@ from quorate.audit.checks._storage_trial import (
     with_nodes,
 )
 from quorate.audit.finding import AuditProof, Finding, Fix
+from quorate.audit.placement.live_nodes import label_of, usable_nodes
+from quorate.audit.provisioners import is_zonal
 from quorate.audit.resources import CLASSES, NODES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial

@@ -10,8 +10,10 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, with_changes
 from quorate.audit.checks._domain_loss import DomainLoss, crowded_domain
 from quorate.audit.checks._idle_rules import idle_rules
-from quorate.audit.checks._live_nodes import bound_domains, domains_of, schedulable_fix, usable_nodes
-from quorate.audit.checks._spread_rules import (
+from quorate.audit.checks.spread_missing import may_share_a_node
+from quorate.audit.finding import Finding, Fix, Severity
+from quorate.audit.placement.live_nodes import bound_domains, domains_of, schedulable_fix, usable_nodes
+from quorate.audit.placement.spread_rules import (
     CONSTRAINTS,
     MemberGroup,
     allowed_values,
@@ -19,8 +21,6 @@ from quorate.audit.checks._spread_rules import (
     member_groups,
     rules_of,
 )
-from quorate.audit.checks.spread_missing import may_share_a_node
-from quorate.audit.finding import Finding, Fix, Severity
 from quorate.audit.resources import CLASSES, NODES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial_objects import proposed_changes

@@ -4,9 +4,9 @@ from collections.abc import Iterable
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backups import BackupStatus, needs_backup, newest_backup
-from quorate.audit.checks._member_volumes import MemberVolume, own_volumes
-from quorate.audit.checks._spread_rules import domain_word, rules_of
+from quorate.audit.backups.status import BackupStatus, needs_backup, newest_backup
+from quorate.audit.member_volumes import MemberVolume, own_volumes
+from quorate.audit.placement.spread_rules import domain_word, rules_of
 from quorate.audit.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj

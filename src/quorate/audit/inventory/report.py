@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from textwrap import wrap
 from typing import Any
 
-from quorate.audit.checks._backups import BackupStatus
+from quorate.audit.backups.status import BackupStatus
 from quorate.audit.inventory.days import PlanDay
 from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInventory
 from quorate.audit.report.report import counted

@@ -6,9 +6,9 @@ from quorate.contract.plan import Obj
 from quorate.objects.int_or_percent import scaled_value
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.fixes import Fix, ManifestChange, application_at
-from quorate.rehearsal.fixes._members import selector_of_members, sets_of_members
 from quorate.rehearsal.judged_as import who_must_serve
 from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.member_sets import selector_of_members, sets_of_members
 from quorate.rehearsal.unavailability import join_words
 from quorate.rehearsal.workload import budgets_for, namespace_of, title_of
 

@@ -2,8 +2,8 @@
 
 from quorate.contract.plan import Obj
 from quorate.rehearsal.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
-from quorate.rehearsal.fixes._members import main_container
 from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.member_sets import main_container
 from quorate.rehearsal.workload import title_of
 
 RANK = 0

@@ -5,8 +5,8 @@ from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
 from quorate.rehearsal.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
-from quorate.rehearsal.fixes._members import main_container
 from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.member_sets import main_container
 from quorate.rehearsal.workload import namespace_of, workload_of
 from quorate.software.configuration import image_name
 

@@ -6,8 +6,8 @@ from quorate.contract.plan import Obj
 from quorate.objects.node_labels import HOSTNAME, ZONE
 from quorate.objects.selectors import matches
 from quorate.rehearsal.fixes import Fix, application_at, change_pod_spec
-from quorate.rehearsal.fixes._members import pod_labels, selector_of_members, sets_of_members
 from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.member_sets import pod_labels, selector_of_members, sets_of_members
 from quorate.rehearsal.workload import title_of
 
 RANK = 2

@@ -16,8 +16,8 @@ from quorate.rehearsal.fixes import (
     recreate_strategy,
     snippet_of,
 )
-from quorate.rehearsal.fixes._members import main_container
 from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.member_sets import main_container
 from quorate.rehearsal.workload import title_of, workload_of
 
 RANK = 7

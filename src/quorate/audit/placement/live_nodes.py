@@ -5,8 +5,8 @@ from contextlib import contextmanager
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, with_changes
-from quorate.audit.checks._spread_rules import CONSTRAINTS, MemberGroup, elsewhere, labels_of_pods
 from quorate.audit.finding import Fix
+from quorate.audit.placement.spread_rules import CONSTRAINTS, MemberGroup, elsewhere, labels_of_pods
 from quorate.audit.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj

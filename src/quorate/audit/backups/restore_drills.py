@@ -1,7 +1,7 @@
 """What the record of `quorate drill restore` says about the backups of an application."""
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backups import newest_backup
+from quorate.audit.backups.status import newest_backup
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import DAY, Duration
 from quorate.kernel.dataclass import dataclass

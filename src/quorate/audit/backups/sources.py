@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Literal
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backup_tools import backup_jobs_of, member_claims
+from quorate.audit.backups.tools import backup_jobs_of, member_claims
 from quorate.audit.resources import CLAIMS
 from quorate.change.backups import taken_at
 from quorate.change.velero import BACKUPS, includes_claims, started_at

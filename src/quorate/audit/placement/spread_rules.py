@@ -14,7 +14,7 @@ from quorate.objects.node_labels import HOSTNAME
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.deployments import as_rehearsed
-from quorate.rehearsal.fixes._members import selector_of_members, sets_of_members
+from quorate.rehearsal.member_sets import selector_of_members, sets_of_members
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"

@@ -5,10 +5,10 @@ from contextlib import suppress
 from typing import Literal
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backup_sources import SCHEDULES, Backup, BackupSchedule, backups_of, schedules_of
-from quorate.audit.checks._backup_tools import CRON_JOBS, other_tool
-from quorate.audit.checks._member_volumes import member_volumes
+from quorate.audit.backups.sources import SCHEDULES, Backup, BackupSchedule, backups_of, schedules_of
+from quorate.audit.backups.tools import CRON_JOBS, other_tool
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
+from quorate.audit.member_volumes import member_volumes
 from quorate.change.velero import BACKUPS
 from quorate.kernel.clock import DAY, HOUR, Duration, Instant
 from quorate.kernel.dataclass import dataclass

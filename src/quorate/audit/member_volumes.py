@@ -1,7 +1,7 @@
 """The claims of a workload's members, each with its volume, class and driver, as far as they exist and were read."""
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.checks._backup_tools import member_claims
+from quorate.audit.backups.tools import member_claims
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from quorate.audit.checks._alerts import RULES
+from quorate.audit.alerts.rules import RULES
 from quorate.audit.finding import AuditProof
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial

@@ -1,0 +1,1 @@
+"""The backups of a workload and the tests of their restore, as checks, checklists and the inventory read them."""
