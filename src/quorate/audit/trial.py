@@ -1,11 +1,12 @@
 """Playing a finding: the objects of its application, with and without its fix, in simulated clusters."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Protocol
 
 from quorate.audit.changes import Change, with_changes
-from quorate.audit.finding import AuditProof
+from quorate.audit.finding import AuditProof, Severity
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
@@ -93,28 +94,18 @@ class Comparison:
     setup: tuple[Change, ...] = ()
 
     def __call__(self, trial: Trial) -> AuditProof:
-        """One mistake can hide another. So what shows no harm is played again with the other mistakes fixed."""
         objects = with_changes(trial.objects, self.setup)
-        others_fixed = with_changes(objects, trial.other_changes)
-        if others_fixed == objects:
-            return self._compare(trial, objects, "")
-        proof = None
-        with suppress(RehearsalError):
-            proof = self._compare(trial, objects, "")
-        if proof is not None and (proof.kind == "played" or proof.before == "pass"):
-            return proof
         try:
-            return self._compare(trial, others_fixed, "with the other findings fixed, ")
+            return again_with_others_fixed(self._compare, trial, objects)
         except RehearsalError:
-            if proof is None:
-                raise
-            return proof
+            with suppress(RehearsalError):  # if only the other fixes keep it from starting, the first proof stands
+                return self._compare(trial, objects)
+            raise
 
-    def _compare(self, trial: Trial, objects: Sequence[Obj], condition: str) -> AuditProof:
+    def _compare(self, trial: Trial, objects: Sequence[Obj]) -> AuditProof:
         fixed, worst = with_changes(objects, trial.changes), "pass"
         for given, situation in self.drills:
-            drill = drill_named(given) if isinstance(given, str) else given
-            assert drill is not None, given
+            drill = built_in_drill(given) if isinstance(given, str) else given
             before = trial.simulator.outcome(objects, trial.workload, drill)
             if not severity(before):
                 continue
@@ -122,14 +113,42 @@ class Comparison:
             after = trial.simulator.outcome(fixed, trial.workload, drill)
             if severity(after) < severity(before):
                 application = trial.application(objects)
-                is_certain = application.is_known or before.verdict == "fail"
                 return AuditProof(
-                    "played", f"{condition}{situation} {consequence(before, application)}", drill.name,
-                    *verdict_texts(before, after), before.why, fix_helps=True, at_most="error" if is_certain else "warning",
+                    "played", f"{situation} {consequence(before, application)}", drill.name,
+                    *verdict_texts(before, after), before.why, fix_helps=True, at_most=supported_severity(before, application),
                 )  # fmt: skip
         names = [d if isinstance(d, str) else d.name for d, _ in self.drills]
         text = "no harm shows in" if worst == "pass" else "the fix alone does not improve"
         return AuditProof("refuted", f"{text} {' and '.join(names)}", names[0], worst, worst)
+
+
+def again_with_others_fixed(
+    compare: Callable[[Trial, Sequence[Obj]], AuditProof], trial: Trial, objects: Sequence[Obj]
+) -> AuditProof:
+    """Compare these objects; if they do not start, or the fix does not end the harm, again with the other findings fixed.
+
+    One mistake can hide another. A proof whose `before` is "pass" shows no harm to hide. Raises RehearsalError.
+    """
+    others_fixed = with_changes(objects, trial.other_changes)
+    if others_fixed == tuple(objects):
+        return compare(trial, objects)
+    with suppress(RehearsalError):
+        proof = compare(trial, objects)
+        if proof.kind == "played" or proof.before == "pass":
+            return proof
+    proof = compare(trial, others_fixed)
+    return replace(proof, text=f"with the other findings fixed, {proof.text}") if proof.kind == "played" else proof
+
+
+def built_in_drill(name: str) -> Drill:
+    drill = drill_named(name)
+    assert drill is not None, name
+    return drill
+
+
+def supported_severity(outcome: Outcome, application: ApplicationSpec) -> Severity:
+    """Of software that is not known, only a failed drill proves an error."""
+    return "error" if application.is_known or outcome.verdict == "fail" else "warning"
 
 
 def consequence(outcome: Outcome, application: ApplicationSpec) -> str:

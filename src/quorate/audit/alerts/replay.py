@@ -5,13 +5,12 @@ from collections.abc import Sequence
 from quorate.audit.alerts.rules import RULES
 from quorate.audit.finding import AuditProof
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial
+from quorate.audit.trial import Trial, built_in_drill
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.observe.alerting import rule_groups, rules
 from quorate.observe.promql import selectors
 from quorate.rehearsal.alerts.report import QUIET_SEVERITIES, Alert
-from quorate.rehearsal.drill import drill_named
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.ports import RehearsalError
 
@@ -22,8 +21,7 @@ SITUATION = "a member is away for 18m"
 
 def firing_alerts(trial: Trial, groups: Sequence[Obj]) -> list[Alert]:
     """Return the alerts that would reach a person, the first one first. Raises RehearsalError, also without promtool."""
-    drill = drill_named(DRILL)
-    assert drill is not None
+    drill = built_in_drill(DRILL)
     numbered = [
         {"name": str(number), "rules": [rule for rule in group.get("rules") or () if _is_replayed(rule)]}
         for number, group in enumerate(groups)

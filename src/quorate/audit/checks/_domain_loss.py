@@ -1,11 +1,12 @@
 """The loss of a node or a zone: whether an application survives it, and the drills that show it."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 
 from quorate.audit.changes import Change, patched_pod_spec, with_changes
 from quorate.audit.finding import AuditProof
-from quorate.audit.trial import Trial, consequence
+from quorate.audit.trial import Trial, again_with_others_fixed, built_in_drill, consequence, supported_severity
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.objects import quantity
@@ -13,9 +14,8 @@ from quorate.objects.pod_resources import totals
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.cluster_size import CPU, MEMORY
 from quorate.rehearsal.conditions import DOWN
-from quorate.rehearsal.drill import Drill, Step, drill_named
+from quorate.rehearsal.drill import Drill, Step
 from quorate.rehearsal.drill_runner import DrillRunner
-from quorate.rehearsal.ports import RehearsalError
 from quorate.rehearsal.severity import LONG_OUTAGE, severity, verdict_texts
 from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.rehearsal.workload import is_rehearsed
@@ -60,8 +60,7 @@ def harm(outcome: Outcome, application: ApplicationSpec) -> str:
 
 def node_crash(first: Step | None = None) -> Drill:
     """Return the drill node-crash with another first step. By default it hits the worst node, as zone-loss does with zones."""
-    drill = drill_named("node-crash")
-    assert drill is not None
+    drill = built_in_drill("node-crash")
     return replace(drill, steps=(first or Step("crash", _crash_worst_node, {}), *drill.steps[1:]))
 
 
@@ -93,31 +92,26 @@ class DomainLoss:
     setup: tuple[Change, ...] = ()
 
     def __call__(self, trial: Trial) -> AuditProof:
-        drill = drill_named(self.drill) if isinstance(self.drill, str) else self.drill
-        assert drill is not None
+        drill = built_in_drill(self.drill) if isinstance(self.drill, str) else self.drill
         objects = with_changes(trial.objects, self.setup)
         objects = with_changes(objects, _without_large_requests([o for o in objects if is_rehearsed(o)]))
-        others_fixed = with_changes(objects, trial.other_changes)
-        # One mistake can hide another, as in a Comparison.
-        sides = [(objects, "")] + [(others_fixed, "with the other findings fixed, ")] * (others_fixed != objects)
-        for number, (own, condition) in enumerate(sides):
-            try:
-                before = trial.simulator.outcome(own, trial.workload, drill)
-                if not severity(before):
-                    break
-                after = trial.simulator.outcome(with_changes(own, self.rule), trial.workload, drill)
-            except RehearsalError:
-                if number == len(sides) - 1:
-                    raise
-                continue
-            if is_less_harm(before, after):
-                application = trial.application(own)
-                return AuditProof(
-                    "played", f"{condition}{self.situation} {harm(before, application)}", drill.name,
-                    *verdict_texts(before, after), before.why, fix_helps=bool(trial.changes),
-                    at_most="error" if application.is_known or before.verdict == "fail" else "warning",
-                )  # fmt: skip
+        proof = again_with_others_fixed(partial(self._compare, drill), trial, objects)
+        if proof.kind == "played":
+            return proof
         return AuditProof("refuted", self.harmless or f"{drill.name} went no worse than with the rule", drill.name)
+
+    def _compare(self, drill: Drill, trial: Trial, objects: Sequence[Obj]) -> AuditProof:
+        before = trial.simulator.outcome(objects, trial.workload, drill)
+        if not severity(before):
+            return AuditProof("refuted", "", before="pass")
+        after = trial.simulator.outcome(with_changes(objects, self.rule), trial.workload, drill)
+        if not is_less_harm(before, after):
+            return AuditProof("refuted", "")
+        application = trial.application(objects)
+        return AuditProof(
+            "played", f"{self.situation} {harm(before, application)}", drill.name, *verdict_texts(before, after),
+            before.why, fix_helps=bool(trial.changes), at_most=supported_severity(before, application),
+        )  # fmt: skip
 
 
 def _without_large_requests(workloads: list[Obj]) -> list[Change]:

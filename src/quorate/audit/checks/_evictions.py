@@ -7,14 +7,14 @@ from quorate.audit.changes import Change, with_changes
 from quorate.audit.checks._budgets import PodGroup
 from quorate.audit.finding import AuditProof
 from quorate.audit.resources import BUDGETS, PODS, SETS
-from quorate.audit.trial import Comparison, Trial
+from quorate.audit.trial import Comparison, Trial, built_in_drill
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.pod import is_ready
 from quorate.rehearsal.application_spec import ApplicationSpec
-from quorate.rehearsal.drill import Drill, drill_named
+from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.ports import RehearsalError
 from quorate.rehearsal.severity import verdict_texts
@@ -103,8 +103,7 @@ class Eviction:
 
 def drill_with(name: str, step_name: str, **arguments: object) -> Drill:
     """Return one of our drills with other arguments for a step."""
-    drill = drill_named(name)
-    assert drill is not None, name
+    drill = built_in_drill(name)
     steps = (replace(s, arguments={**s.arguments, **arguments}) if s.name == step_name else s for s in drill.steps)
     return replace(drill, steps=tuple(steps))
 

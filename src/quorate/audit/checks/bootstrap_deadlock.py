@@ -24,10 +24,9 @@ from quorate.audit.checks._new_cluster import PATIENCE, NewCluster
 from quorate.audit.finding import AuditProof, Finding, Fix, Play
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial
+from quorate.audit.trial import Trial, built_in_drill
 from quorate.contract.plan import Obj
 from quorate.diagnosis.commands import patch_command
-from quorate.rehearsal.drill import drill_named
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.severity import verdict_texts
 
@@ -125,8 +124,7 @@ def _first_start(quorum: int, trial: Trial) -> AuditProof:
 
 
 def _restart_all(trial: Trial) -> AuditProof:
-    drill = drill_named("restart-all")
-    assert drill is not None
+    drill = built_in_drill("restart-all")
     before = trial.simulator.outcome(trial.objects, trial.workload, drill)
     after = before if before.recovery is not None else trial.simulator.outcome(trial.fixed, trial.workload, drill)
     if before.recovery is not None or after.recovery is None:

@@ -21,13 +21,12 @@ from quorate.audit.placement.live_nodes import (
 from quorate.audit.placement.spread_rules import MemberGroup, domain_word, elsewhere, member_groups
 from quorate.audit.resources import NODES, PODS, SETS
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial
+from quorate.audit.trial import Trial, built_in_drill
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.node_labels import HOSTNAME, ZONE
 from quorate.objects.pod import is_ready, is_terminating
 from quorate.rehearsal.application_spec import ApplicationSpec
-from quorate.rehearsal.drill import drill_named
 from quorate.rehearsal.judged_as import who_must_serve
 from quorate.rehearsal.severity import verdict_texts
 from quorate.rehearsal.unavailability import join_words
@@ -196,8 +195,7 @@ class LivePlacement:
     better: Places
 
     def __call__(self, trial: Trial) -> AuditProof:
-        drill = node_crash() if self.key == HOSTNAME else drill_named("zone-loss")
-        assert drill is not None
+        drill = node_crash() if self.key == HOSTNAME else built_in_drill("zone-loss")
         before, after = (outcome_at(trial, trial.objects, places, drill) for places in (self.now, self.better))
         if not is_less_harm(before, after):
             text = "its loss stops no writes while the leader is elsewhere, but then no member could take over"

@@ -11,11 +11,10 @@ from quorate.audit.checks._storage_trial import NAMESPACE, new_class, plain_clai
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import AUTOSCALERS, SETS, VOLUMES
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial, consequence
+from quorate.audit.trial import Trial, built_in_drill, consequence
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE
 from quorate.kernel.dataclass import dataclass
-from quorate.rehearsal.drill import drill_named
 from quorate.rehearsal.ports import RehearsalError
 
 ID = "retention-deletes"
@@ -70,8 +69,7 @@ def _autoscaler(workload: AuditedWorkload) -> str:
 
 def _scale_down_up(trial: Trial) -> AuditProof | None:
     """Compare the lost writes, not the verdicts: a server that is scaled away may be missed with any policy."""
-    drill = drill_named("scale-down-up")
-    assert drill is not None
+    drill = built_in_drill("scale-down-up")
     before = trial.simulator.outcome(trial.objects, trial.workload, drill)
     if not before.lost_writes:
         return None

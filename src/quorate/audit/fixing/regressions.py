@@ -7,12 +7,12 @@ from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import Finding, is_at_least
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
-from quorate.audit.trial import Simulator
+from quorate.audit.trial import Simulator, built_in_drill
 from quorate.audit.trial_objects import trial_objects
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
-from quorate.rehearsal.drill import default_drills, drill_named
+from quorate.rehearsal.drill import default_drills
 from quorate.rehearsal.ports import Mapper, RehearsalError
 from quorate.rehearsal.severity import severity, verdict_texts
 
@@ -69,8 +69,7 @@ def compare_drills(changed: ChangedApplication) -> str:
 
 def _frees_updates(simulator: Simulator, changed: ChangedApplication) -> bool:
     """Whether an ordinary update fails only without the fixes. A bad one was then harmless merely as it never took effect."""
-    drill = drill_named("rolling-update")
-    assert drill is not None
+    drill = built_in_drill("rolling-update")
     before, after = (simulator.outcome(objects, changed.workload, drill) for objects in (changed.before, changed.after))
     return before.verdict == "fail" != after.verdict and not before.longest_outage
 
