@@ -126,13 +126,13 @@ def test_alerts_are_done_if_one_fires_in_a_drill_and_is_sent() -> None:
 
 def test_a_finding_is_not_done_and_an_ignored_one_is_no_tick() -> None:
     objects = [database(), *volumes(), GROWS, snapshot_class(), *member(True)]
-    checklist = fill_in("pre-production", cluster(objects, NOW), Configuration(), jobs=1)
+    checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
     assert [e.check for e in item(checklist, "p5").entries] == ["backup-missing"] and checklist.exit_code == 1
     report = ChecklistReport(checklist, "test", KubeconfigOptions("eu"))
     assert "\n        quorate audit -n shop --check backup-missing --context eu\n" in checklist_text(report, 40)
     assert "- [x] **StorageClass validated**: done\n" in checklist_markdown(report)
     objects[0]["metadata"]["annotations"] = {"audit.quorate.dev/ignore.backup-missing": "test data"}
-    checklist = fill_in("pre-production", cluster(objects, NOW), Configuration(), jobs=1)
+    checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
     assert item(checklist, "p5").state == "does not apply" and checklist.exit_code == 2
 
 

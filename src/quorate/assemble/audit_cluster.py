@@ -5,6 +5,7 @@ from contextlib import suppress
 
 from quorate.assemble.audit_volume_stats import with_stats_of_kubelets
 from quorate.audit.audit_input import AuditInput
+from quorate.audit.engine import ignore_progress
 from quorate.audit.reading import LISTINGS, Listing, ReadSoFar
 from quorate.audit.resources import SETS, is_namespaced
 from quorate.diagnosis.evidence import Evidence, UnreadResource, collect
@@ -15,12 +16,11 @@ from quorate.objects.api_resources import by_resource
 from quorate.objects.indexer import Indexer
 
 
-def _ignore(text: str) -> None:
-    """Ignore progress messages."""
-
-
 def input_of_cluster(
-    cluster: ClusterClient, namespace: str | None, version: str = "", on_progress: Callable[[str], None] = _ignore
+    cluster: ClusterClient,
+    namespace: str | None,
+    version: str = "",
+    on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditInput:
     """Read one namespace, or with None all. `version`: the one to audit for, in place of the server's.
 

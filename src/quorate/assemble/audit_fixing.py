@@ -23,7 +23,7 @@ from quorate.rehearsal.manifests import Manifest
 
 def fix_files(
     given: AuditInput, result: AuditResult, checks: Sequence[Check], configuration: Configuration, selection: Selection, *,
-    namespace: str = "", dry_run: bool = False, jobs: int | None = None, on_progress: Callable[[str], None],
+    namespace: str = "", dry_run: bool = False, on_progress: Callable[[str], None],
 ) -> Combination:  # fmt: skip
     """Find the fixes that hold together, and write them. Raises ManifestFileError and WorkerError.
 
@@ -47,11 +47,11 @@ def fix_files(
             given, evidence=read.evidence, manifests=read.manifests, places=read.places, implicit=read.implicit
         )
         on_progress("auditing the fixed manifests")
-        return AuditedTexts(texts, edited, configured(run_audit(edited, checks, jobs=jobs), edited, configuration))
+        return AuditedTexts(texts, edited, configured(run_audit(edited, checks), edited, configuration))
 
     def play(before: AuditInput, after: AuditInput) -> str:
         on_progress("playing the fixes together")
-        with ParallelMap(jobs) as mapper:
+        with ParallelMap() as mapper:
             return worse_drill(before, after, WorldSimulator, mapper)
 
     combination = Combiner(start, selection, unwritable, audit_texts, play).combine()

@@ -1,17 +1,16 @@
-"""Audit manifests, a dump or a live cluster, using all cores of the machine."""
+"""Make the input of an audit from manifests or a dump, and run an audit on all cores of the machine."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from quorate.assemble.audit_cluster import input_of_cluster as input_of_cluster
 from quorate.assemble.audit_volume_stats import with_stats_of_dump
 from quorate.assemble.dump_evidence import read_repaired
 from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.audit_input import AuditInput, input_of_manifests
 from quorate.audit.checks import Check, load
 from quorate.audit.complete_dump import listed_resources
-from quorate.audit.engine import audit
+from quorate.audit.engine import audit, ignore_progress
 from quorate.audit.result import AuditResult
 from quorate.diagnosis.latest import NOW_HINT
 from quorate.edge.dump import DumpFiles
@@ -19,10 +18,6 @@ from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.parallel import ParallelMap
 from quorate.objects.api_resources import by_resource
 from quorate.rehearsal.manifests import Manifest
-
-
-def _ignore(text: str) -> None:
-    """Ignore progress messages."""
 
 
 def input_of_documents(
@@ -51,7 +46,7 @@ def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = 
 
 def run_audit(
     given: AuditInput, checks: Sequence[Check] | None = None, *, jobs: int | None = None,
-    on_progress: Callable[[str], None] = _ignore,
+    on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditResult:  # fmt: skip
     """Run these checks, by default all. Raises WorkerError."""
     with ParallelMap(jobs) as mapper:

@@ -11,30 +11,27 @@ from quorate.audit.checklist.incident import incident_checklist
 from quorate.audit.checklist.items import Checklist
 from quorate.audit.checklist.ticking import checks_of, tick
 from quorate.audit.configuration import Configuration
+from quorate.audit.engine import ignore_progress
 from quorate.audit.ignoring import configured
 from quorate.edge.cluster_client import ClusterClient
 
 RULES = {"pre-production": pre_production.ITEMS, "production": production.ITEMS}
 
 
-def _ignore(text: str) -> None:
-    """Ignore progress messages."""
-
-
 def fill_in(
-    name: str, given: AuditInput, configuration: Configuration, *, jobs: int | None = None,
-    on_progress: Callable[[str], None] = _ignore,
+    name: str, given: AuditInput, configuration: Configuration, *,
+    on_progress: Callable[[str], None] = ignore_progress,
 ) -> Checklist:  # fmt: skip
     """Return the checklist of this name. Raises WorkerError."""
     if name == "incident":
         return incident_checklist(given)
-    result = run_audit(given, checks_of(RULES[name]), jobs=jobs, on_progress=on_progress)
+    result = run_audit(given, checks_of(RULES[name]), on_progress=on_progress)
     on_progress("ticking the items")
     return tick(name, RULES[name], given, configured(result, given, configuration), WorldSimulator())
 
 
 def input_of_incident(
-    cluster: ClusterClient, namespace: str, on_progress: Callable[[str], None] = _ignore
+    cluster: ClusterClient, namespace: str, on_progress: Callable[[str], None] = ignore_progress
 ) -> AuditInput:
     """Read what a diagnosis of the namespace reads, with the logs that it asks for. Raises ClusterError, TargetError."""
     evidence = diagnose_cluster(cluster, DiagnosisRequest(namespace=namespace), on_progress).evidence

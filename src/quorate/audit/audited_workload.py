@@ -16,6 +16,7 @@ from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec
 from quorate.rehearsal.applications import applications_of, software_set
 from quorate.rehearsal.deployments import as_rehearsed, holds_data
 from quorate.rehearsal.manifests import Manifest
+from quorate.rehearsal.member_sets import pod_labels
 from quorate.rehearsal.operator_sets import with_equivalent_sets
 from quorate.rehearsal.workload import AnnotationError, Workload, title_of
 from quorate.software.recognition import SettingError
@@ -44,6 +45,16 @@ class AuditedWorkload:
         self.peers: tuple[AuditedWorkload, ...] = (self,)
 
     @property
+    def is_stateful_set(self) -> bool:
+        """Whether it is a StatefulSet object: neither a Deployment, nor what stands for an operator's pods."""
+        return self.ref.kind == "StatefulSet" and not self.is_equivalent
+
+    @property
+    def keeps_data(self) -> bool:
+        """Whether its application has members with volumes whose data matter; a cache has none."""
+        return self.application is not None and self.application.holds_data and self.application.has_volumes
+
+    @property
     def replicas(self) -> int:
         replicas = self.obj["spec"].get("replicas")
         return 1 if replicas is None else int(replicas)
@@ -55,7 +66,7 @@ class AuditedWorkload:
 
     @property
     def pod_labels(self) -> dict[str, str]:
-        return (self.obj["spec"]["template"].get("metadata") or {}).get("labels") or {}
+        return pod_labels(self.obj)
 
     @property
     def rehearsed(self) -> Workload | None:
@@ -81,7 +92,7 @@ class AuditedWorkload:
         """Its pods in a cluster; none for manifests."""
         if not self.scope.is_live:
             return ()
-        if self.ref.kind == "StatefulSet" and not self.is_equivalent:
+        if self.is_stateful_set:
             return self.scope.evidence.owned("pods", self.obj)
         selector, prefix = self.obj["spec"]["selector"], f"{self.ref.name}-"
         named = (p for p in self.scope.list("pods") if p["metadata"]["name"].startswith(prefix))

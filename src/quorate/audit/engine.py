@@ -25,13 +25,13 @@ MOST_PLAYED = 100
 """Members of an application. The time of a drill grows faster than their number."""
 
 
-def _ignore_progress(message: str) -> None:
-    pass
+def ignore_progress(message: str) -> None:
+    """The default of `on_progress`."""
 
 
 def audit(
     given: AuditInput, checks: Sequence[Check], new_simulator: Callable[[], Simulator], mapper: Mapper = map,
-    on_progress: Callable[[str], None] = _ignore_progress,
+    on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditResult:  # fmt: skip
     """Run the checks, and play what they find. `new_simulator` must be picklable."""
     skipped = {c.id: NEEDS_CLUSTER for c in checks if c.live and not given.is_live}

@@ -88,7 +88,7 @@ class Finding:
     field        its path in the object, with names in place of positions: "spec.template.spec.containers[db].livenessProbe"
     message      what is wrong, in one short line that does not repeat the object's name
     evidence     the facts from which the check concludes it, a line each
-    proof        the proof, or what plays it. In an AuditResult it is always a AuditProof
+    proof        the proof, or what plays it. In an AuditResult it is always an AuditProof
     workload     the workload that suffers; trials play its application. None for objects that belong to none
     severity     the worst that applies to this finding; it ends as the mildest of this one, the check's and the proof's
     if_refuted   what remains if playing shows no harm: a note, or None for nothing

@@ -2,7 +2,7 @@
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.tools import member_claims
-from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
+from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
 from quorate.nodes.csi.snapshotter import names as snapshots
@@ -72,7 +72,7 @@ def own_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
         for position, name in enumerate(names):
             claim = scope.get(CLAIMS, name)
             request = claim or (templates[position] if position < len(templates) else None)
-            volume = scope.get(VOLUMES, ((claim or {}).get("spec") or {}).get("volumeName") or "")
+            volume = scope.volume_of(claim)
             class_name = storage_class_name(request) if request and (has_class(request) or volume) else None
             if class_name is None and request is not None and (default := default_class(scope.list(CLASSES))):
                 class_name = default["metadata"]["name"]

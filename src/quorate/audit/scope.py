@@ -1,20 +1,23 @@
 """What a check sees: one namespace with its stateful workloads, and the objects of the cluster."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
+from typing import TypeVar
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
 from quorate.audit.changes import ObjectRef
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.audit.finding import Undecided
-from quorate.audit.resources import BUDGETS, SERVICES, is_namespaced
+from quorate.audit.resources import BUDGETS, SERVICES, VOLUMES, is_namespaced
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence
 from quorate.kernel.clock import Instant
 from quorate.objects.selector_index import SelectorIndex
 from quorate.objects.selectors import Selector, of_labels, selector
+
+T = TypeVar("T")
 
 
 class Scope:
@@ -43,6 +46,10 @@ class Scope:
     def get(self, resource: str, name: str) -> Obj | None:
         return self.evidence.get(resource, self._namespace_of(resource), name)
 
+    def volume_of(self, claim: Obj | None) -> Obj | None:
+        """Return the PersistentVolume that the claim names; None if it names none, or that was not read."""
+        return self.get(VOLUMES, ((claim or {}).get("spec") or {}).get("volumeName") or "")
+
     def was_read(self, resource: str) -> bool:
         """Whether an object that is not listed does not exist. Manifests are complete only for their namespaced objects."""
         if not self.is_live:
@@ -58,6 +65,13 @@ class Scope:
         advice = f"kubectl auth can-i list {resource}{where}" if message == "forbidden" else ""
         return Undecided(check, self.namespace, f"{resource}: {message}", advice)
 
+    def cached(self, key: str, compute: Callable[[], T]) -> T:
+        """Return what `compute` returns. It runs once for a key in the whole audit, whichever namespace asks."""
+        if key not in self.evidence.cache:
+            self.evidence.cache[key] = compute()
+        value: T = self.evidence.cache[key]
+        return value
+
     def _namespace_of(self, resource: str) -> str:
         return self.namespace if is_namespaced(resource) else ""
 
@@ -69,7 +83,7 @@ class Scope:
     @property
     def stateful_sets(self) -> Iterator[AuditedWorkload]:
         """The workloads that are StatefulSet objects."""
-        return (w for w in self.workloads if w.ref.kind == "StatefulSet" and not w.is_equivalent)
+        return (w for w in self.workloads if w.is_stateful_set)
 
     @property
     def applications(self) -> Iterator[AuditedWorkload]:

@@ -133,7 +133,7 @@ class Source:
             raise UsageError(str(error)) from None
 
     def _read_objects(self, on_progress: Callable[[str], None]) -> "AuditInput":
-        from quorate.assemble import auditing
+        from quorate.assemble import audit_cluster, auditing
 
         self.check()
         on_progress("reading")
@@ -143,7 +143,7 @@ class Source:
                 return auditing.input_of_dump(self.dump, namespace=namespace, version=version)
             if self.is_cluster:
                 chosen = None if self.everywhere else namespace or self.cluster.namespace
-                return auditing.input_of_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
+                return audit_cluster.input_of_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
             return self._read_manifests(version)
 
     def _read_manifests(self, version: str) -> "AuditInput":

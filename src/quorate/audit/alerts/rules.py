@@ -81,28 +81,27 @@ class LoadedRules:
 
 def loaded_rules(scope: Scope) -> LoadedRules:
     """Return the rules of Prometheus if it has answered, else those of all PrometheusRules. Those of manifests always count."""
-    if "alerting rules" not in scope.evidence.cache:
-        loaded = scope.input.monitoring.groups
-        sources: list[tuple[ObjectRef, Mapping[str, str], Obj]]
-        sources = [(ObjectRef("RuleGroup", "", group["name"]), {}, group) for group in loaded or ()]
-        for obj in scope.evidence.list(RULES) if loaded is None or not scope.is_live else ():
-            groups = (obj.get("spec") or {}).get("groups") or ()
-            sources += [(ObjectRef.of(obj), obj["metadata"].get("labels") or {}, group) for group in groups]
-        rules = [(ref, labels, rule) for ref, labels, group in sources for rule in group.get("rules") or ()]
-        recorded: dict[str, list[Obj]] = {}
-        for _, _, rule in rules:
-            recorded.setdefault(rule.get("record") or "", []).append(rule)
-        alerts = tuple(
-            AlertRule(rule, ref, labels, tuple(_reads(rule, recorded, set())))
-            for ref, labels, rule in rules
-            if rule.get("alert") and (rule.get("labels") or {}).get("severity") not in QUIET_SEVERITIES
-        )
-        where = "of the PrometheusRules" if loaded is None else "loaded in Prometheus"
-        scope.evidence.cache["alerting rules"] = LoadedRules(
-            tuple(s[2] for s in sources), alerts, where, _unknown(scope)
-        )
-    found: LoadedRules = scope.evidence.cache["alerting rules"]
-    return found
+    return scope.cached("alerting rules", lambda: _load_rules(scope))
+
+
+def _load_rules(scope: Scope) -> LoadedRules:
+    loaded = scope.input.monitoring.groups
+    sources: list[tuple[ObjectRef, Mapping[str, str], Obj]]
+    sources = [(ObjectRef("RuleGroup", "", group["name"]), {}, group) for group in loaded or ()]
+    for obj in scope.evidence.list(RULES) if loaded is None or not scope.is_live else ():
+        groups = (obj.get("spec") or {}).get("groups") or ()
+        sources += [(ObjectRef.of(obj), obj["metadata"].get("labels") or {}, group) for group in groups]
+    rules = [(ref, labels, rule) for ref, labels, group in sources for rule in group.get("rules") or ()]
+    recorded: dict[str, list[Obj]] = {}
+    for _, _, rule in rules:
+        recorded.setdefault(rule.get("record") or "", []).append(rule)
+    alerts = tuple(
+        AlertRule(rule, ref, labels, tuple(_reads(rule, recorded, set())))
+        for ref, labels, rule in rules
+        if rule.get("alert") and (rule.get("labels") or {}).get("severity") not in QUIET_SEVERITIES
+    )
+    where = "of the PrometheusRules" if loaded is None else "loaded in Prometheus"
+    return LoadedRules(tuple(group for _, _, group in sources), alerts, where, _unknown(scope))
 
 
 def _unknown(scope: Scope) -> str:

@@ -47,14 +47,10 @@ def newest_restore_test(workload: AuditedWorkload) -> RestoreTest | None:
     return min(tests, key=lambda test: test.age, default=None)
 
 
-def is_stateful_set(workload: AuditedWorkload) -> bool:
-    return workload.ref.kind == "StatefulSet" and not workload.is_equivalent
-
-
 def can_be_drilled(workload: AuditedWorkload) -> bool:
     """Whether a drill can restore its newest backup: it knows only the volumes of StatefulSets."""
     backup = newest_backup(workload).backup
-    return backup is not None and backup.kind in ("VolumeSnapshot", "Velero") and is_stateful_set(workload)
+    return backup is not None and backup.kind in ("VolumeSnapshot", "Velero") and workload.is_stateful_set
 
 
 def drill_command(workload: AuditedWorkload) -> str:

@@ -6,9 +6,10 @@ from typing import Literal
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.sources import SCHEDULES, Backup, BackupSchedule, backups_of, schedules_of
-from quorate.audit.backups.tools import CRON_JOBS, other_tool
+from quorate.audit.backups.tools import other_tool
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.audit.member_volumes import member_volumes
+from quorate.audit.resources import CRON_JOBS
 from quorate.change.velero import BACKUPS
 from quorate.kernel.clock import DAY, HOUR, Duration, Instant
 from quorate.kernel.dataclass import dataclass
@@ -53,18 +54,10 @@ class BackupStatus:
         return f"scheduled by {self.schedules[0].label}" if self.state == "scheduled" else "no backup"
 
 
-def needs_backup(workload: AuditedWorkload) -> bool:
-    """Whether its application has members with volumes whose data matter; a cache has none."""
-    return workload.application is not None and workload.application.holds_data and workload.application.has_volumes
-
-
 def newest_backup(workload: AuditedWorkload) -> BackupStatus:
     """Return the state of the backups of a workload's application."""
-    cache, key = workload.scope.evidence.cache, f"backup of {workload.peers[0].ref}"
-    if key not in cache:
-        cache[key] = _status(workload.peers[0])
-    status: BackupStatus = cache[key]
-    return status
+    first = workload.peers[0]
+    return workload.scope.cached(f"backup of {first.ref}", lambda: _status(first))
 
 
 def snapshot_command(workload: AuditedWorkload) -> str:

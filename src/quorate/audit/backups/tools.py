@@ -4,7 +4,8 @@ import re
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.resources import CLAIMS, CLASSES, DEPLOYMENTS
+from quorate.audit.changes import ObjectRef
+from quorate.audit.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
@@ -14,7 +15,6 @@ from quorate.nodes.csi.snapshotter import names as snapshots
 from quorate.objects.claims import storage_class_name
 from quorate.software.configuration import configuration_of, image_name
 
-CRON_JOBS = "cronjobs.batch"
 TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"
 BACKS_UP = lazy_regex(rf"(?i)back-?up|dump|snapshot|\b(?:{TOOLS})|--rdb\b|\bbgsave\b")
 TIDIES_UP = lazy_regex(r"restore|clean|prune|purge|expire|verify|retention|rotate")
@@ -57,19 +57,19 @@ def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
 
 def _backup_jobs(scope: Scope) -> list[tuple[Obj, str]]:
     """Return the CronJobs of all namespaces that take backups, each with its commands, environment, scripts and claims."""
-    cache, found = scope.evidence.cache, []
-    for job in scope.evidence.list(CRON_JOBS) if "backup jobs" not in cache else ():
+    return scope.cached("backup jobs", lambda: list(_find_backup_jobs(scope)))
+
+
+def _find_backup_jobs(scope: Scope) -> Iterator[tuple[Obj, str]]:
+    for job in scope.evidence.list(CRON_JOBS):
         template = (((job.get("spec") or {}).get("jobTemplate") or {}).get("spec") or {}).get("template") or {}
         meta, pod_spec = job["metadata"], template.get("spec") or {}
         files = [o for resource in ("configmaps", "secrets") for o in scope.evidence.list(resource, meta["namespace"])]
         configuration = configuration_of({"metadata": meta, "spec": {"template": template}}, files)
         text = "\n".join((*(t.text for t in configuration.texts[:-1] if t.own), *_mounted_claims(pod_spec)))
-        if BACKS_UP.search(" ".join((meta["name"], *configuration.images, text))) and not TIDIES_UP.search(
-            meta["name"]
-        ):
-            found.append((job, text))
-    jobs: list[tuple[Obj, str]] = cache.setdefault("backup jobs", found)
-    return jobs
+        speaks_of_backups = BACKS_UP.search(" ".join((meta["name"], *configuration.images, text)))
+        if speaks_of_backups and not TIDIES_UP.search(meta["name"]):
+            yield job, text
 
 
 def other_tool(workload: AuditedWorkload) -> tuple[str, str] | None:
@@ -96,23 +96,16 @@ def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
         keys = (*(meta.get("labels") or ()), *(meta.get("annotations") or ()), *(obj.get("parameters") or ()))
         for key in (k for k in keys if MARK.search(k.lower()) and "velero.io" not in k and "quorate.dev" not in k):
             yield f"{key} is the mark of a backup tool whose backups are not read", ""
-    yield from _signs_beside(scope)
+    yield from scope.cached(f"backup tools of {scope.namespace}", lambda: list(_signs_beside(scope)))
 
 
-def _signs_beside(scope: Scope) -> list[tuple[str, str]]:
-    """Return the signs that are the same for all workloads of a namespace."""
-    key = f"backup tools of {scope.namespace}"
-    if key not in scope.evidence.cache:
-        assigned = {id(job) for workload in scope.workloads for job in backup_jobs_of(workload)}
-        jobs = [job for job, _ in _backup_jobs(scope) if id(job) not in assigned]
-        deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
-        tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {d['metadata']['name']}")]
-        scope.evidence.cache[key] = [
-            (
-                f"{o['kind']} {o['metadata']['namespace']}/{o['metadata']['name']} may take backups, but does not say of what",
-                f"kubectl describe {o['kind'].lower()}/{o['metadata']['name']} -n {o['metadata']['namespace']}",
-            )
-            for o in (*(j for j in jobs if j["metadata"]["namespace"] == scope.namespace), *tools)
-        ]
-    signs: list[tuple[str, str]] = scope.evidence.cache[key]
-    return signs
+def _signs_beside(scope: Scope) -> Iterator[tuple[str, str]]:
+    """Yield the signs that are the same for all workloads of a namespace."""
+    assigned = {id(job) for workload in scope.workloads for job in backup_jobs_of(workload)}
+    jobs = [
+        j for j, _ in _backup_jobs(scope) if id(j) not in assigned and j["metadata"]["namespace"] == scope.namespace
+    ]
+    deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
+    tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {d['metadata']['name']}")]
+    for ref in map(ObjectRef.of, (*jobs, *tools)):
+        yield f"{ref} may take backups, but does not say of what", f"kubectl describe {ref.label} -n {ref.namespace}"

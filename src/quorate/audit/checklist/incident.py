@@ -6,7 +6,6 @@ from shlex import quote
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.backups.status import needs_backup
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.checklist.ticking import unread
 from quorate.audit.member_volumes import own_volumes
@@ -152,7 +151,7 @@ def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     pods = [pod for peer in workload.peers for pod in peer.pods]
     serving = {pod["metadata"]["name"] for pod in pods if is_ready(pod) and not is_terminating(pod)}
     away = [member.name for member in application.members if member.name not in serving]
-    if any(peer.ref.kind != "StatefulSet" or peer.is_equivalent for peer in workload.peers):
+    if any(not peer.is_stateful_set for peer in workload.peers):
         away = [member.name for member in application.members[len(serving) :]]  # their pods have other names
     count = f"{len(serving)} of {application.replicas} members are ready; {who_must_serve(application)}"
     if not application.is_known:
@@ -195,7 +194,7 @@ def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
         text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.summary}{risk}"
         yield ItemEntry("needs a person", text, (*cause.advice.commands, command))
-    if needs_backup(workload) and workload.ref.kind == "StatefulSet" and not workload.is_equivalent:
+    if workload.keeps_data and workload.is_stateful_set:
         command = f"quorate drill restore {workload.ref.label} {diagnosed.where} --keep"
         yield ItemEntry(
             "needs a person",

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from quorate.audit.alerts.rules import covering_alerts
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.restore_drills import can_be_drilled, drill_command, list_command, newest_restore_test
-from quorate.audit.backups.status import needs_backup, newest_backup
+from quorate.audit.backups.status import newest_backup
 from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
 from quorate.audit.member_volumes import MemberVolume, member_volumes
@@ -82,11 +82,11 @@ def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
 
 
 def _is_plain_set(workload: AuditedWorkload) -> bool:
-    return workload.ref.kind == "StatefulSet" and not workload.is_equivalent and not workload.operator
+    return workload.is_stateful_set and not workload.operator
 
 
 def headless_service(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
-    sets = [w for w in workload.peers if w.ref.kind == "StatefulSet" and not w.is_equivalent]
+    sets = [w for w in workload.peers if w.is_stateful_set]
     if not sets:
         yield ItemEntry("does not apply", "it has no StatefulSet")
     elif workload.scope.is_live and (unknown := unread(workload, SERVICES, PODS)):
@@ -134,7 +134,7 @@ def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
 
 
 def backup_and_restore(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
-    if not needs_backup(workload):
+    if not workload.keeps_data:
         yield ItemEntry("does not apply", "it keeps no data in volumes")
         return
     status = newest_backup(workload)

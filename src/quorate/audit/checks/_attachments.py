@@ -14,7 +14,8 @@ from quorate.audit.checks._storage_trial import (
     with_nodes,
 )
 from quorate.audit.finding import AuditProof
-from quorate.audit.resources import CLAIMS, NODES, PODS, VOLUMES
+from quorate.audit.placement.spread_rules import REQUIRED
+from quorate.audit.resources import CLAIMS, NODES, PODS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.errors import StatusError
@@ -64,14 +65,11 @@ class Attachments:
     @classmethod
     def of(cls, scope: Scope) -> "Attachments":
         """Return those of the cluster, which are counted once."""
-        if "attachments" not in scope.evidence.cache:
-            scope.evidence.cache["attachments"] = cls(scope)
-        found: Attachments = scope.evidence.cache["attachments"]
-        return found
+        return scope.cached("attachments", lambda: cls(scope))
 
     def _volumes(self, pod: Obj) -> list[Obj]:
         claims = (self.scope.evidence.get(CLAIMS, pod["metadata"]["namespace"], name) for name in claim_names(pod))
-        volumes = (self.scope.get(VOLUMES, c["spec"].get("volumeName") or "") for c in claims if c is not None)
+        volumes = map(self.scope.volume_of, claims)
         return [v for v in volumes if v is not None]
 
     def volumes(self, pod: Obj, driver: str) -> list[Obj]:
@@ -149,7 +147,7 @@ def _create(world: World, name: str, like: Obj, volumes: int) -> None:
         **{k: like["spec"][k] for k in ("nodeSelector", "tolerations") if like["spec"].get(k)},
     }  # fmt: skip
     if (required := required_affinity(like)) is not None:
-        spec["affinity"] = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
+        spec["affinity"] = {"nodeAffinity": {REQUIRED: required}}
     world.run_for(SECOND)
     client.create(
         PODS, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": NAMESPACE}, "spec": spec}

@@ -29,7 +29,7 @@ def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]
     empty = [b for b in budgets_of(scope) if not b.groups and not b.is_of_operator]
     if not empty:
         return
-    templates = [template_labels(o.get("spec") or {}) for resource in WITH_TEMPLATES for o in scope.list(resource)]
+    templates = [template_labels(o) for resource in WITH_TEMPLATES for o in scope.list(resource)]
     pods = [p["metadata"].get("labels") or {} for p in scope.list(PODS)]
     uncovered = [w for w in scope.workloads if w.replicas and not w.operator and not is_covered(w)]
     is_alone = len(templates) == 1 and not scope.is_live and not any(is_custom(m.obj) for m in scope.input.manifests)

@@ -13,6 +13,7 @@ from quorate.kernel.dataclass import dataclass
 from quorate.objects.owners import controller_of
 from quorate.objects.selectors import matches, selector
 from quorate.rehearsal.fixes.budget import allowed_disruptions
+from quorate.rehearsal.member_sets import pod_labels
 
 LIMITS = ("minAvailable", "maxUnavailable")
 _ROLE = re.compile(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
@@ -96,7 +97,7 @@ def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
         autoscalers[target.get("kind"), target.get("name")] = found
     for obj in (*scope.list(SETS), *scope.list(DEPLOYMENTS), *(w.obj for w in scope.workloads if w.is_equivalent)):
         ref, spec = ObjectRef.of(obj), obj.get("spec") or {}
-        labels, replicas = template_labels(spec), spec.get("replicas")
+        labels, replicas = template_labels(obj), spec.get("replicas")
         autoscaler = autoscalers.get((ref.kind, ref.name)) if replicas != 0 else None
         if autoscaler is not None and (at_minimum or replicas is None):
             yield PodGroup(ref, labels, autoscaler["spec"].get("minReplicas") or 1, ObjectRef.of(autoscaler).name)
@@ -104,10 +105,9 @@ def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
             yield PodGroup(ref, labels, 1 if replicas is None else replicas)
 
 
-def template_labels(spec: Obj) -> Mapping[str, str]:
-    """Return the labels of the pods that a workload with this spec makes."""
-    spec = (spec.get("jobTemplate") or {}).get("spec") or spec
-    return ((spec.get("template") or {}).get("metadata") or {}).get("labels") or {}
+def template_labels(workload: Obj) -> Mapping[str, str]:
+    """Return the labels of the pods that a workload makes; those of a CronJob's Jobs."""
+    return pod_labels((workload.get("spec") or {}).get("jobTemplate") or workload)
 
 
 def allowed_evictions(budget: Obj, pods: int) -> int:
@@ -123,7 +123,7 @@ def one_at_a_time(budget: Obj) -> Change:
 def is_covered(workload: AuditedWorkload) -> bool:
     """Whether a budget selects its members, or some of them by a label that they get while they run."""
     scope = workload.scope
-    if workload.budgets or any(scope.budget_index.matching(p["metadata"].get("labels") or {}) for p in workload.pods):
+    if workload.budgets_with_roles:
         return True
     if scope.is_live and scope.was_read(PODS):
         return False

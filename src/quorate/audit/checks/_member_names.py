@@ -9,6 +9,7 @@ from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import SEVERITIES, Finding
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
+from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
 from quorate.controllers.statefulset.names import pod_name
 from quorate.diagnosis.commands import patch_command, quoted
@@ -16,9 +17,11 @@ from quorate.kernel.dataclass import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.selectors import of_labels
 from quorate.objects.strings import strings_in
+from quorate.rehearsal.member_sets import pod_labels
 from quorate.software.configuration import SET_NAME, Text, configuration_of
 
 CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "cronjobs.batch", "configmaps")
+POD_OWNERS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "replicationcontrollers", "rollouts.argoproj.io")
 VARIABLE = lazy_regex(r"\$[({]?([A-Za-z_]\w*)[)}]?")
 ASSIGNMENT = lazy_regex(r"(?m)(?<!\S)(\w+)=[\"']?([a-z][-.\w]*)[\"']?$")
 OWN_NAME = lazy_regex(r"hostname\s+(?:-[fd]|--fqdn|--domain)\b")
@@ -46,7 +49,7 @@ def running_sets(scope: Scope) -> Iterator[AuditedWorkload]:
 
 
 def member(workload: AuditedWorkload, position: int = 0) -> str:
-    return pod_name(workload.ref.name, ((workload.obj["spec"].get("ordinals") or {}).get("start") or 0) + position)
+    return pod_name(workload.ref.name, ordinals(workload.obj).start + position)
 
 
 def is_headless(service: Obj) -> bool:
@@ -113,17 +116,8 @@ def knows_members_by_name(workload: AuditedWorkload) -> bool:
 
 def pod_labels_in(scope: Scope) -> Iterator[tuple[ObjectRef, dict[str, str]]]:
     """Yield the labels of each pod template and each pod in the namespace."""
-    for resource in (
-        SETS,
-        DEPLOYMENTS,
-        "daemonsets.apps",
-        "jobs.batch",
-        "replicationcontrollers",
-        "rollouts.argoproj.io",
-    ):
-        for obj in scope.list(resource):
-            template = (obj.get("spec") or {}).get("template") or {}
-            yield ObjectRef.of(obj), (template.get("metadata") or {}).get("labels") or {}
+    for resource in POD_OWNERS:
+        yield from ((ObjectRef.of(obj), pod_labels(obj)) for obj in scope.list(resource))
     yield from ((ObjectRef.of(p), p["metadata"].get("labels") or {}) for p in scope.list("pods"))
 
 

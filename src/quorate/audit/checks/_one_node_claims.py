@@ -7,7 +7,8 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks._new_cluster import NewCluster
 from quorate.audit.finding import AuditProof, Undecided
-from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
+from quorate.audit.placement.spread_rules import REQUIRED
+from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.objects.attachments import CSI_DRIVERS, driver_of
@@ -18,7 +19,6 @@ from quorate.objects.selectors import matches
 from quorate.rehearsal.pod_data import hosts_of_volume
 from quorate.rehearsal.workload import named_claims
 
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 TEMPLATE_FIELDS = ("accessModes", "storageClassName", "volumeMode", "resources")
 SEVERAL_NODES = frozenset({"ReadWriteMany", "ReadOnlyMany"})
 
@@ -54,13 +54,9 @@ def is_for_one_pod(claim: Obj) -> bool:
     return access_mode(claim) == "ReadWriteOncePod"
 
 
-def _volume(workload: AuditedWorkload, claim: Obj) -> Obj | None:
-    return workload.scope.get(VOLUMES, claim["spec"].get("volumeName") or "")
-
-
 def _is_file_share(workload: AuditedWorkload, claim: Obj) -> bool:
     """Whether its volume is not attached. Nothing then enforces ReadWriteOnce."""
-    scope, volume = workload.scope, _volume(workload, claim)
+    scope, volume = workload.scope, workload.scope.volume_of(claim)
     if volume is not None and ("nfs" in volume["spec"] or "cephfs" in volume["spec"]):
         return True
     provisioner = (scope.get(CLASSES, storage_class_name(claim)) or {}).get("provisioner") or ""
@@ -70,7 +66,7 @@ def _is_file_share(workload: AuditedWorkload, claim: Obj) -> bool:
 
 def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
     """Whether all its pods must run on one node, where they can share the claim."""
-    spec, volume = workload.pod_spec, _volume(workload, claim)
+    spec, volume = workload.pod_spec, workload.scope.volume_of(claim)
     if is_for_one_pod(claim):
         return False
     if spec.get("nodeName") or HOSTNAME in (spec.get("nodeSelector") or {}):

@@ -5,7 +5,7 @@ from fractions import Fraction
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, patched
-from quorate.audit.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS, VOLUMES
+from quorate.audit.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
@@ -85,7 +85,7 @@ def claims_of_members(workload: AuditedWorkload) -> list[Obj]:
 
 def volumes_of_claims(scope: Scope, claims: Iterable[Obj]) -> list[Obj]:
     """Return the PersistentVolumes to which these claims are bound, as far as they were read."""
-    return [v for c in claims if (v := scope.get(VOLUMES, c["spec"].get("volumeName") or "")) is not None]
+    return [v for c in claims if (v := scope.volume_of(c)) is not None]
 
 
 def class_of(scope: Scope, claim: Obj) -> Obj | None:
@@ -93,22 +93,14 @@ def class_of(scope: Scope, claim: Obj) -> Obj | None:
     return scope.get(CLASSES, storage_class_name(claim)) if has_class(claim) else default_class(scope.list(CLASSES))
 
 
-def keeps_data(workload: AuditedWorkload) -> bool:
-    """Whether it has members whose data matter; those of a cache do not."""
-    return workload.application is not None and workload.application.holds_data and workload.application.has_volumes
-
-
 def audited_sources(scope: Scope) -> list[tuple[str, ClaimSource]]:
     """Return (title of a StatefulSet or Deployment, a source of its claims) for all namespaces that are audited.
 
     With these, a finding about a class is the same whichever namespace yields it.
     """
-    cache, namespaces = scope.evidence.cache, scope.input.namespaces or (None,)
-    if "claim sources" not in cache:
-        objects = (o for r in (SETS, DEPLOYMENTS) for n in namespaces for o in scope.evidence.list(r, n))
-        cache["claim sources"] = [(title_of(o), s) for o in objects if _is_readable(o) for s in _sources(scope, o)]
-    found: list[tuple[str, ClaimSource]] = cache["claim sources"]
-    return found
+    namespaces = scope.input.namespaces or (None,)
+    objects = (o for r in (SETS, DEPLOYMENTS) for n in namespaces for o in scope.evidence.list(r, n) if _is_readable(o))
+    return scope.cached("claim sources", lambda: [(title_of(o), s) for o in objects for s in _sources(scope, o)])
 
 
 def _is_readable(obj: Obj) -> bool:

@@ -1,6 +1,8 @@
 """What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`."""
 
 from quorate.audit.audited_workload import AuditedWorkload
+from quorate.change import rollout_state
+from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.managed_fields import spec_writes
@@ -15,7 +17,7 @@ CONFIG_MAPS = "configmaps"
 
 
 def is_on_delete(workload: AuditedWorkload) -> bool:
-    return (workload.obj["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
+    return rollout_state.is_on_delete(workload.obj)
 
 
 def rolling_update(spec: Obj) -> Obj:
@@ -23,7 +25,7 @@ def rolling_update(spec: Obj) -> Obj:
 
 
 def partition_of(workload: AuditedWorkload) -> int:
-    return 0 if is_on_delete(workload) else int(rolling_update(workload.obj["spec"]).get("partition") or 0)
+    return 0 if is_on_delete(workload) else rollout_state.partition_of(workload.obj)
 
 
 def status_of(workload: AuditedWorkload) -> Obj:
@@ -33,11 +35,7 @@ def status_of(workload: AuditedWorkload) -> Obj:
 def position_of(workload: AuditedWorkload, pod: Obj) -> int:
     """Return the number that a partition compares: the ordinal, counted from ordinals.start."""
     ordinal = pod["metadata"]["name"].rpartition("-")[2]
-    return (
-        int(ordinal) - int((workload.obj["spec"].get("ordinals") or {}).get("start") or 0)
-        if ordinal.isdecimal()
-        else -1
-    )
+    return int(ordinal) - ordinals(workload.obj).start if ordinal.isdecimal() else -1
 
 
 def member_pods(workload: AuditedWorkload) -> list[Obj]:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.sources import SCHEDULES, BackupSchedule
-from quorate.audit.backups.status import BackupStatus, needs_backup, newest_backup, snapshot_command
+from quorate.audit.backups.status import BackupStatus, newest_backup, snapshot_command
 from quorate.audit.backups.tools import other_tool
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
@@ -26,7 +26,7 @@ UNSEEN = "backups that are taken from outside the cluster, such as a cloud's sna
 
 
 def detect(scope: Scope) -> Iterator[Finding | Undecided]:
-    for workload in filter(needs_backup, scope.applications):
+    for workload in (w for w in scope.applications if w.keeps_data):
         status = newest_backup(workload)
         if status.state in ("none", "stale"):
             yield _finding(workload, status)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.sources import copies_files, is_sharded, pod_annotations
-from quorate.audit.backups.status import BackupStatus, needs_backup, newest_backup, unread_sources
+from quorate.audit.backups.status import BackupStatus, newest_backup, unread_sources
 from quorate.audit.backups.tools import member_claims, other_tool
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
@@ -29,7 +29,7 @@ HOOK = "pre.hook.backup.velero.io/command"
 
 
 def detect(scope: Scope) -> Iterator[Finding | Undecided]:
-    for workload in filter(needs_backup, scope.applications):
+    for workload in (w for w in scope.applications if w.keeps_data):
         status = newest_backup(workload)
         copies = _copies(status)
         if not copies and scope.input.kind == "cluster":

@@ -16,7 +16,9 @@ from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
+from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
+from quorate.controllers.statefulset.names import claim_name
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.strings import strings_in
 from quorate.rehearsal.live_objects import without_server_fields
@@ -73,9 +75,9 @@ def _claim_of(workload: AuditedWorkload) -> Claim | None:
     spec, scope = workload.obj["spec"], workload.scope
     if workload.application is not None and workload.application.is_known and not workload.application.holds_data:
         return None
-    first = (spec.get("ordinals") or {}).get("start") or 0
-    ordinals, templates = range(first, first + max(1, workload.replicas)), spec.get("volumeClaimTemplates") or ()
-    names = [f"{t['metadata']['name']}-{workload.ref.name}-{ordinal}" for t in templates for ordinal in ordinals]
+    first, templates = ordinals(workload.obj).start, spec.get("volumeClaimTemplates") or ()
+    members = range(first, first + max(1, workload.replicas))
+    names = [claim_name(t["metadata"]["name"], workload.ref.name, ordinal) for t in templates for ordinal in members]
     names = names or list(named_claims(workload.obj))
     found = [c["metadata"].get("labels") or {} for name in names if (c := scope.get(CLAIMS, name)) is not None]
     labels = (spec["selector"].get("matchLabels") or {}) if templates or found else {}

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from quorate.audit.changes import ObjectRef, patched
-from quorate.audit.checks._storage import audited_sources, claim_sources, class_of, keeps_data
+from quorate.audit.checks._storage import audited_sources, claim_sources, class_of
 from quorate.audit.checks._storage_trial import NAMESPACE, bound_claim
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.provisioners import EXPANDING, has_own_size
@@ -31,7 +31,7 @@ NEEDS = (SETS, CLASSES)
 
 def detect(scope: Scope) -> Iterator[Finding]:
     found: dict[str, tuple[Obj, str]] = {}
-    for workload in filter(keeps_data, scope.workloads):
+    for workload in (w for w in scope.workloads if w.keeps_data):
         for claim in (c for source in claim_sources(workload) for c in source.claims or (source.obj,)):
             storage_class = class_of(scope, claim)
             if (

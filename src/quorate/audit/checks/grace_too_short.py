@@ -47,15 +47,14 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         application = workload.application
         if application is None:
             continue
-        keeps_data = application.holds_data and application.has_volumes
-        found = _declared(workload, keeps_data)
-        if found is None and keeps_data:
+        found = _declared(workload)
+        if found is None and workload.keeps_data:
             found = _seen(workload) or (
                 _few_seconds(workload) if application.is_known or not _grace_of(workload) else None
             )
         if found is not None:
             yield found
-        elif keeps_data:
+        elif workload.keeps_data:
             yield from (scope.unread(ID, resource) for resource in (PODS, "events") if not scope.was_read(resource))
 
 
@@ -74,10 +73,10 @@ def _finding(
     return Finding(ID, workload.ref, FIELD, message, tuple(evidence), proof, fix, workload.ref, severity)
 
 
-def _declared(workload: AuditedWorkload, keeps_data: bool) -> Finding | None:
+def _declared(workload: AuditedWorkload) -> Finding | None:
     container, grace = main_container(workload.obj), _grace_of(workload)
     sleep, stop = _first_sleep(container), declared_duration(workload, STOP_AFTER)
-    if not (sleep + stop > grace if stop else keeps_data and 0 < grace <= sleep):
+    if not (sleep + stop > grace if stop else workload.keeps_data and 0 < grace <= sleep):
         return None
     evidence = [f"the preStop hook of container {container['name']} sleeps for {duration_text(sleep)}"] if sleep else []
     evidence += [f"the server takes {duration_text(stop)} to stop, by {STOP_AFTER}"] if stop else []

@@ -3,7 +3,7 @@ nor by hand before a risky change."""
 
 from collections.abc import Iterator
 
-from quorate.audit.backups.status import needs_backup, newest_backup
+from quorate.audit.backups.status import newest_backup
 from quorate.audit.backups.tools import other_tool
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
@@ -32,7 +32,7 @@ CAVEAT = "the driver must support snapshots, and the cluster needs the CRDs and 
 
 def detect(scope: Scope) -> Iterator[Finding | Undecided]:
     classes = tuple(scope.list(CLASSES))
-    for workload in filter(needs_backup, scope.applications):
+    for workload in (w for w in scope.applications if w.keeps_data):
         volumes = {v.driver: v for v in member_volumes(workload) if v.driver and not v.snapshot_classes}
         if not volumes or newest_backup(workload).state in ("fresh", "scheduled") or other_tool(workload):
             continue

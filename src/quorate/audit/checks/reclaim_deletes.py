@@ -11,7 +11,6 @@ from quorate.audit.checks._storage import (
     claim_sources,
     claims_of_members,
     class_of,
-    keeps_data,
     names_in,
     volumes_of_claims,
 )
@@ -52,7 +51,7 @@ LEFT_OVER = (
 def detect(scope: Scope) -> Iterator[Finding]:
     if THROWN_AWAY.search(scope.namespace):
         return
-    for workload in filter(keeps_data, scope.applications):
+    for workload in (w for w in scope.applications if w.keeps_data):
         if any(map(deleting_rules, workload.peers)):
             continue  # retention-deletes says more
         finding = _of_volumes(workload) if scope.is_live else _of_class(workload)

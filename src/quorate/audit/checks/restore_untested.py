@@ -7,12 +7,11 @@ from quorate.audit.backups.restore_drills import (
     RestoreTest,
     can_be_drilled,
     drill_command,
-    is_stateful_set,
     list_command,
     newest_restore_test,
 )
 from quorate.audit.backups.sources import Backup
-from quorate.audit.backups.status import needs_backup, newest_backup
+from quorate.audit.backups.status import newest_backup
 from quorate.audit.backups.tools import other_tool
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
@@ -36,9 +35,9 @@ UNSEEN = "restores that were tested in another way are not seen"
 
 
 def detect(scope: Scope) -> Iterator[Finding | Undecided]:
-    for workload in filter(needs_backup, scope.applications):
+    for workload in (w for w in scope.applications if w.keeps_data):
         status, test = newest_backup(workload), newest_restore_test(workload)
-        if not is_stateful_set(workload) or (test is not None and not test.problem):
+        if not workload.is_stateful_set or (test is not None and not test.problem):
             continue
         if status.state == "unknown":
             is_its_own = (status.reason, status.advice) == other_tool(workload)

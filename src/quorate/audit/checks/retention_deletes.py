@@ -6,7 +6,7 @@ from contextlib import suppress
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import patched
 from quorate.audit.checks._retention import RETENTION, deleting_rules, retains_volumes
-from quorate.audit.checks._storage import claim_sources, keeps_data
+from quorate.audit.checks._storage import claim_sources
 from quorate.audit.checks._storage_trial import NAMESPACE, new_class, plain_claim, plain_set, started
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import AUTOSCALERS, SETS, VOLUMES
@@ -32,7 +32,7 @@ NEEDS = (SETS,)
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
-    for workload in filter(keeps_data, scope.stateful_sets):
+    for workload in (w for w in scope.stateful_sets if w.keeps_data):
         rules = deleting_rules(workload)
         if not rules or retains_volumes(workload):
             continue

@@ -19,6 +19,7 @@ from quorate.audit.checks._one_node_claims import (
     with_claim_templates,
 )
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
+from quorate.audit.placement.live_nodes import surges
 from quorate.audit.resources import DEPLOYMENTS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, consequence
@@ -62,7 +63,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         claims = one_node_claims(workload)
         claim = next(iter(claims.values()), None)
         if claim is not None and workload.replicas == 1:
-            if _surges(workload.obj):
+            if surges(workload.obj):
                 yield _two_pods_in_update(workload, claim)
         elif claim is not None and (workload.application.software.second_server or not is_pinned(workload, claim)):
             name = claim["metadata"]["name"]
@@ -75,11 +76,6 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
                 workload, f"its {workload.replicas} members of {workload.application.software.name} get new names with each new pod",
                 "each new pod of a Deployment has another name", {_data_mount(workload) or "data": NEW_CLAIM}, _replace_pods,
             )  # fmt: skip
-
-
-def _surges(deployment: Obj) -> bool:
-    strategy = deployment["spec"].get("strategy") or {}
-    return strategy.get("type") != "Recreate" and (strategy.get("rollingUpdate") or {}).get("maxSurge") not in (0, "0%")
 
 
 def _data_mount(workload: AuditedWorkload) -> str:

@@ -17,6 +17,7 @@ from quorate.audit.checks._storage_trial import (
 )
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.placement.live_nodes import label_of, usable_nodes
+from quorate.audit.placement.spread_rules import REQUIRED
 from quorate.audit.provisioners import is_zonal
 from quorate.audit.resources import CLASSES, NODES, SETS
 from quorate.audit.scope import Scope
@@ -43,7 +44,6 @@ SILENT = (
 NEEDS = (SETS, CLASSES, NODES)
 
 MAX_MEMBERS = 12
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 MODE = "WaitForFirstConsumer"
 
 

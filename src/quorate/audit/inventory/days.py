@@ -22,7 +22,7 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
     if not entries:
         return []
     workload = max(entries, key=_fitness).workload
-    where, is_set = f"-n {workload.ref.namespace}", workload.ref.kind == "StatefulSet" and not workload.is_equivalent
+    where, is_set = f"-n {workload.ref.namespace}", workload.is_stateful_set
     target, container = f"{workload.ref.label} {where}", workload.pod_spec["containers"][0].get("name")
     only_sets = "" if is_set else "quorate does this for StatefulSets only"
     days = (
@@ -49,6 +49,5 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
 def _fitness(entry: InventoryEntry) -> tuple[bool, ...]:
     """Prefer a workload with which all days work."""
     workload = entry.workload
-    is_set = workload.ref.kind == "StatefulSet" and not workload.is_equivalent
     has_backup = entry.backup is not None and entry.backup.backup is not None
-    return is_set, not workload.operator, has_backup, entry.backup is not None, workload.replicas > 1
+    return workload.is_stateful_set, not workload.operator, has_backup, entry.backup is not None, workload.replicas > 1

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.backups.status import BackupStatus, needs_backup, newest_backup
+from quorate.audit.backups.status import BackupStatus, newest_backup
 from quorate.audit.member_volumes import MemberVolume, own_volumes
 from quorate.audit.placement.spread_rules import domain_word, rules_of
 from quorate.audit.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
@@ -58,7 +58,7 @@ def inventory_of(given: AuditInput) -> WorkloadInventory:
 def _entry(workload: AuditedWorkload) -> InventoryEntry:
     scope, application, volumes = workload.scope, workload.application, own_volumes(workload)
     rules = (r for r in rules_of(workload.pod_spec) if any(map(r.selects, workload.peers)))
-    has_data = needs_backup(workload) if application is not None else bool(volumes)
+    has_data = workload.keeps_data if application is not None else bool(volumes)
     return InventoryEntry(
         workload, application.software.name if application is not None and application.is_known else None,
         sum(map(is_ready, workload.pods)) if scope.is_live and scope.was_read(PODS) else None,

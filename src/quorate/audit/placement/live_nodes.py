@@ -70,8 +70,7 @@ def nodes_with_data(scope: Scope, pod: Obj) -> set[str] | None:
         return here
     limits = []
     for name in claim_names(pod):
-        claim = scope.get(CLAIMS, name)
-        volume = scope.get(VOLUMES, claim["spec"].get("volumeName") or "") if claim is not None else None
+        volume = scope.volume_of(scope.get(CLAIMS, name))
         if volume is None:
             return here
         if required := (volume["spec"].get("nodeAffinity") or {}).get("required"):
@@ -118,7 +117,7 @@ def rolled_out(workloads: Sequence[AuditedWorkload], changes: Sequence[Change]) 
         for workload in workloads:
             template = new[workload.ref]["spec"]["template"]
             for name, old in _in_update_order(workload):
-                node = cluster.replace(old, _successor(workload, template, name, old), _surges(workload))
+                node = cluster.replace(old, _successor(workload, template, name, old), surges(workload.obj))
                 if node is None:
                     return name
                 placement[name] = node
@@ -160,11 +159,11 @@ def _in_update_order(workload: AuditedWorkload) -> list[tuple[str, Obj | None]]:
     return [(name, pods.get(name)) for name in sorted(names, key=running.__contains__)]
 
 
-def _surges(workload: AuditedWorkload) -> bool:
-    """Whether a new pod needs a node while the old one still runs."""
-    strategy = workload.obj["spec"].get("strategy") or {}
+def surges(workload: Obj) -> bool:
+    """Whether an update starts a new pod while the old one still runs."""
+    strategy = workload["spec"].get("strategy") or {}
     surge = (strategy.get("rollingUpdate") or {}).get("maxSurge")
-    return workload.ref.kind == "Deployment" and strategy.get("type") != "Recreate" and str(surge) not in ("0", "0%")
+    return workload["kind"] == "Deployment" and strategy.get("type") != "Recreate" and str(surge) not in ("0", "0%")
 
 
 def _successor(workload: AuditedWorkload, template: Obj, name: str, old: Obj | None) -> Obj:
@@ -187,9 +186,9 @@ class _ScratchCluster:
         self.scope, self.view = scope, view
         self.applied: list[tuple[Obj | None, Obj | None]] = []
 
-    def replace(self, old: Obj | None, new: Obj, surges: bool, excluded: set[str] | None = None) -> Obj | None:
+    def replace(self, old: Obj | None, new: Obj, old_stays: bool, excluded: set[str] | None = None) -> Obj | None:
         """Schedule `new` in place of `old`, on a node that has its data, and return that node."""
-        if old is not None and not surges:
+        if old is not None and not old_stays:
             self._apply(old, None)
         pod, cluster = PodInfo(new), Cluster(self.view, self.scope.evidence.objects)
         cycle, allowed = Cycle(pod, cluster), nodes_with_data(self.scope, old) if old is not None else None
@@ -202,7 +201,7 @@ class _ScratchCluster:
             return None
         node = select_host(pod, cluster, fitting)
         self._apply(None, {**new, "spec": {**new["spec"], "nodeName": node.name}})
-        if old is not None and surges:
+        if old is not None and old_stays:
             self._apply(old, None)
         return node.node
 
@@ -211,15 +210,18 @@ class _ScratchCluster:
         self.applied.append((old, new))
 
 
+def _view_of(scope: Scope) -> ClusterView:
+    view = ClusterView()
+    for resource in (NODES, PODS):
+        for obj in scope.evidence.objects.list(resource):
+            view.apply(resource, None, obj)
+    return view
+
+
 @contextmanager
 def _scratch_cluster(scope: Scope) -> Iterator[_ScratchCluster]:
     """One view serves the whole audit, as it takes long to build for a large cluster. Each trial is undone."""
-    view: ClusterView | None = scope.evidence.cache.get("placement-view")
-    if view is None:
-        view = scope.evidence.cache["placement-view"] = ClusterView()
-        for resource in ("nodes", "pods"):
-            for obj in scope.evidence.objects.list(resource):
-                view.apply(resource, None, obj)
+    view = scope.cached("view of the scheduler", lambda: _view_of(scope))
     cluster = _ScratchCluster(scope, view)
     try:
         yield cluster
