@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 SETS_OF_OPERATORS = ("statefulsets.apps.kruise.io", "petsets.apps.k8s.appscode.com", "strimzipodsets.core.strimzi.io")
 MOST_MEMBERS = 1000
-"""A larger number is mostly a slip, and comparing that many members takes minutes."""
+"""A larger number is mostly a typo, and comparing that many members takes minutes."""
 
 
 class AuditedWorkload:

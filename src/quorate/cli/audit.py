@@ -33,6 +33,39 @@ Examples:
 Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 the audit could not tell.
 """
 
+Changed = Annotated[
+    bool,
+    typer.Option(
+        "--changed", help="The paths are changed files, as a pre-commit hook gets them: audit what they belong to."
+    ),
+]
+Output = Annotated[
+    str,
+    typer.Option(
+        "--output",
+        "-o",
+        help="table, json, yaml, sarif, junit, markdown or html.",
+        autocompletion=one_of("table", "json", "yaml", "sarif", "junit", "markdown", "html"),
+    ),
+]
+Reports = Annotated[
+    list[Path] | None,
+    typer.Option(
+        "--report",
+        help="Also write the report to this .html, .md, .sarif, .xml or .json file (repeatable).",
+        metavar="FILE",
+    ),
+]
+FailOn = Annotated[
+    str,
+    typer.Option(
+        help="Exit with 1 from this severity on: error, warning or note; or never.",
+        metavar="SEVERITY",
+        autocompletion=one_of("error", "warning", "note", "never"),
+    ),
+]
+Verbose = Annotated[bool, typer.Option("--verbose", "-v", help="Show the evidence, and every fix.")]
+
 
 def audit(
     paths: audit_input.Paths = None,
@@ -49,34 +82,14 @@ def audit(
     kubernetes_version: audit_input.KubernetesVersion = "",
     prometheus: audit_input.Prometheus = None,
     alertmanager: audit_input.Alertmanager = None,
-    changed: Annotated[
-        bool,
-        typer.Option(
-            "--changed", help="The paths are changed files, as a pre-commit hook gets them: audit what they belong to."
-        ),
-    ] = False,
+    changed: Changed = False,
     only: audit_checks.Only = None,
     skip: audit_checks.Skip = None,
     list_checks: audit_checks.ListChecks = False,
     explain: audit_checks.Explain = None,
-    output: Annotated[
-        str,
-        typer.Option(
-            "--output",
-            "-o",
-            help="table, json, yaml, sarif, junit, markdown or html.",
-            autocompletion=one_of("table", "json", "yaml", "sarif", "junit", "markdown", "html"),
-        ),
-    ] = "table",
-    reports: Annotated[
-        list[Path] | None,
-        typer.Option(
-            "--report",
-            help="Also write the report to this .html, .md, .sarif, .xml or .json file (repeatable).",
-            metavar="FILE",
-        ),
-    ] = None,
-    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Show the evidence, and every fix.")] = False,
+    output: Output = "table",
+    reports: Reports = None,
+    verbose: Verbose = False,
     config: audit_accepted.ConfigFile = None,
     baseline: audit_accepted.BaselineFile = None,
     write_baseline: audit_accepted.WriteBaseline = None,
@@ -85,14 +98,7 @@ def audit(
     dry_run: audit_fix.DryRun = False,
     policies: audit_policies.Policies = False,
     enforce: audit_policies.Enforce = False,
-    fail_on: Annotated[
-        str,
-        typer.Option(
-            help="Exit with 1 from this severity on: error, warning or note; or never.",
-            metavar="SEVERITY",
-            autocompletion=one_of("error", "warning", "note", "never"),
-        ),
-    ] = "error",
+    fail_on: FailOn = "error",
 ) -> None:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
     from quorate.assemble.audit_changed import audit_changed

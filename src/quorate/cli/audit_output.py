@@ -10,7 +10,6 @@ from pathlib import Path
 
 import orjson
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.checks import Check
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.audit.report.check_texts import check_data, check_list, explanation
@@ -25,10 +24,10 @@ SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "juni
 """The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""
 
 
-def check_format(output: str) -> None:
+def check_format(output: str, formats: Sequence[str] = FORMATS) -> None:
     """Raises UsageError if the format does not exist."""
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} (there are {', '.join(FORMATS)})")
+    if output not in formats:
+        raise UsageError(f"no such output format: {output} (there are {', '.join(formats)})")
 
 
 def check_files(reports: Sequence[Path], others: Sequence[Path | str | None]) -> None:
@@ -86,12 +85,6 @@ def print_explanation(check: Check, output: str) -> None:
         print_data(check_data(check), output)
     else:
         print(explanation(check, max(40, min(terminal_width() or 100, 100))))
-
-
-def subject_of(given: AuditInput) -> str:
-    """Return what was read: "k8s/", "namespace prod of https://10.0.0.1"."""
-    within = f"namespace {', '.join(given.namespaces)} of " if given.namespaces else ""
-    return within + ("standard input" if given.source == "-" else given.source)
 
 
 def print_warnings(warnings: Sequence[str]) -> None:

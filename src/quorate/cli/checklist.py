@@ -57,6 +57,7 @@ def checklist(
     """Go through a checklist for stateful workloads: each item is ticked by evidence, or says what is missing."""
     from quorate.assemble.checklists import fill_in
     from quorate.audit.checklist.report import ChecklistReport, checklist_data, checklist_markdown, checklist_text
+    from quorate.audit.report.report import subject_of
     from quorate.cli import audit_output
     from quorate.cli.progress import shown_progress
     from quorate.cli.rehearse_output import print_data
@@ -64,8 +65,7 @@ def checklist(
 
     if name not in NAMES:
         raise UsageError(f"no such checklist: {name} (there are {', '.join(NAMES)})")
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} (there are {', '.join(FORMATS)})")
+    audit_output.check_format(output, FORMATS)
     source = audit_input.Source(
         tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release, namespace,
         dump=tuple(dump or ()), kubeconfig=kubeconfig, context=context, command=f"checklist {name}", prometheus=prometheus,
@@ -76,7 +76,7 @@ def checklist(
         given = _read_incident(source, tell) if name == "incident" else source.read(tell)
         filled = fill_in(name, given, configuration, on_progress=tell)
     audit_output.print_warnings(given.warnings)
-    subject = audit_output.subject_of(given)
+    subject = subject_of(given.source, given.namespaces)
     if not any(item.entries for item in filled.items):
         raise UsageError(f"{subject}: no stateful workload with members was found")
     report = ChecklistReport(filled, subject, audit_output.kubeconfig_options(source))

@@ -7,7 +7,6 @@ import typer
 
 from quorate.cli import audit_input
 from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
 
 EPILOG = """\
 Examples:
@@ -48,12 +47,12 @@ def inventory(
     from quorate.audit.inventory import report as formats
     from quorate.audit.inventory.days import further_days
     from quorate.audit.inventory.entries import inventory_of
+    from quorate.audit.report.report import subject_of
     from quorate.cli import audit_output
     from quorate.cli.progress import shown_progress
     from quorate.cli.rehearse_output import print_data
 
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} (there are {', '.join(FORMATS)})")
+    audit_output.check_format(output, FORMATS)
     source = audit_input.Source(
         tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release, namespace,
         everywhere, tuple(dump or ()), kubeconfig, context, command="inventory",
@@ -63,7 +62,7 @@ def inventory(
         found = inventory_of(given)
     audit_output.print_warnings(given.warnings)
     days = further_days(found.entries, audit_output.kubeconfig_options(source))
-    report = formats.InventoryReport(found, days, audit_output.subject_of(given))
+    report = formats.InventoryReport(found, days, subject_of(given.source, given.namespaces))
     if output in ("json", "yaml"):
         print_data(formats.inventory_data(report), output)
     elif output == "table":

@@ -115,7 +115,7 @@ def _unknown(scope: Scope) -> str:
     return "" if evidence.list(RULES) else "no PrometheusRule was found, and no Prometheus was asked for its rules"
 
 
-def out_of_reach(check: str, scope: Scope) -> Iterator[Undecided]:
+def unread_rules(check: str, scope: Scope) -> Iterator[Undecided]:
     """Yield that the rules are not known, the same for all namespaces; for manifests only if Prometheus was asked."""
     reason, was_asked = loaded_rules(scope).unknown, bool(scope.input.monitoring.rules_error)
     if reason and (scope.is_live or was_asked):

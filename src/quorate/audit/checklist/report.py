@@ -6,14 +6,14 @@ from typing import Any
 
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, ItemState
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
-from quorate.audit.report.terminal import printable
+from quorate.audit.report.data import ref_data
+from quorate.audit.report.terminal import printable, text_columns
 from quorate.kernel.dataclass import dataclass
-from quorate.rehearsal.report.markdown import escaped, fence_for
+from quorate.rehearsal.report.markdown import code_block, escaped
 
 SIGNS: dict[ItemState, str] = {
     "done": "[x]", "not done": "[ ]", "could not tell": "[?]", "needs a person": "[!]", "does not apply": "[-]",
 }  # fmt: skip
-UNLIMITED = 100_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ class ChecklistReport:
 
 def checklist_text(report: ChecklistReport, width: int | None) -> str:
     """Commands are never broken, so that they can be pasted. `width` None: nothing is."""
-    columns = max(40, width or UNLIMITED)
+    columns = text_columns(width)
     lines = wrap(report.title, columns)
     for item in report.checklist.items:
         lines += ["", f"{SIGNS[item.state]} {item.title}: {item.state}"]
@@ -72,7 +72,7 @@ def checklist_markdown(report: ChecklistReport) -> str:
         for entry, commands in report.with_commands(item):
             lines.append(f"  - {escaped(report.statement(item, entry))}")
             if code := "\n".join(commands):
-                lines += [f"    {line}" for line in (f"{fence_for(code)}sh", *code.split("\n"), fence_for(code))]
+                lines += [f"    {line}" for line in code_block(code, "sh")]
     return "\n".join((*lines, "", f"{report.checklist.summary}.", ""))
 
 
@@ -86,8 +86,7 @@ def checklist_data(report: ChecklistReport) -> dict[str, Any]:
 
 
 def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
-    ref = entry.object
     return {
-        "state": entry.state, "object": ref and {"kind": ref.kind, "namespace": ref.namespace, "name": ref.name},
+        "state": entry.state, "object": ref_data(entry.object),
         "text": entry.text, "check": entry.check or None, "commands": report.commands(entry),
     }  # fmt: skip

@@ -47,10 +47,10 @@ def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]
 def _almost_selects(budget: Budget, workload: AuditedWorkload) -> bool:
     labels = workload.pod_labels
     wrong = [r for r in selector(budget.obj["spec"].get("selector")).requirements if not r.matches(labels)]
-    return bool(wrong) and all(_is_slip(r, labels) for r in wrong)
+    return bool(wrong) and all(_is_typo(r, labels) for r in wrong)
 
 
-def _is_slip(requirement: Requirement, labels: Mapping[str, str]) -> bool:
+def _is_typo(requirement: Requirement, labels: Mapping[str, str]) -> bool:
     """Whether the pods have the label with a few other letters, or have its value under another key."""
     if requirement.operator not in ("=", "in"):
         return False

@@ -1,4 +1,4 @@
-"""The manifests as they were written, and the slips in them that can be corrected without a guess."""
+"""The manifests as they were written, and the typos in them that can be corrected without a guess."""
 
 import re
 from collections.abc import Iterator

@@ -26,7 +26,7 @@ def outcome_at(trial: Trial, objects: Sequence[Obj], places: Places, drill: Dril
     world, prepared = trial.simulator.prepared(
         [_gated(o) for o in objects if o["kind"] != "StorageClass"], observed=False
     )
-    world.subscribe(_Gatekeeper(world, _assign_nodes(world, places)).on_change)
+    world.subscribe(_GateRemover(world, _assign_nodes(world, places)).on_change)
     manifests = tuple(Manifest(f"{o['kind']} {o['metadata']['name']}", o) for o in prepared)
     deployed = deploy(world, manifests, is_placed=True)
     index = next(i for i, a in enumerate(deployed.workloads) if any(w.title == trial.workload for w in a.workloads))
@@ -53,7 +53,7 @@ def _assign_nodes(world: World, places: Places) -> dict[str, str]:
     return {pod: names[distinct.index(place) % len(names)] for pod, place in places.items()}
 
 
-class _Gatekeeper:
+class _GateRemover:
     """Ties the first pod of each member to its node. Later ones may go anywhere."""
 
     def __init__(self, world: World, nodes: dict[str, str]) -> None:

@@ -19,7 +19,7 @@ from quorate.rehearsal.ports import RehearsalError
 from quorate.rehearsal.references import DRIVER
 from quorate.rehearsal.workload import RESOURCES, is_rehearsed, namespace_of, title_of
 
-PATIENCE: Duration = 5 * MINUTE
+START_TIMEOUT: Duration = 5 * MINUTE
 """How long a play waits for the next member."""
 HEADLESS = "service.kubernetes.io/headless"
 """The label of the EndpointSlices of a headless Service."""
@@ -53,12 +53,12 @@ class NewCluster:
         self._run()
 
     def _run(self) -> None:
-        patience = PATIENCE + (self.workload["spec"].get("minReadySeconds") or 0) * SECOND
-        ready, deadline = 0, self.world.now + patience
+        timeout = START_TIMEOUT + (self.workload["spec"].get("minReadySeconds") or 0) * SECOND
+        ready, deadline = 0, self.world.now + timeout
         while ready < self.replicas and self.world.now < deadline:
             self.world.run_for(10 * SECOND)
             if self.ready > ready:
-                ready, deadline = self.ready, self.world.now + patience
+                ready, deadline = self.ready, self.world.now + timeout
         self.world.run_for(SECOND)  # for the endpoints
 
     @property

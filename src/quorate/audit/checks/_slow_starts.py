@@ -47,7 +47,7 @@ def period_of(probe: Obj) -> Duration:
     return int(probe.get("periodSeconds") or 10) * SECOND
 
 
-def patience_of(probe: Obj) -> Duration:
+def earliest_kill(probe: Obj) -> Duration:
     """Return the time from the start of a container to the earliest failure that kills it."""
     further_tries = int(probe.get("failureThreshold") or 3) - 1
     return int(probe.get("initialDelaySeconds") or 0) * SECOND + further_tries * period_of(probe)
@@ -72,7 +72,7 @@ def slow_start(workload: AuditedWorkload, container: Obj) -> SlowStart | None:
         return None
     seen = next(_kills(workload, container, field), None)
     takes, source = _declared_start(workload)
-    if seen is not None or takes <= patience_of(container[field]):
+    if seen is not None or takes <= earliest_kill(container[field]):
         return seen
     if re.search(ONLY_THE_PROCESS, " ".join((container[field].get("exec") or {}).get("command") or ())):
         return None
@@ -110,7 +110,7 @@ def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[Sl
     probe, kind = container[field], field.removesuffix("Probe")
     if not any(_has_survived(pod, container, field) for pod in workload.pods):
         return
-    least, latest = patience_of(probe), patience_of(probe) + 2 * period_of(probe)
+    least, latest = earliest_kill(probe), earliest_kill(probe) + 2 * period_of(probe)
     for pod in (p for p in workload.pods if _has_same_probe(p, container, field)):
         statuses = (pod.get("status") or {}).get("containerStatuses") or ()
         last = next(

@@ -4,7 +4,7 @@ is then noticed by the users."""
 from collections.abc import Iterator, Sequence
 
 from quorate.audit.alerts.replay import DRILL, AlertReplay, replay_command
-from quorate.audit.alerts.rules import RULES, AlertRule, covering_alerts, loaded_rules, out_of_reach
+from quorate.audit.alerts.rules import RULES, AlertRule, covering_alerts, loaded_rules, unread_rules
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
@@ -27,7 +27,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
     monitoring = scope.input.monitoring
     for workload in scope.applications:
         if loaded_rules(scope).unknown:
-            yield from out_of_reach(ID, scope)
+            yield from unread_rules(ID, scope)
         elif not (alerts := covering_alerts(workload)):
             yield _uncovered(workload)
         elif monitoring.configuration is not None:

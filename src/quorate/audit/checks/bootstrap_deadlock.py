@@ -20,7 +20,7 @@ from quorate.audit.checks._member_names import (
     running_sets,
     set_command,
 )
-from quorate.audit.checks._new_cluster import PATIENCE, NewCluster
+from quorate.audit.checks._new_cluster import START_TIMEOUT, NewCluster
 from quorate.audit.finding import AuditProof, Finding, Fix, Play
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
@@ -119,7 +119,7 @@ def _first_start(quorum: int, trial: Trial) -> AuditProof:
     if before.ready == before.replicas:
         return AuditProof("refuted", "all members become ready", "first-start", "pass", "pass")
     NewCluster(trial, trial.fixed, behaviour).require_ready()
-    text = f"{before.ready} of {before.replicas} are ready {short_duration(PATIENCE)} after the first start"
+    text = f"{before.ready} of {before.replicas} are ready {short_duration(START_TIMEOUT)} after the first start"
     return AuditProof("played", text, "first-start", "never ends", "pass", fix_helps=True)
 
 

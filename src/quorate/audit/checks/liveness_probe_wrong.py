@@ -11,9 +11,9 @@ from quorate.audit.checks._slow_starts import (
     KILLING_PROBES,
     READY_AFTER,
     SlowStart,
+    earliest_kill,
     first_killing_probe,
     handler_of,
-    patience_of,
     period_of,
     slow_start,
 )
@@ -64,7 +64,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
 def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart) -> Finding:
     field = first_killing_probe(container)
     probe, kind = container[field], field.removesuffix("Probe")
-    patience = duration_text(patience_of(probe))
+    patience = duration_text(earliest_kill(probe))
     allowed = max(startup.PERIOD * startup.FAILURES * SECOND, 3 * start.takes)
     timeout = {k: v for k, v in probe.items() if k == "timeoutSeconds"}
     new = probe if field == "startupProbe" else {**handler_of(probe), **timeout, "periodSeconds": startup.PERIOD}
@@ -152,7 +152,7 @@ def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
     return Finding(
         ID, workload.ref, container_field(container, "livenessProbe"), f"its liveness probe passes {passes}",
         (f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",),
-        partial(_play_failing_group, only_leader, patience_of(probe) + period_of(probe) + MINUTE),
+        partial(_play_failing_group, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
         Fix(
             "remove the liveness probe, or let it ask only the member's own process",
             (patched_container(workload.obj, container["name"], {"livenessProbe": None}),),

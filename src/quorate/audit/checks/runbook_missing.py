@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from quorate.audit.alerts.rules import covering_alerts, out_of_reach
+from quorate.audit.alerts.rules import covering_alerts, unread_rules
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
@@ -22,7 +22,7 @@ NEEDS = (SETS,)
 def detect(scope: Scope) -> Iterator[Finding | Undecided]:
     bare: dict[ObjectRef, set[str]] = {}
     for workload in scope.applications:
-        yield from out_of_reach(ID, scope)
+        yield from unread_rules(ID, scope)
         for alert in (a for a in covering_alerts(workload) if not a.runbook):
             bare.setdefault(alert.source, set()).add(alert.name)
     for source, names in bare.items():

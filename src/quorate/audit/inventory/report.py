@@ -7,20 +7,19 @@ from typing import Any
 from quorate.audit.backups.status import BackupStatus
 from quorate.audit.inventory.days import PlanDay
 from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInventory
-from quorate.audit.report.report import counted
-from quorate.audit.report.terminal import printable
+from quorate.audit.report.terminal import printable, text_columns
+from quorate.diagnosis.case import plural
 from quorate.kernel.clock import SECOND
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.ages import human_duration
 from quorate.objects.times import time_text
-from quorate.rehearsal.report.markdown import escaped, fence_for, table_row
+from quorate.rehearsal.report.markdown import code_block, escaped, table_row
 from quorate.rehearsal.report.page.document import copyable, document, table
 from quorate.rehearsal.report.page.markup import tag
 
 HEADINGS = ("Namespace", "Workload", "Software", "Members", "Class", "Size", "Reclaim", "Budget", "Spread", "Backup")
 UNKNOWN = "unknown"
 FIRST_DAY = "Day 1: Take the inventory; review classes and reclaim policies"
-UNLIMITED = 100_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +30,7 @@ class InventoryReport:
 
     @property
     def title(self) -> str:
-        return f"Inventory of {self.subject}: {counted(len(self.inventory.entries), 'stateful workload')}"
+        return f"Inventory of {self.subject}: {plural(len(self.inventory.entries), 'stateful workload')}"
 
     @property
     def rows(self) -> list[list[str]]:
@@ -79,7 +78,7 @@ def _backup_cell(status: BackupStatus | None) -> str:
 
 def inventory_text(report: InventoryReport, width: int | None) -> str:
     """Rows and commands are never broken. The namespace has a column only if there are several."""
-    columns = max(40, width or UNLIMITED)
+    columns = text_columns(width)
     first = 0 if len({row[0] for row in report.rows}) > 1 else 1
     rows = [row[first:] for row in ([h.upper() for h in HEADINGS], *report.rows)] if report.rows else []
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
@@ -107,12 +106,8 @@ def inventory_markdown(report: InventoryReport) -> str:
         lines += [*(table_row(map(escaped, row)) for row in report.rows), ""]
     lines += [line for note in report.notes for line in (escaped(note), "")]
     for day in report.days:
-        code = "\n".join(day.commands)
-        lines += [
-            f"### {escaped(_heading(day))}",
-            "",
-            *((f"{fence_for(code)}sh", code, fence_for(code), "") if code else ()),
-        ]
+        lines += [f"### {escaped(_heading(day))}", ""]
+        lines += [*code_block("\n".join(day.commands), "sh"), ""] if day.commands else []
     return "\n".join(lines)
 
 

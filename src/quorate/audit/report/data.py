@@ -30,7 +30,7 @@ def report_data(report: Report) -> Data:
         "inBaseline": [_finding(f, report) for f in result.baselined],
         "goneFromBaseline": list(result.gone),
         "checks": {id: result.status(id) for id in sorted((*result.checks, *result.skipped))},
-        "workloads": [_ref(w) for w in result.workloads],
+        "workloads": [ref_data(w) for w in result.workloads],
         "warnings": list(result.warnings),
     }  # fmt: skip
 
@@ -41,15 +41,16 @@ def _ignored(ignored: Ignored, report: Report) -> Data:
     return {"reason": ignored.reason, "by": str(ignored.by), **found}
 
 
-def _ref(ref: ObjectRef | None) -> Data | None:
+def ref_data(ref: ObjectRef | None) -> Data | None:
     return None if ref is None else {"kind": ref.kind, "namespace": ref.namespace, "name": ref.name}
 
 
 def _finding(finding: Finding, report: Report) -> Data:
     proof, fix = finding.proven, finding.fix
     return {
-        "key": finding.key, "check": finding.check, "severity": finding.severity, "object": _ref(finding.object),
-        "workload": _ref(finding.workload), "field": finding.field, "place": shown_place(finding.place), "message": finding.message,
+        "key": finding.key, "check": finding.check, "severity": finding.severity, "object": ref_data(finding.object),
+        "workload": ref_data(finding.workload), "field": finding.field, "place": shown_place(finding.place),
+        "message": finding.message,
         "evidence": list(finding.evidence),
         "proof": {
             "kind": proof.kind, "text": proof.text, "drill": proof.drill, "before": proof.before, "after": proof.after,
@@ -67,7 +68,7 @@ def _finding(finding: Finding, report: Report) -> Data:
 
 def _change(change: Change) -> Data:
     return {
-        "object": _ref(ObjectRef.of(change.new)),
+        "object": ref_data(ObjectRef.of(change.new)),
         "new": change.old is None,
         "place": shown_place(change.place),
         "patch": changed_fields(change),
@@ -76,6 +77,6 @@ def _change(change: Change) -> Data:
 
 def _undecided(undecided: Undecided) -> Data:
     return {
-        "check": undecided.check, "namespace": undecided.namespace, "object": _ref(undecided.object),
+        "check": undecided.check, "namespace": undecided.namespace, "object": ref_data(undecided.object),
         "reason": undecided.reason, "advice": undecided.advice,
     }  # fmt: skip

@@ -8,7 +8,6 @@ from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import (
     Report,
     accepted,
-    counted,
     evidence,
     gaps,
     object_name,
@@ -17,7 +16,8 @@ from quorate.audit.report.report import (
     summary_line,
 )
 from quorate.audit.report.rows import fixes_to_show, more_fixes, rows_of
-from quorate.rehearsal.report.markdown import escaped, fence_for, folded, table_row
+from quorate.diagnosis.case import plural
+from quorate.rehearsal.report.markdown import code_block, escaped, folded, table_row
 
 SIGNS = {"error": "❌", "warning": "⚠️", "note": "💡", "could not tell": "❓", "passed": "✅", "nothing to audit": "➖"}
 
@@ -61,7 +61,7 @@ def _lines(report: Report) -> Iterator[str]:
     if report.show_ignored and (rows := accepted(result)):
         yield from folded("Not counted", (f"- {escaped(f'{check}, {where}: {why}')}" for check, where, why in rows))
     if result.warnings:
-        title = f"{counted(len(result.warnings), 'remark')} on the input"
+        title = f"{plural(len(result.warnings), 'remark')} on the input"
         yield from folded(title, (f"- {escaped(warning)}" for warning in result.warnings))
     if skipped := skipped_line(result):
         yield from ("", escaped(skipped))
@@ -73,7 +73,6 @@ def _fix(finding: Finding, more: int, report: Report) -> Iterator[str]:
         if step.text:
             yield from ("", escaped(step.text))
         if step.code:
-            fence = fence_for(step.code)
-            yield from ("", fence + step.language, step.code, fence)
+            yield from ("", *code_block(step.code, step.language))
     if more:
         yield from ("", escaped(more_fixes(finding, more)))

@@ -10,7 +10,6 @@ from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import (
     Report,
     accepted,
-    counted,
     evidence,
     gaps,
     object_name,
@@ -18,6 +17,7 @@ from quorate.audit.report.report import (
     summary_line,
 )
 from quorate.audit.report.rows import MAX_FIXES
+from quorate.diagnosis.case import plural
 from quorate.rehearsal.report.page.document import badge, copyable, document, table
 from quorate.rehearsal.report.page.markup import Markup, join, tag
 
@@ -56,7 +56,7 @@ def _parts(report: Report) -> Iterator[Markup]:
     numbered = list(enumerate(result.findings, 1))
     if result.warnings:
         yield tag(
-            "details", tag("summary", f"{counted(len(result.warnings), 'remark')} on the input"), _list(result.warnings)
+            "details", tag("summary", f"{plural(len(result.warnings), 'remark')} on the input"), _list(result.warnings)
         )
     if numbered:
         rows = (

@@ -11,6 +11,7 @@ from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
+from quorate.diagnosis.case import plural
 from quorate.kernel.dataclass import dataclass
 from quorate.rehearsal.unavailability import join_words
 
@@ -42,9 +43,8 @@ class Report:
     @property
     def subject(self) -> str:
         """What was audited: "k8s/", "namespace prod of https://10.0.0.1 (context eu)"."""
-        within = f"namespace {', '.join(self.namespaces)} of " if self.namespaces else ""
         context = f" (context {self.kubeconfig.context})" if self.kubeconfig.context else ""
-        return within + ("standard input" if self.result.source == "-" else self.result.source) + context
+        return subject_of(self.result.source, self.namespaces) + context
 
     @property
     def verdict(self) -> str:
@@ -66,8 +66,10 @@ class Gap:
     advice: str = ""
 
 
-def counted(number: int, noun: str) -> str:
-    return f"{number} {noun}{'' if number == 1 else 's'}"
+def subject_of(source: str, namespaces: tuple[str, ...] | None) -> str:
+    """Return what was read: "k8s/", "namespace prod of https://10.0.0.1"."""
+    within = f"namespace {', '.join(namespaces)} of " if namespaces else ""
+    return within + ("standard input" if source == "-" else source)
 
 
 def object_name(ref: ObjectRef) -> str:
@@ -102,7 +104,7 @@ def gaps(report: Report) -> list[Gap]:
         if group[0].advice == DUMP_COMMAND and others:
             reason = f"{', '.join(r.partition(':')[0].partition('.')[0] for r in (first, *others))}: {NOT_IN_DUMP}"
         checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
-        which = ", ".join(checks) if report.verbose or len(checks) <= MAX_CHECKS else counted(len(checks), "check")
+        which = ", ".join(checks) if report.verbose or len(checks) <= MAX_CHECKS else plural(len(checks), "check")
         found.append(Gap(reason, f"{which}, for {join_words(places)}", for_cluster(_advice(group), report.kubeconfig)))
     return found
 
@@ -150,7 +152,7 @@ def accepted(result: AuditResult) -> list[tuple[str, str, str]]:
 def skipped_line(result: AuditResult) -> str:
     """Say which checks do not apply to this input; "" if all do."""
     reasons = Counter(result.skipped.values())
-    parts = (f"{counted(n, 'check')} ({'it' if n == 1 else 'each'} {reason})" for reason, n in reasons.items())
+    parts = (f"{plural(n, 'check')} ({'it' if n == 1 else 'each'} {reason})" for reason, n in reasons.items())
     return f"Skipped: {', '.join(parts)}; see quorate audit --list." if reasons and result.workloads else ""
 
 
@@ -158,15 +160,15 @@ def summary_line(report: Report) -> str:
     """Return the last line: the counts."""
     result = report.result
     severities = Counter(f.severity for f in result.findings)
-    parts = [", ".join(counted(severities[s], s) for s in SEVERITIES if severities[s])]
+    parts = [", ".join(plural(severities[s], s) for s in SEVERITIES if severities[s])]
     if report.verdict == "nothing to audit":
         parts = [f"No stateful workload ({STATEFUL}): nothing to audit"]
     elif not result.findings:
         parts = ["No new findings" if result.baselined else "No findings"]
     if result.workloads:
-        parts[0] += f" in {counted(len(result.workloads), 'stateful workload')}"
+        parts[0] += f" in {plural(len(result.workloads), 'stateful workload')}"
     if result.undecided:
-        parts.append(f"{counted(len({u.check for u in result.undecided}), 'check')} could not tell")
+        parts.append(f"{plural(len({u.check for u in result.undecided}), 'check')} could not tell")
     counts = (
         (result.unread, "could not be read"), (result.ignored, "ignored"), (result.baselined, "in the baseline"),
         (result.gone, "of the baseline no longer found"),

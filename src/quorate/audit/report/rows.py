@@ -5,7 +5,8 @@ from collections import Counter
 from collections.abc import Sequence
 
 from quorate.audit.finding import Finding
-from quorate.audit.report.report import Report, counted
+from quorate.audit.report.report import Report
+from quorate.diagnosis.case import plural
 from quorate.kernel.dataclass import dataclass
 
 MAX_FIXES = 12
@@ -67,4 +68,4 @@ def fixes_to_show(report: Report, rows: Sequence[Row]) -> list[tuple[int, Findin
 
 
 def more_fixes(finding: Finding, more: int) -> str:
-    return f"{counted(more, 'more finding')} of this check; for their fixes add: --check {finding.check} -v"
+    return f"{plural(more, 'more finding')} of this check; for their fixes add: --check {finding.check} -v"

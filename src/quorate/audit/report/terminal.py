@@ -12,7 +12,6 @@ from quorate.audit.report.places import file_of, shown_place
 from quorate.audit.report.report import (
     Report,
     accepted,
-    counted,
     evidence,
     gaps,
     object_name,
@@ -21,9 +20,11 @@ from quorate.audit.report.report import (
     summary_line,
 )
 from quorate.audit.report.rows import Row, fixes_to_show, more_fixes, rows_of
+from quorate.diagnosis.case import plural
 from quorate.rehearsal.report.terminal import GAP, wrap
 
 COLOURS = {"error": "bold red", "warning": "yellow", "note": "cyan", "could not tell": "yellow", "passed": "green"}
+UNLIMITED = 100_000
 CONTROLS = re.compile("[\x00-\x09\x0b-\x1f\x7f-\x9f]")
 """Text from manifests must not steer the terminal."""
 MIN_TEXT_WIDTH = 70
@@ -31,12 +32,11 @@ MIN_TEXT_WIDTH = 70
 MAX_COLUMN = 44
 """A longer name moves the rest of its own line, not of all."""
 MAX_GAPS = 15
-UNLIMITED = 100_000
 
 
 def terminal_text(report: Report, width: int | None) -> Text:
     """`width` None: no line is broken, as for grep and the logs of CI servers."""
-    columns = max(40, width or UNLIMITED)
+    columns = text_columns(width)
     rows = rows_of(report)
     last = (*_wrapped(skipped_line(report.result), columns, style="dim"),
             *_wrapped(summary_line(report), columns, style=COLOURS.get(report.verdict, "")))  # fmt: skip
@@ -46,6 +46,11 @@ def terminal_text(report: Report, width: int | None) -> Text:
         _gaps(report, columns), _accepted(report, columns), last,
     )  # fmt: skip
     return Text("\n\n").join(Text("\n").join(lines) for lines in map(list, sections) if lines)
+
+
+def text_columns(width: int | None) -> int:
+    """Return where plain text is wrapped. `width` None: nowhere."""
+    return max(40, width or UNLIMITED)
 
 
 def printable(text: str) -> str:
@@ -140,7 +145,7 @@ def _gaps(report: Report, width: int) -> Iterator[Text]:
         is_command = gap.advice.startswith(("kubectl ", "quorate ", "helm ", "velero ", "mkdir "))
         yield from _code(gap.advice, "    ") if is_command else _wrapped(gap.advice, width, "  ")
     if len(found) > len(shown):
-        yield Text(f"and {counted(len(found) - len(shown), 'more reason')}: add -v", style="dim")
+        yield Text(f"and {plural(len(found) - len(shown), 'more reason')}: add -v", style="dim")
 
 
 def _accepted(report: Report, width: int) -> Iterator[Text]:

@@ -110,15 +110,15 @@ def _fix(number: int, fix: Obj) -> Iterator[str]:
 
 def _yaml(title: str, data: Obj) -> Iterator[str]:
     text = go_yaml.dump(data, short=True).rstrip()
-    fence = fence_for(text)
-    yield from ("", f"   <details><summary>{escaped(title)}</summary>", "", f"   {fence}yaml")
-    yield from (f"   {line}" for line in text.splitlines())
-    yield from (f"   {fence}", "", "   </details>")
+    yield from ("", f"   <details><summary>{escaped(title)}</summary>", "")
+    yield from (f"   {line}" for line in code_block(text, "yaml"))
+    yield from ("", "   </details>")
 
 
-def fence_for(code: str) -> str:
-    """Return a fence that no line of the code can close."""
-    return "`" * max(3, *(len(run) + 1 for run in re.findall("`+", code) or [""]))
+def code_block(code: str, language: str) -> list[str]:
+    """Return the lines of the code within a fence that none of them can close."""
+    fence = "`" * max(3, *(len(run) + 1 for run in re.findall("`+", code) or [""]))
+    return [fence + language, *re.split(r"\r\n?|\n", code), fence]
 
 
 def escaped(text: str) -> str:
