@@ -2,12 +2,14 @@
 
 from collections.abc import Iterable
 from pathlib import Path
+from typing import Any
 
 from quorate.assemble.auditing import input_of_documents, input_of_dump, run_audit
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.checks import check_named
 from quorate.audit.playing import MALFORMED
 from quorate.audit.result import AuditResult
+from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence, collect
 from quorate.edge.manifests import Manifest, read_manifests
@@ -44,6 +46,12 @@ def manifests(objects: Iterable[Obj], version: str = "") -> AuditInput:
 def cluster(objects: Iterable[Obj], now: Instant = EPOCH, version: str = "") -> AuditInput:
     """A cluster of which everything was read."""
     return AuditInput("cluster", "test", Evidence(collect(objects), now), version=version)
+
+
+def detected(check: str, given: AuditInput | Iterable[Obj]) -> list[Any]:
+    """Return what a check finds or cannot tell, without playing it. Objects are taken for manifests."""
+    scopes = scopes_of(given if isinstance(given, AuditInput) else manifests(given))
+    return [found for scope in scopes for found in check_named(check).detect(scope)]
 
 
 def audited(given: AuditInput, *checks: str) -> AuditResult:

@@ -3,9 +3,6 @@
 import json
 from typing import Any
 
-from quorate.audit.audit_input import AuditInput
-from quorate.audit.checks import check_named
-from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import DAY, EPOCH, Duration
 from quorate.objects.times import time_text
@@ -96,11 +93,6 @@ def routes(*children: Obj, default: str = "null") -> Obj:
     """The configuration of an Alertmanager with the receivers "null" and "pager"."""
     receivers = [{"name": "null"}, {"name": "pager", "webhook_configs": [{"url": "http://pager"}]}]
     return {"route": {"receiver": default, "routes": list(children)}, "receivers": receivers}
-
-
-def detected(check: str, given: AuditInput) -> list[Any]:
-    """What a check finds or cannot tell in namespace shop, without playing it."""
-    return list(check_named(check).detect(Scope(given, "shop")))
 
 
 def drilled(verdict: str, age: int) -> Obj:

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 import pytest
-from tests.audit.auditing import audited, cluster, manifests
-from tests.audit.backup_objects import alert, database, detected, prometheus_rule, routes
+from tests.audit.auditing import audited, cluster, detected, manifests
+from tests.audit.backup_objects import alert, database, prometheus_rule, routes
 from tests.programs import program
 
 from quorate.audit.monitoring import Monitoring, delivery

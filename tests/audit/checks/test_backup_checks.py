@@ -4,12 +4,11 @@ from copy import deepcopy
 from dataclasses import replace
 
 import pytest
-from tests.audit.auditing import audited, cluster, manifests
+from tests.audit.auditing import audited, cluster, detected, manifests
 from tests.audit.backup_objects import (
     NOW,
     cron_job,
     database,
-    detected,
     drilled,
     obj,
     snapshot_class,

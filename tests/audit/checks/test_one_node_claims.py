@@ -4,12 +4,10 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from tests.audit.auditing import audited, cluster, example, input_of_file, manifests
+from tests.audit.auditing import audited, cluster, detected, example, input_of_file, manifests
 
 from quorate.audit.audit_input import AuditInput
-from quorate.audit.checks import check_named
 from quorate.audit.finding import Finding, Undecided
-from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence
 
@@ -17,11 +15,6 @@ SHARED, DEPLOYMENT = "shared-claim", "set-as-deployment"
 HOSTNAME, REQUIRED = "kubernetes.io/hostname", "requiredDuringSchedulingIgnoredDuringExecution"
 ONE_NODE = {"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": ["a"]}]}
 STORIES = Path(__file__).parents[3] / "examples" / "stories"
-
-
-def detected(check: str, objects: list[Obj] | AuditInput) -> list[Finding | Undecided]:
-    given = objects if isinstance(objects, AuditInput) else manifests(objects)
-    return list(check_named(check).detect(Scope(given, "default")))
 
 
 def live(*objects: Obj) -> AuditInput:

@@ -4,12 +4,10 @@ import copy
 from typing import Any
 
 import pytest
-from tests.audit.auditing import audited, cluster, example, manifests
+from tests.audit.auditing import audited, cluster, detected, example, manifests
 
 from quorate.audit.audit_input import AuditInput
-from quorate.audit.checks import check_named
 from quorate.audit.finding import Finding, Undecided
-from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence, collect
 from quorate.kernel.clock import EPOCH, HOUR, SECOND
@@ -30,10 +28,6 @@ def variant(check: str, container: Obj | None = None, pod: Obj | None = None, no
         template["metadata"]["annotations"] = {f"sim.quorate.dev/{k}": v for k, v in notes.items()}
     obj["spec"] |= spec
     return obj
-
-
-def detected(check: str, given: AuditInput) -> list[Any]:
-    return list(check_named(check).detect(Scope(given, "default")))
 
 
 def played(check: str, obj: Obj) -> Finding:

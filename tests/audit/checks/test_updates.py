@@ -5,11 +5,9 @@ from typing import Any
 
 import pytest
 from scenarios.cluster import ScenarioCluster
-from tests.audit.auditing import audited, cluster, example, example_file, manifests
+from tests.audit.auditing import audited, cluster, detected, example, example_file, manifests
 
 from quorate.audit.audit_input import AuditInput
-from quorate.audit.checks import check_named
-from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence, collect
 from quorate.kernel.clock import HOUR, MINUTE
@@ -36,10 +34,6 @@ RECORD = {
 def dumped(check: str) -> list[Obj]:
     """Return the set and its three pods, of which the last is updated."""
     return list(go_yaml.load(example_file(check, "found").read_text())["items"][:4])
-
-
-def detected(check: str, given: AuditInput) -> list[Any]:
-    return list(check_named(check).detect(scopes_of(given)[0]))
 
 
 def make_unready(pod: Obj) -> None:

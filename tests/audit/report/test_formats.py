@@ -77,7 +77,7 @@ def test_reasons_that_differ_in_numbers_are_shown_once() -> None:
 def test_input_without_stateful_workloads_is_no_pass() -> None:
     report = Report(result(workloads=()))
     assert "No stateful workload" in terminal_text(report, 80).plain and "✅" not in markdown(report)
-    assert all(case.find("skipped") is not None for case in fromstring(junit(report)).iter("testcase"))
+    assert {case.find("skipped") is not None for case in fromstring(junit(report)).iter("testcase")} == {True}
 
 
 @pytest.mark.parametrize(("fail_on", "failures", "errors"), [("error", 1, 2), ("warning", 2, 2), (None, 0, 0)])
