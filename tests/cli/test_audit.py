@@ -153,3 +153,28 @@ def test_a_report_replaces_no_manifest(audit: Audit) -> None:
 def test_what_would_pass_whatever_it_holds(audit: Audit) -> None:
     assert "no check is left" in audit(f"k8s --skip {CHECK} --check volume-full")[2]
     assert "no name of a namespace" in audit("k8s -n Prod")[2]
+
+
+@pytest.mark.parametrize("output", ["table", "json", "yaml", "sarif", "junit", "markdown", "html"])
+def test_a_file_name_that_is_not_utf8(audit: Audit, output: str) -> None:
+    try:
+        Path("k8s/db.yaml").rename("k8s/d\udcff.yaml")
+    except OSError:
+        pytest.skip("this file system takes only UTF-8")
+    code, out, _ = audit(f"k8s -o {output}")
+    assert code == 1 and ("k8s/d%FF.yaml" if output == "sarif" else "k8s/d\ufffd.yaml") in out
+
+
+def test_a_name_starts_no_line(audit: Audit) -> None:
+    written = stateful_set()
+    write("k8s/db.yaml", written | {"metadata": written["metadata"] | {"name": "db\n::error::x"}})
+    _, out, _ = audit("k8s --check schema")
+    assert "::error::x" in out and "\n::error" not in out
+
+
+def test_what_a_folder_holds_beside_manifests_is_named(audit: Audit) -> None:
+    write("k8s/a-values.yaml", "replicas: 3")
+    write("k8s/budget.YAML", budget())
+    write("k8s/t.yaml", {"apiVersion": "template.openshift.io/v1", "kind": "Template", "metadata": {"name": "t"}})
+    code, _, err = audit("k8s")
+    assert code == 1 and "k8s/budget.YAML: skipped" in err and "k8s/t.yaml:1: the objects in this OpenShift" in err

@@ -26,6 +26,11 @@ def input_of_documents(
     """Return the input for what `quorate.edge.manifests.read_manifests` has read."""
     manifests = [Manifest(d.source, d.obj) for d in documents if not d.skipped]
     warnings = [warning for d in documents for warning in d.warnings]
+    warnings += [
+        f"{d.source}: the objects in this OpenShift Template are not read; pipe them in: oc process --local -f FILE"
+        for d in documents
+        if d.obj.get("kind") == "Template" and d.obj["apiVersion"] in ("v1", "template.openshift.io/v1")
+    ]
     given = input_of_manifests(manifests, source, namespace=namespace, version=version, warnings=warnings)
     return replace(given, helm_output=frozenset(d.source for d in documents if d.template and d.chart is None))
 

@@ -1,5 +1,6 @@
 """The options --fix and --dry-run of `quorate audit`."""
 
+import io
 import shutil
 import sys
 from collections.abc import Callable, Sequence
@@ -58,6 +59,8 @@ def print_fixes(combination: "Combination", dry_run: bool, output: str) -> None:
 
     words = summary(combination, is_written=not dry_run, width=min(shutil.get_terminal_size().columns, 120))
     stream = sys.stdout if output == "table" else sys.stderr
+    if isinstance(stream, io.TextIOWrapper):  # patch needs the bytes of a file's name, also if they are not UTF-8
+        stream.reconfigure(errors="surrogateescape")
     for text in filter(None, (diff(combination).removesuffix("\n"), words)):
         lines = (printable(line.removesuffix("\r")) if stream.isatty() else line for line in text.split("\n"))
         print("", *lines, sep="\n", file=stream)

@@ -17,7 +17,7 @@ from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.report.report import Report
 from quorate.cli.audit_input import Source
 from quorate.cli.errors import UsageError
-from quorate.cli.rehearse_output import print_data
+from quorate.cli.rehearse_output import as_unicode, print_data
 
 FORMATS = ("table", "json", "yaml", "sarif", "junit", "markdown", "html")
 SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
@@ -128,8 +128,8 @@ def formatted(report: Report, output: str) -> str:
         value = (
             data.report_data(report) if output == "json" else sarif.sarif(report, Path.cwd(), folders_up_to_root()[-1])
         )
-        return orjson.dumps(value, option=orjson.OPT_INDENT_2).decode() + "\n"
+        return orjson.dumps(as_unicode(value), option=orjson.OPT_INDENT_2).decode() + "\n"
     if output == "yaml":
-        return go_yaml.dump(data.report_data(report))
+        return go_yaml.dump(as_unicode(data.report_data(report)))
     text = {"junit": junit.junit, "markdown": markdown.markdown, "html": page.html}[output](report)
     return re.sub(r"[^\t\n]+", lambda part: printable(part[0]), text)

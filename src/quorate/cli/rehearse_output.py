@@ -1,6 +1,7 @@
 """The output of quorate rehearse: report, drills and progress."""
 
 import os
+import re
 import sys
 from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
@@ -93,7 +94,17 @@ def _escaped(text: str) -> str:
     return escape(text)
 
 
+def as_unicode(data: Any) -> Any:
+    """Return the data with U+FFFD for the bytes of file names that are not UTF-8, which JSON and YAML cannot hold."""
+    if isinstance(data, dict):
+        return {as_unicode(key): as_unicode(value) for key, value in data.items()}
+    if isinstance(data, list | tuple):
+        return [as_unicode(item) for item in data]
+    return re.sub(r"[\ud800-\udfff]", "\ufffd", data) if isinstance(data, str) and not data.isascii() else data
+
+
 def print_data(data: Any, output: str) -> None:
+    data = as_unicode(data)
     if output == "json":
         print(orjson.dumps(data, option=orjson.OPT_INDENT_2).decode())
         return

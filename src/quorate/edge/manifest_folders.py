@@ -25,11 +25,15 @@ class ChoiceError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class FolderContents:
-    """What is to be read: files with manifests, and the folders of kustomizations and charts that are to be built."""
+    """What is to be read: files with manifests, and the folders of kustomizations and charts that are to be built.
+
+    unread   files whose suffix is not in lower case, such as db.YAML: kubectl passes over them, too
+    """
 
     files: tuple[Path, ...]
     kustomizations: tuple[Path, ...] = ()
     charts: tuple[Path, ...] = ()
+    unread: tuple[Path, ...] = ()
 
 
 def is_kustomization(folder: Path) -> bool:
@@ -48,15 +52,16 @@ def contents_of(folder: Path) -> FolderContents:
     paths = [p for p in paths if not _is_below(p, charts)]
     kustomizations = {p.parent: references_of(p) for p in paths if p.name in KUSTOMIZATIONS}
     referenced = {path.resolve() for references in kustomizations.values() for path in references}
-    files = tuple(
+    plain = [
         p for p in paths
-        if p.suffix in SUFFIXES and p.resolve() not in referenced and not _is_below(p, list(kustomizations))
-    )  # fmt: skip
+        if p.suffix.lower() in SUFFIXES and p.resolve() not in referenced and not _is_below(p, list(kustomizations))
+    ]  # fmt: skip
+    files = tuple(p for p in plain if p.suffix in SUFFIXES)
     overlays = [k for k in kustomizations if k.resolve() not in referenced]
     if _share_a_base(overlays, kustomizations):
         raise ChoiceError(folder, "several overlays of one base", (f"-k {quote(str(k))}" for k in overlays))
     _check_charts(folder, charts, [*overlays, *(f for f in files if charts and _has_stateful_set(f))])
-    return FolderContents(files, tuple(overlays), tuple(charts))
+    return FolderContents(files, tuple(overlays), tuple(charts), tuple(p for p in plain if p.suffix not in SUFFIXES))
 
 
 def _check_charts(folder: Path, charts: Sequence[Path], others: Sequence[Path]) -> None:

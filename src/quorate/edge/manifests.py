@@ -112,7 +112,8 @@ def _read_folder(path: str) -> list[Manifest]:
         out += _rendered(Chart(str(chart)))
     if not (out or contents.files or contents.kustomizations or contents.charts):
         raise ManifestError(f"{path}: no {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]} file in this folder")
-    return out
+    why = "skipped, as by kubectl: its suffix is not in lower case"
+    return [*(Manifest(str(file), {}, f"{file}: {why}") for file in contents.unread), *out]
 
 
 def _built(folder: str) -> list[Manifest]:

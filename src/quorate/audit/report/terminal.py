@@ -25,8 +25,8 @@ from quorate.rehearsal.report.terminal import GAP, wrap
 
 COLOURS = {"error": "bold red", "warning": "yellow", "note": "cyan", "could not tell": "yellow", "passed": "green"}
 UNLIMITED = 100_000
-CONTROLS = re.compile("[\x00-\x09\x0b-\x1f\x7f-\x9f]")
-"""Text from manifests must not steer the terminal."""
+CONTROLS = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
+"""Text from manifests must neither steer the terminal nor start a line. Surrogates are bytes of a file name that is not UTF-8."""
 MIN_TEXT_WIDTH = 70
 """If fewer columns remain beside the names, what is wrong is printed below them."""
 MAX_COLUMN = 44

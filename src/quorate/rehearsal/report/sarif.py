@@ -67,5 +67,5 @@ def location(source: str, folder: PurePath) -> Obj:
     path = PurePath(file)
     if path.is_absolute() and path.is_relative_to(folder):
         path = path.relative_to(folder)
-    address = path.as_uri() if path.is_absolute() else quote(path.as_posix())
+    address = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")
     return {"artifactLocation": {"uri": address}, "region": {"startLine": max(1, int(line))}}
