@@ -60,6 +60,13 @@ def test_the_formats() -> None:
     assert inventory_text(report(manifests([])), None) == "Inventory of <test>: 0 stateful workloads\n"
 
 
+def test_columns_that_do_not_fit_go_below() -> None:
+    made = report(manifests([database()]))
+    rows = [line for line in inventory_text(made, 60).split("\n") if line.startswith(("WORKLOAD", "statefulset/"))]
+    assert len(rows) == 4 and max(map(len, rows)) <= 60 and rows[2].endswith("BACKUP")
+    assert inventory_text(made, None).count("WORKLOAD") == 1
+
+
 def test_the_command(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="0"):
         main(["inventory", str(Path(__file__).parents[2] / "examples" / "etcd.yaml"), "-o", "json"])

@@ -62,6 +62,7 @@ def test_exit_codes_and_reports(audit: Audit) -> None:
         ("k8s --report k8s/db.yaml", "must end in"), ("k8s --config none.yaml", "No such file"),
         ("k8s --baseline none.json", "--write-baseline none.json"), ("k8s --write-baseline k8s/db.yaml", "not overwritten"),
         ("k8s --write-baseline none/known.json", "cannot write the baseline"),
+        ("statefulset/db -n prod", "quorate audit -n NAMESPACE"), ("k8s --set a=1", "belong to --chart"),
     ],
 )  # fmt: skip
 def test_a_wrong_command_line_is_one_line(audit: Audit, arguments: str, error: str) -> None:

@@ -27,7 +27,7 @@ def input_of_documents(
     manifests = [Manifest(d.source, d.obj) for d in documents if not d.skipped]
     warnings = [warning for d in documents for warning in d.warnings]
     warnings += [
-        f"{d.source}: the objects in this OpenShift Template are not read; pipe them in: oc process --local -f FILE"
+        f"{d.source}: the objects in this OpenShift Template are not read: audit the output of oc process"
         for d in documents
         if d.obj.get("kind") == "Template" and d.obj["apiVersion"] in ("v1", "template.openshift.io/v1")
     ]

@@ -12,7 +12,8 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 
 EPILOG = """\
-A finding is an error only if its harm was played in a simulated cluster. To ignore one, annotate its object with
+"Played" means tried in a simulated cluster, without and with the fix; your cluster is only read. A finding is an error
+only if its harm was played. To ignore one, annotate its object with
 audit.quorate.dev/ignore.CHECK: REASON, or add a rule to .quorate.yaml.
 
 Examples:
@@ -28,9 +29,10 @@ Examples:
   quorate audit -A --report audit.html          also a page to show
   quorate audit k8s/ --write-baseline known.json
   quorate audit k8s/ --baseline known.json      only new findings count
-  quorate audit --policies | kubectl apply -f - the cluster warns of some of these mistakes itself
+  quorate audit --policies > policies.yaml      apply these, and the cluster warns of some of these mistakes itself
 
-Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 the audit could not tell.
+Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 a check that could have found it could not tell,
+or the input cannot be used.
 """
 
 Changed = Annotated[
@@ -159,10 +161,13 @@ def audit(
         report = Report(
             result, threshold, namespaces, writers_of(result.findings, given) if given is not None else {},
             audit_output.kubeconfig_options(source), show_ignored, verbose,
+            is_fixed=fixes is not None and bool(fixes.fixed) and not dry_run,
         )  # fmt: skip
         for file, opened_file in report_files.items():
             opened_file.write(audit_output.file_content(report, file))
     audit_output.print_report(report, output)
+    if write_baseline is not None:
+        audit_accepted.print_written(write_baseline)
     if fixes is not None:
         audit_fix.print_fixes(fixes, dry_run, output)
     sys.exit(result.exit_code(threshold))

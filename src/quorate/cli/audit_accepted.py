@@ -1,5 +1,6 @@
 """What `quorate audit` does not count: the options for the configuration file and the baseline, and their files."""
 
+import sys
 from pathlib import Path
 from shlex import quote
 from typing import TYPE_CHECKING, Annotated
@@ -67,6 +68,10 @@ def compared(
         baseline = baseline_of(result, baseline, namespaces)
         new_file.write([baseline_text(baseline).encode()])
     return with_baseline(result, baseline, namespaces)
+
+
+def print_written(baseline: Path) -> None:
+    print(f"Wrote {baseline}. Commit it, and give later audits --baseline {quote(str(baseline))}", file=sys.stderr)
 
 
 def _text(file: Path) -> str:

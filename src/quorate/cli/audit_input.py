@@ -23,7 +23,10 @@ Paths = rehearse_input.Paths
 Kustomize = rehearse_input.Kustomize
 ChartPath = rehearse_input.ChartPath
 Values = rehearse_input.Values
-SetValues = rehearse_input.SetValues
+SetValues = Annotated[
+    list[str] | None,
+    typer.Option("--set-values", "--set", help="With --chart: a value, as helm's --set.", metavar="KEY=VALUE"),
+]
 Release = rehearse_input.Release
 Namespace = Annotated[
     str | None,
@@ -151,6 +154,11 @@ class Source:
         from quorate.assemble.auditing import input_of_documents
         from quorate.edge.manifests import check_complete
 
+        for path in self.paths:
+            if re.fullmatch(r"(statefulsets?|sts|deployments?|deploy)/[a-z0-9-]+", path) and not Path(path).exists():
+                raise UsageError(
+                    f"{path}: no such file or folder. A cluster is read by namespace: quorate {self.command} -n NAMESPACE"
+                )
         documents = rehearse_input.read_input(
             rehearse_input.Input(
                 list(self.paths), list(self.kustomize), self.chart, self.values, self.settings, self.release,

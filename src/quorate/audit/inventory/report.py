@@ -1,6 +1,6 @@
 """The inventory and the other days of the plan: as text, Markdown, a page and data."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from textwrap import wrap
 from typing import Any
 
@@ -77,14 +77,13 @@ def _backup_cell(status: BackupStatus | None) -> str:
 
 
 def inventory_text(report: InventoryReport, width: int | None) -> str:
-    """Rows and commands are never broken. The namespace has a column only if there are several."""
+    """Commands are never broken. The namespace has a column only if there are several."""
     columns = text_columns(width)
     first = 0 if len({row[0] for row in report.rows}) > 1 else 1
     rows = [row[first:] for row in ([h.upper() for h in HEADINGS], *report.rows)] if report.rows else []
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     sections = [
         wrap(report.title, columns),
-        [FIRST_DAY] * bool(rows) + ["  ".join(map(str.ljust, row, widths)).rstrip() for row in rows],
+        [FIRST_DAY] * bool(rows) + list(_tables(rows, 2 - first, columns)),
         [line for note in report.notes for line in wrap(note, columns)],
         [
             line
@@ -93,6 +92,19 @@ def inventory_text(report: InventoryReport, width: int | None) -> str:
         ],
     ]
     return "\n\n".join("\n".join(map(printable, lines)) for lines in sections if lines) + "\n"
+
+
+def _tables(rows: Sequence[Sequence[str]], names: int, width: int) -> Iterator[str]:
+    """Yield the lines. Columns that do not fit go to a further table, which repeats the first `names` columns."""
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    tables: list[list[int]] = []
+    for column in range(names, len(widths)):
+        if not tables or sum(widths[c] + 2 for c in tables[-1]) + widths[column] > width:
+            tables.append(list(range(names)))
+        tables[-1].append(column)
+    for number, shown in enumerate(tables):
+        yield from [""] * bool(number)
+        yield from ("  ".join(row[c].ljust(widths[c]) for c in shown).rstrip() for row in rows)
 
 
 def _heading(day: PlanDay) -> str:

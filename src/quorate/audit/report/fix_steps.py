@@ -119,7 +119,8 @@ def _in_cluster(change: Change, finding: Finding, report: Report) -> Iterator[St
     elif any(writes(command, ObjectRef.of(change.new)) for command in finding.fix.commands):
         yield from [Step("This restarts its pods.")] if restarts_pods(change) else ()
     elif finding.fix.is_risky or (change.old is not None and _is_immutable(change, finding)):
-        yield Step(f"In {label}:", compact_yaml(fields), "yaml")
+        why = " (no command is given, as it is not safe now)" if finding.fix.is_risky else ""
+        yield Step(f"In {label}{why}:", compact_yaml(fields), "yaml")
     else:
         command = kubectl_command(change, report.kubeconfig)
         restarted = {ObjectRef.of(c.new) for c in finding.fix.changes if restarts_pods(c)}

@@ -1,5 +1,6 @@
 """The report as a page that loads nothing: the counts, a table of the findings, then each with its evidence and fix."""
 
+import re
 from collections.abc import Iterable, Iterator
 
 from quorate.audit.checks import check_named
@@ -83,12 +84,18 @@ def _parts(report: Report) -> Iterator[Markup]:
 
 def _object(finding: Finding) -> Markup:
     place = shown_place(finding.place)
-    return join(object_name(finding.object), tag("div", place, class_="place") if place else "")
+    kind, slash, name = object_name(finding.object).partition("/")
+    return join(kind, slash, Markup("<wbr>"), name, tag("div", place, class_="place") if place else "")
+
+
+def _with_code(text: str) -> Markup:
+    """Show what stands between backquotes as code."""
+    return join(*(tag("code", part) if i % 2 else part for i, part in enumerate(re.split(r"`([^`]+)`", text))))
 
 
 def _finding(number: int, finding: Finding, report: Report) -> Markup:
     title = join(_badge(finding.severity), " ", tag("h3", f"{finding.check}: {object_name(finding.object)}"))
-    steps = (copyable(s.text, s.code) if s.code else tag("p", s.text) for s in fix_steps(finding, report))
+    steps = (copyable(s.text, s.code) if s.code else tag("p", _with_code(s.text)) for s in fix_steps(finding, report))
     return tag(
         "details", tag("summary", title), tag("p", statement(finding, report.result)), _list(evidence(finding)),
         tag("p", description(check_named(finding.check)), class_="place"), tag("h4", f"Fix: {fix_title(finding)}"), *steps,

@@ -30,6 +30,7 @@ class Report:
     writers      the operators, Helm releases and GitOps tools that write objects of a cluster
     kubeconfig   what commands need to reach the audited cluster
     verbose      whether text shows every fix, and the evidence
+    is_fixed     whether the result is what remains after --fix has written files
     """
 
     result: AuditResult
@@ -39,12 +40,14 @@ class Report:
     kubeconfig: KubeconfigOptions = field(default_factory=KubeconfigOptions)
     show_ignored: bool = False
     verbose: bool = False
+    is_fixed: bool = False
 
     @property
     def subject(self) -> str:
         """What was audited: "k8s/", "namespace prod of https://10.0.0.1 (context eu)"."""
         context = f" (context {self.kubeconfig.context})" if self.kubeconfig.context else ""
-        return subject_of(self.result.source, self.namespaces) + context
+        fixed = ", after the fixes were written" if self.is_fixed else ""
+        return subject_of(self.result.source, self.namespaces) + context + fixed
 
     @property
     def verdict(self) -> str:
