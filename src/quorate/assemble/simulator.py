@@ -1,6 +1,5 @@
 """The simulated clusters in which an audit plays its findings."""
 
-import pickle
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -62,20 +61,13 @@ class WorldSimulator:
         except PromtoolError as error:
             raise RehearsalError(str(error)) from None
 
-    def running(self, objects: Sequence[Obj]) -> World:
-        world: World = pickle.loads(self.deploy(objects).pickled)[0]
-        return world
-
     def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
         prepared = _prepare(objects)
-        return replace(prepared.factory, observed=observed)(prepared.manifests), tuple(
-            m.obj for m in prepared.manifests
-        )
+        world = replace(prepared.factory, observed=observed)(prepared.manifests)
+        return world, tuple(m.obj for m in prepared.manifests)
 
-    def empty(self, nodes: int = 0, zones: int = 3, volume_snapshots: bool = False) -> World:
-        return create_world(
-            0, WorldConfig(nodes=nodes, zones=zones, heartbeats=False, volume_snapshots=volume_snapshots)
-        )
+    def empty(self, nodes: int = 0, volume_snapshots: bool = False) -> World:
+        return create_world(0, WorldConfig(nodes=nodes, zones=3, heartbeats=False, volume_snapshots=volume_snapshots))
 
     def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
         return copy_of_cluster({resource: list(items) for resource, items in objects.items()}, namespace, now)

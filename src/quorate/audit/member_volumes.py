@@ -41,10 +41,9 @@ class MemberVolume:
     def size(self) -> str:
         """Its capacity, else its request; "" if neither is known."""
         request = self.request or {}
-        sizes = (request.get("status") or {}).get("capacity") or (request.get("spec") or {}).get("resources", {}).get(
-            "requests"
-        )
-        return str((sizes or {}).get("storage") or "")
+        capacity = (request.get("status") or {}).get("capacity")
+        resources = (request.get("spec") or {}).get("resources") or {}
+        return str((capacity or resources.get("requests") or {}).get("storage") or "")
 
     @property
     def reclaim_policy(self) -> str:

@@ -4,8 +4,9 @@ from collections.abc import Callable, Collection, Iterator
 from functools import cached_property
 
 from quorate.apiserver.access.rbac import CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES, matching_subject
-from quorate.apiserver.access.user import service_account_username, user_named
+from quorate.apiserver.access.user import user_named
 from quorate.audit.audit_input import AuditInput
+from quorate.audit.cron_jobs import username_of
 from quorate.audit.playing import MALFORMED_ERRORS
 from quorate.audit.resources import (
     AUTOSCALERS,
@@ -101,7 +102,7 @@ class ReadSoFar:
 
     def _roles_of_scripts(self) -> Iterator[tuple[str, Obj]]:
         """Yield (namespace of the binding, roleRef) of what is bound to the service accounts of CronJobs."""
-        users = {user_named(name) for name in map(_username, self.objects.list(CRON_JOBS))}
+        users = {user_named(name) for name in map(username_of, self.objects.list(CRON_JOBS))}
         for binding in (*self.objects.list(ROLE_BINDINGS), *self.objects.list(CLUSTER_ROLE_BINDINGS)):
             namespace, ref = binding["metadata"].get("namespace") or "", binding.get("roleRef") or {}
             is_bound = any(matching_subject(u, binding.get("subjects") or (), namespace) is not None for u in users)
@@ -111,12 +112,6 @@ class ReadSoFar:
     def needs_version(self) -> bool:
         """Whether a budget lacks a field that is advised only from some version on."""
         return any("unhealthyPodEvictionPolicy" not in budget["spec"] for budget in self.objects.list(BUDGETS))
-
-
-def _username(job: Obj) -> str:
-    template = ((job["spec"].get("jobTemplate") or {}).get("spec") or {}).get("template") or {}
-    account = (template.get("spec") or {}).get("serviceAccountName") or "default"
-    return service_account_username(job["metadata"]["namespace"], account)
 
 
 def _allows_deletion_of_claims(rule: Obj) -> bool:

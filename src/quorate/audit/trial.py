@@ -35,10 +35,6 @@ class Simulator(Protocol):
         """Play a drill, and return the alerts of these rule groups that fire. Raises RehearsalError, also without promtool."""
         ...
 
-    def running(self, objects: Sequence[Obj]) -> World:
-        """Return a world of one's own in which the objects are deployed and serve. Raises RehearsalError."""
-        ...
-
     def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
         """Return (a world with the nodes that the objects need, the objects to create in it with what they refer to).
 
@@ -46,8 +42,8 @@ class Simulator(Protocol):
         """
         ...
 
-    def empty(self, nodes: int = 0, zones: int = 3, volume_snapshots: bool = False) -> World:
-        """Return a new cluster. Its storage classes are standard (the default), topology-aware and retained."""
+    def empty(self, nodes: int = 0, volume_snapshots: bool = False) -> World:
+        """Return a new cluster with three zones. Its storage classes are standard (the default), topology-aware and retained."""
         ...
 
     def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:

@@ -80,8 +80,13 @@ class Claim:
 
     @property
     def delete_after(self) -> Instant | None:
-        text = annotation(self.obj, DELETE_AFTER) or ""
-        return instant(f"{text}T00:00:00Z" if len(text) == len("2026-01-01") else text)
+        return marked_until(self.obj)
+
+
+def marked_until(obj: Obj) -> Instant | None:
+    """Return the date or the time after which it may be deleted; None if it has no valid mark."""
+    text = annotation(obj, DELETE_AFTER) or ""
+    return instant(f"{text}T00:00:00Z" if len(text) == len("2026-01-01") else text)
 
 
 def key_of(obj: Obj) -> Key:

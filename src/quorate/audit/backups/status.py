@@ -8,6 +8,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.sources import SCHEDULES, Backup, BackupSchedule, backups_of, schedules_of
 from quorate.audit.backups.tools import other_tool
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
+from quorate.audit.finding import Undecided
 from quorate.audit.member_volumes import member_volumes
 from quorate.audit.resources import CRON_JOBS
 from quorate.change.velero import BACKUPS
@@ -58,6 +59,15 @@ def newest_backup(workload: AuditedWorkload) -> BackupStatus:
     """Return the state of the backups of a workload's application."""
     first = workload.peers[0]
     return workload.scope.cached(f"backup of {first.ref}", lambda: _status(first))
+
+
+def unknown_backup(check: str, workload: AuditedWorkload) -> Undecided:
+    """Return that a check could not tell: of the workload if another tool may back it up, else of its whole namespace."""
+    status = newest_backup(workload)
+    is_its_own = (status.reason, status.advice) == other_tool(workload)
+    return Undecided(
+        check, workload.scope.namespace, status.reason, status.advice, workload.ref if is_its_own else None
+    )
 
 
 def snapshot_command(workload: AuditedWorkload) -> str:

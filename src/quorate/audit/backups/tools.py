@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import ObjectRef
+from quorate.audit.cron_jobs import pod_template
 from quorate.audit.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
@@ -62,7 +63,7 @@ def _backup_jobs(scope: Scope) -> list[tuple[Obj, str]]:
 
 def _find_backup_jobs(scope: Scope) -> Iterator[tuple[Obj, str]]:
     for job in scope.evidence.list(CRON_JOBS):
-        template = (((job.get("spec") or {}).get("jobTemplate") or {}).get("spec") or {}).get("template") or {}
+        template = pod_template(job)
         meta, pod_spec = job["metadata"], template.get("spec") or {}
         files = [o for resource in ("configmaps", "secrets") for o in scope.evidence.list(resource, meta["namespace"])]
         configuration = configuration_of({"metadata": meta, "spec": {"template": template}}, files)

@@ -78,6 +78,11 @@ def pod_names(pods: list[Obj]) -> str:
     return join_words(p["metadata"]["name"] for p in pods)
 
 
+def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
+    newest = status_of(workload)["updateRevision"]
+    return f"the newest revision is {newest}, which {pod_names(outdated)} lack{'s' * (len(outdated) == 1)}"
+
+
 def target_of(workload: AuditedWorkload) -> str:
     """Return how a command names it: "statefulset/db -n prod"."""
     is_implicit = workload.ref in workload.scope.input.implicit

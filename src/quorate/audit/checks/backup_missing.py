@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.sources import SCHEDULES, BackupSchedule
-from quorate.audit.backups.status import BackupStatus, newest_backup, snapshot_command
+from quorate.audit.backups.status import BackupStatus, newest_backup, snapshot_command, unknown_backup
 from quorate.audit.backups.tools import other_tool
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
@@ -31,8 +31,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         if status.state in ("none", "stale"):
             yield _finding(workload, status)
         elif status.state == "unknown" and scope.is_live:
-            is_its_own = (status.reason, status.advice) == other_tool(workload)
-            yield Undecided(ID, scope.namespace, status.reason, status.advice, workload.ref if is_its_own else None)
+            yield unknown_backup(ID, workload)
         elif status.state == "unknown" and status.schedules and not other_tool(workload):
             label = status.schedules[0].label
             yield Finding(

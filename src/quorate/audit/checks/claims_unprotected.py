@@ -7,11 +7,12 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from quorate.apiserver.access.rbac import RESOURCES as RBAC
-from quorate.apiserver.access.user import User, service_account_username, user_named
+from quorate.apiserver.access.user import User, user_named
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks._access import Grant, grants_to_delete
 from quorate.audit.checks._api_server import BareServer
+from quorate.audit.cron_jobs import pod_template, username_of
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS
 from quorate.audit.scope import Scope
@@ -55,11 +56,9 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
     claims = [claim for w in scope.workloads if (claim := _claim_of(w)) is not None] if jobs else []
     reported: set[User] = set()
     for job in jobs if claims else ():
-        pod = (((job.get("spec") or {}).get("jobTemplate") or {}).get("spec") or {}).get("template", {}).get(
-            "spec"
-        ) or {}
+        pod = pod_template(job).get("spec") or {}
         ref = ObjectRef.of(job)
-        user = user_named(service_account_username(ref.namespace, pod.get("serviceAccountName") or "default"))
+        user = user_named(username_of(job))
         deletes = _DELETES_CLAIMS.search(" ".join(strings_in(pod.get("containers")))) is not None
         grants = {c.name: g for c in claims for g in grants_to_delete(scope, user, c.name) if g.is_explicit or deletes}
         if grants and user not in reported:

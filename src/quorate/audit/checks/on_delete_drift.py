@@ -11,7 +11,7 @@ from quorate.audit.checks._updates import (
     member_pods,
     outdated_pods,
     pod_names,
-    status_of,
+    revision_evidence,
     target_of,
 )
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
@@ -46,7 +46,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
             since = "" if age is None else f", for {human_duration(age)} or more"
             yield Finding(
                 ID, workload.ref, "spec.updateStrategy.type", f"OnDelete leaves {pod_names(old)} at an old revision",
-                (f"the newest revision is {status_of(workload)['updateRevision']}, which {pod_names(old)} lack{'s' * (len(old) == 1)}",),
+                (revision_evidence(workload, old),),
                 AuditProof("observed", f"{len(old)} of {workload.replicas} members {'is' if len(old) == 1 else 'are'} behind{since}"),
                 _fix(workload, old), workload.ref,
             )  # fmt: skip

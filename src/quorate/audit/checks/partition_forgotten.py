@@ -14,7 +14,7 @@ from quorate.audit.checks._updates import (
     partition_of,
     pod_names,
     position_of,
-    status_of,
+    revision_evidence,
     target_of,
 )
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
@@ -82,7 +82,7 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None
         )
     return Finding(
         ID, workload.ref, FIELD, f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
-        (f"the newest revision is {status_of(workload)['updateRevision']}, which {pod_names(held)} lack{'s' * (len(held) == 1)}",),
+        (revision_evidence(workload, held),),
         AuditProof("observed", f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}"),
         fix, workload.ref, "note" if age is None else "warning",
     )  # fmt: skip

@@ -11,8 +11,7 @@ from quorate.audit.backups.restore_drills import (
     newest_restore_test,
 )
 from quorate.audit.backups.sources import Backup
-from quorate.audit.backups.status import newest_backup
-from quorate.audit.backups.tools import other_tool
+from quorate.audit.backups.status import newest_backup, unknown_backup
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
@@ -40,8 +39,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         if not workload.is_stateful_set or (test is not None and not test.problem):
             continue
         if status.state == "unknown":
-            is_its_own = (status.reason, status.advice) == other_tool(workload)
-            yield Undecided(ID, scope.namespace, status.reason, status.advice, workload.ref if is_its_own else None)
+            yield unknown_backup(ID, workload)
         elif status.state == "fresh" and status.backup is not None and (test is not None or can_be_drilled(workload)):
             is_known = test is not None or scope.was_read("configmaps")
             yield _finding(workload, status.backup, test) if is_known else scope.unread(ID, "configmaps")

@@ -31,7 +31,7 @@ from quorate.audit.placement.spread_rules import (
     allowed_values,
     is_zone,
     member_groups,
-    rules_of,
+    required_terms,
 )
 from quorate.audit.resources import CLAIMS, NODES, PODS, SETS
 from quorate.audit.scope import Scope
@@ -159,10 +159,13 @@ def _needs_every_member(group: MemberGroup) -> bool:
     return group.application.can_take_over and group.application.rules.copies == 1
 
 
+def _may_have_zones(scope: Scope) -> bool:
+    return not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1
+
+
 def _as_in_one_zone(group: MemberGroup) -> tuple[Change, ...]:
     """The simulated cluster has three zones. In a live one with a single zone, a constraint over zones does nothing."""
-    scope = group.first.scope
-    if not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1:
+    if _may_have_zones(group.first.scope):
         return ()
     return tuple(
         patched_pod_spec(w.obj, {CONSTRAINTS: [c for c in constraints if not is_zone(c["topologyKey"])]})
@@ -175,7 +178,7 @@ def _without_idle_terms(group: MemberGroup, effective: list[SpreadRule]) -> Iter
     """Simulated nodes get each label that a rule names, also one that real nodes lack."""
     idle = [r.term for r in group.rules if r not in effective and r.is_required]
     for workload in group.workloads:
-        terms = [r.term for r in rules_of(workload.pod_spec) if r.is_required and not r.is_constraint]
+        terms = required_terms(workload.pod_spec)
         if (kept := [t for t in terms if t not in idle]) != terms:
             yield patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: kept}}})
 
@@ -185,8 +188,7 @@ def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
     scope, rule = group.first.scope, group.with_anti_affinity(HOSTNAME)
     needed = group.size + (group.first.ref.kind == "Deployment")  # its rollout starts a further pod
     is_open = not group.are_interchangeable and not any(r.is_required and r.key != HOSTNAME for r in group.rules)
-    may_have_zones = not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1
-    zones = ". With several zones, spread over them too" if is_open and may_have_zones else ""
+    zones = ". With several zones, spread over them too" if is_open and _may_have_zones(scope) else ""
     if not scope.is_live and group.size >= MANY:
         # Without Honor a tainted node counts as an empty one, so that no other gets a second member. With it, cordoned
         # nodes do not count either, and only minDomains keeps the members from gathering on the last one.

@@ -7,14 +7,14 @@ from quorate.audit.checks._storage import size_text
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import VOLUMES
 from quorate.audit.scope import Scope
-from quorate.change.claims import DELETE_AFTER, Inventory, released_volumes
+from quorate.change.claims import DELETE_AFTER, Inventory, marked_until, released_volumes
 from quorate.contract.plan import Obj
 from quorate.diagnosis.case import plural, verb
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import DAY, Instant
 from quorate.objects import quantity
 from quorate.objects.ages import human_duration
-from quorate.objects.claims import annotation, capacity, storage_class_name
+from quorate.objects.claims import capacity, storage_class_name
 from quorate.objects.pod import is_terminating
 
 ID = "volume-released"
@@ -51,9 +51,8 @@ def _released_at(volume: Obj) -> Instant | None:
 
 
 def _kept_until(volume: Obj) -> Instant:
-    wish = annotation(volume, DELETE_AFTER) or ""
     since = _released_at(volume) or instant(volume["metadata"].get("creationTimestamp")) or 0
-    return instant(f"{wish}T00:00:00Z" if len(wish) == len("2026-01-01") else wish) or since + KEPT_FOR
+    return marked_until(volume) or since + KEPT_FOR
 
 
 def _finding(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:

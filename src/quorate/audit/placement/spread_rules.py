@@ -89,6 +89,11 @@ def rules_of(pod_spec: Obj) -> list[SpreadRule]:
     ]
 
 
+def required_terms(pod_spec: Obj) -> list[Obj]:
+    """Return the terms of its required anti-affinity."""
+    return [r.term for r in rules_of(pod_spec) if r.is_required and not r.is_constraint]
+
+
 def allowed_values(pod_spec: Obj, key: str) -> set[str] | None:
     """Return the values of a node label to which nodeSelector and node affinity limit the pods; None if they do not."""
     if key in (pod_spec.get("nodeSelector") or {}):
@@ -172,7 +177,7 @@ class MemberGroup:
 
 
 def _with_terms(workload: AuditedWorkload, terms: Iterable[Obj]) -> Change:
-    present = [r.term for r in rules_of(workload.pod_spec) if r.is_required and not r.is_constraint]
+    present = required_terms(workload.pod_spec)
     required = [*present, *(t for t in terms if t not in present)]
     return patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: required}}})
 
