@@ -380,6 +380,18 @@
   image: quay.io/keycloak/keycloak:26.0
 - id: jenkins
   image: jenkins/jenkins:lts
+- id: bitbucket-mesh
+  image: atlassian/bitbucket-mesh:3.4.15
+- id: atlassian-cluster
+  image: atlassian/jira-software:11.3.1
+  env:
+    CLUSTERED: "true"
+- id: redis-copies
+  image: bitnami/valkey:8
+  env:
+    VALKEY_REPLICATION_MODE: replica
+  probe: /health/ping_liveness_local_and_primary.sh 5
+  tells: group
 - id: gitaly
   image: registry.gitlab.com/gitlab-org/build/cng/gitaly:v17.7.0
 - id: sonarqube

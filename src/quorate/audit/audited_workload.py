@@ -14,7 +14,7 @@ from quorate.objects.pod import is_finished
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec
 from quorate.rehearsal.applications import applications_of, software_set
-from quorate.rehearsal.deployments import as_rehearsed, holds_data
+from quorate.rehearsal.deployments import as_rehearsed, holds_data, mounts_claim
 from quorate.rehearsal.manifests import Manifest
 from quorate.rehearsal.member_sets import pod_labels
 from quorate.rehearsal.operator_sets import with_equivalent_sets
@@ -169,10 +169,16 @@ def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:
     workloads += [AuditedWorkload(scope, s, True) for s in _equivalent_sets(scope, sets)]
     titles = {w.title for w in workloads}  # rehearsals name workloads without their kind
     deployments = (d for d in scope.list("deployments.apps") if _is_complete(d) and title_of(d) not in titles)
-    workloads += [w for d in deployments if holds_data(d, (w := AuditedWorkload(scope, d, False)).context)]
+    candidates = (AuditedWorkload(scope, d, False) for d in deployments)
+    workloads += [w for w in candidates if _has_only_pod_with_claim(w) or holds_data(w.obj, w.context)]
     workloads = [w for w in workloads if w.replicas <= MOST_MEMBERS]
     _find_applications(workloads)
     return workloads
+
+
+def _has_only_pod_with_claim(deployment: AuditedWorkload) -> bool:
+    """Whatever its software is, such a pod has files that no other has: a web application has its uploads there."""
+    return deployment.obj["spec"].get("replicas") in (None, 1) and mounts_claim(deployment.obj)
 
 
 def _is_complete(obj: Obj) -> bool:

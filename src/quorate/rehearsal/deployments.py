@@ -23,7 +23,7 @@ def with_rehearsed_deployments(manifests: Sequence[Manifest], running: Collectio
     deployments = [o for o in objects if o["kind"] == "Deployment" and title_of(o) not in sets]
     chosen = [o for o in deployments if holds_data(o, objects)]
     if not any(map(replicas_of, chosen)) and not any(o["kind"] == "StatefulSet" and replicas_of(o) for o in objects):
-        chosen += [o for o in deployments if _claim(o)]
+        chosen += [o for o in deployments if mounts_claim(o)]
     ids = {id(o) for o in chosen}
     return tuple(
         replace(m, obj=_annotated(m.obj)) if id(m.obj) in ids else m
@@ -39,7 +39,7 @@ def holds_data(deployment: Obj, objects: Sequence[Obj]) -> bool:
             return True
         found = recognise(configuration_of(deployment, objects))
         if not found.software.known:
-            return _claim(deployment)
+            return mounts_claim(deployment)
         return found.holds_data and not found.software.web_application and _serves(deployment, objects)
     return False
 
@@ -48,10 +48,10 @@ def _serves(deployment: Obj, objects: Sequence[Obj]) -> bool:
     """Whether it runs the server. A script that looks after a database often has its image, but no port and no Service."""
     containers = deployment["spec"]["template"]["spec"]["containers"]
     is_server = any(c.get("ports") or not c.get("command") for c in containers)
-    return is_server or _claim(deployment) or any(services_of(deployment, objects))
+    return is_server or mounts_claim(deployment) or any(services_of(deployment, objects))
 
 
-def _claim(deployment: Obj) -> bool:
+def mounts_claim(deployment: Obj) -> bool:
     with suppress(KeyError, TypeError, AttributeError):
         return bool(shared_claim(deployment))
     return False

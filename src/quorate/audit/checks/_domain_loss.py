@@ -20,6 +20,8 @@ from quorate.rehearsal.severity import LONG_OUTAGE, severity, verdict_texts
 from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.rehearsal.workload import is_rehearsed
 
+ROOM = {"cpu": CPU, "memory": MEMORY}
+
 
 def by_domain(domains: Mapping[str, str]) -> dict[str, list[str]]:
     """Turn member -> domain into domain -> members."""
@@ -94,10 +96,14 @@ class DomainLoss:
     def __call__(self, trial: Trial) -> AuditProof:
         drill = built_in_drill(self.drill) if isinstance(self.drill, str) else self.drill
         objects = with_changes(trial.objects, self.setup)
-        objects = with_changes(objects, _without_large_requests([o for o in objects if is_rehearsed(o)]))
-        proof = again_with_others_fixed(partial(self._compare, drill), trial, objects)
+        workloads = [o for o in objects if is_rehearsed(o)]
+        too_large = _too_large(workloads)
+        smaller = _without_requests(workloads) if too_large else []
+        proof = again_with_others_fixed(partial(self._compare, drill), trial, with_changes(objects, smaller))
         if proof.kind == "played":
-            return proof
+            return (
+                replace(proof, text=f"{proof.text} (if their requests fit there)") if too_large & ROOM.keys() else proof
+            )
         return AuditProof("refuted", self.harmless or f"{drill.name} went no worse than with the rule", drill.name)
 
     def _compare(self, drill: Drill, trial: Trial, objects: Sequence[Obj]) -> AuditProof:
@@ -114,17 +120,20 @@ class DomainLoss:
         )  # fmt: skip
 
 
-def _without_large_requests(workloads: list[Obj]) -> list[Change]:
-    """Requests keep pods apart on the small simulated nodes, but real nodes may have room for all of them."""
+def _too_large(workloads: list[Obj]) -> set[str]:
+    """Return the resources of which the pods together ask more than a simulated node is sure to have."""
     specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
     amounts = [
         (w["spec"].get("replicas") or 1, {**totals(spec, "limits"), **totals(spec, "requests")}) for w, spec in specs
     ]
-    room = {"cpu": CPU, "memory": MEMORY}
     names = {name for _, own in amounts for name in own}
     needs = {name: sum(n * quantity.milli(own.get(name, "0")) for n, own in amounts) for name in names}
-    if all(need <= quantity.milli(room.get(name, "0")) for name, need in needs.items()):
-        return []
+    return {name for name, need in needs.items() if need > quantity.milli(ROOM.get(name, "0"))}
+
+
+def _without_requests(workloads: list[Obj]) -> list[Change]:
+    """Requests keep pods apart on the small simulated nodes, but real nodes may have room for all of them."""
+    specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
     return [
         patched_pod_spec(w, {f: list(map(_without_resources, spec[f])) for f in ("containers", "initContainers") if spec.get(f)})
         for w, spec in specs

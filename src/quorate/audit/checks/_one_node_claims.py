@@ -7,6 +7,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks._new_cluster import NewCluster
 from quorate.audit.finding import AuditProof, Undecided
+from quorate.audit.placement.live_nodes import has_nodes, usable_nodes
 from quorate.audit.placement.spread_rules import REQUIRED
 from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.audit.trial import Trial
@@ -79,6 +80,18 @@ def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
     return len(hosts_of_volume(nodes)) == 1 or any(
         matches(t.get("labelSelector"), workload.pod_labels) for t in together
     )
+
+
+def other_users(workload: AuditedWorkload, claim: Obj) -> list[AuditedWorkload]:
+    """Return the other workloads that mount the claim, unless something may keep them on one node with this one."""
+    scope, name = workload.scope, claim["metadata"]["name"]
+    others = [w for w in scope.workloads if w is not workload and w.replicas and name in named_claims(w.obj)]
+    if not others or (has_nodes(scope) and len(usable_nodes(scope, workload.pod_spec)) < 2):
+        return []
+    users = (workload, *others)
+    has_affinity = any(((w.pod_spec.get("affinity") or {}).get("podAffinity") or {}).get(REQUIRED) for w in users)
+    nodes = {p["spec"].get("nodeName") for w in users for p in w.pods if is_ready(p)}
+    return [] if has_affinity or len(nodes) > 1 or all(is_pinned(w, claim) for w in users) else others
 
 
 def with_claim_templates(stateful_set: Obj, claims: Mapping[str, Obj]) -> Obj:

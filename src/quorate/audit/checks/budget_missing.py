@@ -4,13 +4,16 @@ from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.checks._assumptions import THIRD_VOTER, Assuming, separate_servers, third_voter
 from quorate.audit.checks._budget_selectors import misdirected_budgets, selector_of, with_selector
 from quorate.audit.checks._budgets import is_covered, one_at_a_time
 from quorate.audit.checks._evictions import Drains, fewest_that_stop
-from quorate.audit.finding import Finding, Fix
+from quorate.audit.finding import Finding, Fix, Play
+from quorate.audit.placement.spread_rules import rules_of
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.objects.selectors import matches
+from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.fixes.budget import API_VERSION
 from quorate.rehearsal.judged_as import who_must_serve
 
@@ -24,7 +27,7 @@ FIX = "a budget with maxUnavailable: 1; if other sets of the application have on
 SILENT = "one member, also if replicas is absent; an operator makes the budget; caches; a misspelt budget (budget-selects-nothing)"
 NEEDS = (SETS, BUDGETS)
 
-SEPARATE = "they are separate servers, not copies: with a budget, too, a drain stops writes to each in turn"
+SEPARATE = "with a budget, too, a drain stops writes to each in turn"
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
@@ -48,12 +51,23 @@ def detect(scope: Scope) -> Iterator[Finding]:
         if application.holds_data and not application.has_volumes:
             evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
         is_separate = application.are_separate_servers
-        drains = Drains(fewest_that_stop(application), harmless=SEPARATE if is_separate else "")
         yield Finding(
             ID, uncovered[0].ref, "spec.replicas", f"no PodDisruptionBudget covers {which}",
-            tuple(evidence), drains, fix, uncovered[0].ref, "error" if application.holds_data else "warning",
+            tuple(evidence), _drains(peers, application), fix, uncovered[0].ref, "error" if application.holds_data else "warning",
             if_refuted="note" if is_separate or (application.holds_data and application.can_take_over) else None,
         )  # fmt: skip
+
+
+def _drains(peers: Sequence[AuditedWorkload], application: ApplicationSpec) -> Play:
+    harmless = f"{separate_servers(application)}: {SEPARATE}" if application.are_separate_servers else ""
+    voter = third_voter(peers, application)
+    drains = Drains(fewest_that_stop(application), setup=voter, harmless=harmless)
+    if voter:
+        return Assuming(THIRD_VOTER, drains)
+    # Without volumes, members that stop cleanly can hand their data to one that stays.
+    is_in_memory = application.holds_data and not application.has_volumes and application.replicas > 2
+    may_gather = not any(r.is_required for peer in peers for r in rules_of(peer.pod_spec))
+    return Assuming("if no member runs elsewhere" if is_in_memory and may_gather else "", drains)
 
 
 def _widen(peers: Sequence[AuditedWorkload], uncovered: Sequence[AuditedWorkload]) -> Fix | None:

@@ -144,7 +144,10 @@ def _liveness_tells(workload: AuditedWorkload, container: Obj) -> Tells | None:
 def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
     assert workload.application is not None
     probe, only_leader = container["livenessProbe"], _liveness_tells(workload, container) == "leader"
-    passes = "only on the leader" if only_leader else "only with a quorum"
+    with_others = (
+        "only while the primary answers" if workload.application.has_copies_to_promote else "only with a quorum"
+    )
+    passes = "only on the leader" if only_leader else with_others
     asks = " ".join(" ".join((probe.get("exec") or {}).get("command") or ()).split()) or (
         probe.get("httpGet") or {}
     ).get("path")

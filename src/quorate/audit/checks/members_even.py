@@ -28,7 +28,7 @@ PROOF = "the drill node-crash on the nodes of half of the voters, compared with 
 FIX = "an odd number"
 SILENT = (
     "software that does not vote by majority, such as a primary and a replica with an outside witness; software in which "
-    "further members are room for data; more than six voters"
+    "further members are room for data, unless it needs both of two; more than six voters"
 )
 NEEDS = (SETS,)
 
@@ -42,14 +42,22 @@ def detect(scope: Scope) -> Iterator[Finding]:
         assert application is not None
         voters = _voters(application)
         count = len(voters)
-        if count % 2 or not 0 < count <= MAX_VOTERS or not _votes_by_majority(application, voters):
+        if count % 2 or not 0 < count <= MAX_VOTERS:
+            continue
+        votes = _votes_by_majority(application, voters)
+        if not votes and not _needs_both_copies(application):
             continue
         titles = [m.workload.title for m in voters]
         workload = max(first.peers, key=lambda w: titles.count(w.title))
+        why = (
+            f"decides by majority: {application.rules.votes} of {count}"
+            if votes
+            else "writes to a majority of the copies: 2 of 2"
+        )
         survives = {2: "no loss", 4: "one loss"}.get(count, "two losses")
         yield Finding(
-            ID, workload.ref, "spec.replicas", f"{count} voters survive {survives}, no more than {count - 1}",
-            (f"{application.software.name} decides by majority: {application.rules.votes} of {count}",),
+            ID, workload.ref, "spec.replicas", f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
+            (f"{application.software.name} {why}",),
             HalfOfTheVoters(application), _fix(workload, application, count), workload.ref,
         )  # fmt: skip
 
@@ -67,6 +75,15 @@ def _votes_by_majority(application: ApplicationSpec, voters: list[Member]) -> bo
         return False
     only_vote = all(m.arbiter for m in voters)
     return only_vote or (software.votes == "majority" and (software.leadership == "elected" or software.all_vote))
+
+
+def _needs_both_copies(application: ApplicationSpec) -> bool:
+    """Whether two members are too few for the number of copies, of software that has this number in its manifests."""
+    software = application.software
+    if not software.copies or not software.settings[software.copies].read or software.needed != "majority":
+        return False
+    is_pair = len(application.members) == 2 and all(m.workload.kind == "StatefulSet" for m in application.members)
+    return is_pair and not software.needed_setting and not application.are_enough_without([application.members[0].name])
 
 
 def _fix(workload: AuditedWorkload, application: ApplicationSpec, count: int) -> Fix:

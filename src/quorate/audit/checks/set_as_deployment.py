@@ -13,6 +13,7 @@ from quorate.audit.checks._one_node_claims import (
     access_mode,
     is_pinned,
     one_node_claims,
+    other_users,
     play_first_start,
     replaced_objects,
     unread_claims,
@@ -39,7 +40,7 @@ PROOF = "the first start, or the drill rolling-update: the new pod cannot attach
 FIX = "a StatefulSet, to which the owner moves the data; for one replica the strategy Recreate"
 SILENT = (
     "one replica with Recreate, or without a surge; ReadWriteMany; software that takes members under any name; gateways beside a "
-    "StatefulSet of the same software; Deployments of an operator"
+    "StatefulSet of the same software; Deployments of an operator; a claim that other workloads mount, too (shared-claim)"
 )
 NEEDS = (DEPLOYMENTS,)
 DRILLS = ("rolling-update", "pod-delete")
@@ -63,7 +64,8 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         claims = one_node_claims(workload)
         claim = next(iter(claims.values()), None)
         if claim is not None and workload.replicas == 1:
-            if surges(workload.obj):
+            # While another workload holds the volume, Recreate would turn a rollout that waits into an outage.
+            if surges(workload.obj) and not any(other_users(workload, c) for c in claims.values()):
                 yield _two_pods_in_update(workload, claim)
         elif claim is not None and (workload.application.software.second_server or not is_pinned(workload, claim)):
             name = claim["metadata"]["name"]

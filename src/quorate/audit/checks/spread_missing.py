@@ -10,6 +10,7 @@ from math import ceil
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched_pod_spec
+from quorate.audit.checks._assumptions import THIRD_VOTER, Assuming, separate_servers, third_voter
 from quorate.audit.checks._domain_loss import DomainLoss, crowded_domain, node_crash
 from quorate.audit.checks._evictions import fewest_that_stop
 from quorate.audit.checks._idle_rules import idle_rules
@@ -144,12 +145,15 @@ def _finding(group: MemberGroup) -> Finding:
     how_many = "several" if is_required else group.all_word
     harmless = "with one copy of the data, the loss of any member stops writes to part of it"
     if application.are_separate_servers:
-        harmless = "they are separate servers, not copies: the loss of any node stops writes to those on it"
-    setup = (*_as_in_one_zone(group), *_without_idle_terms(group, rules))
+        harmless = f"{separate_servers(application)}: the loss of any node stops writes to those on it"
+    has_data = any(not m.arbiter for m in application.members if m.name in group.members)
+    voter = third_voter(group.first.peers, application) if has_data else ()
+    setup = (*voter, *_as_in_one_zone(group), *_without_idle_terms(group, rules))
+    loss = DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup)
     is_worth_a_note = _needs_every_member(group) or (application.are_separate_servers and not rules)
     return Finding(
         ID, group.first.ref, f"spec.template.spec.{ANTI_AFFINITY}", message, (*evidence, who_must_serve(application)),
-        DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup),
+        Assuming(THIRD_VOTER if voter else "", loss),
         fix, group.first.ref, severity, "note" if not is_required and is_worth_a_note else None,
     )  # fmt: skip
 
