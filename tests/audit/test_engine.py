@@ -112,3 +112,12 @@ def test_changes_of_one_object_combine(current: object, old: object, new: object
 
 def test_a_new_object_is_added() -> None:
     assert [o["metadata"]["name"] for o in with_changes([etcd("a")], [Change(None, etcd("b"))])] == ["a", "b"]
+
+
+def test_manifests_do_not_pass_for_backups_and_alerts() -> None:
+    result = audited(manifests([etcd("db")]), "backup-missing", "alert-missing", "budgets-overlap")
+    assert [result.status(c) for c in ("backup-missing", "alert-missing", "budgets-overlap")] == [
+        "skipped",
+        "skipped",
+        "passed",
+    ]

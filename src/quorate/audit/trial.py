@@ -114,8 +114,13 @@ class Comparison:
                     *verdict_texts(before, after), before.why, fix_helps=True, at_most=supported_severity(before, application),
                 )  # fmt: skip
         names = [d if isinstance(d, str) else d.name for d, _ in self.drills]
-        text = "no harm shows in" if worst == "pass" else "the fix alone does not improve"
-        return AuditProof("refuted", f"{text} {' and '.join(names)}", names[0], worst, worst)
+        drills = " and ".join(names)
+        text = (
+            f"no harm shows in {drills}"
+            if worst == "pass"
+            else f"it matters little, as the fix is not enough for {drills}"
+        )
+        return AuditProof("refuted", text, names[0], worst, worst)
 
 
 def again_with_others_fixed(

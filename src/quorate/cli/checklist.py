@@ -32,7 +32,9 @@ FORMATS = ("table", "json", "yaml", "markdown")
 def checklist(
     name: Annotated[
         str,
-        typer.Argument(help="pre-production, production or incident.", metavar="LIST", autocompletion=one_of(*NAMES)),
+        typer.Argument(
+            help="pre-production, production or incident.", metavar="|".join(NAMES), autocompletion=one_of(*NAMES)
+        ),
     ],
     paths: audit_input.Paths = None,
     kustomize: audit_input.Kustomize = None,

@@ -11,6 +11,7 @@
     NEEDS      resources without which it cannot tell anything about a cluster
     LIVE       True if manifests cannot show the mistake
     MANIFESTS  True if only manifests can show it
+    PASSES_LIVE  True if manifests can show the mistake, but not that it is absent
     detect     (scope) -> findings, and what it could not tell
 
 `load()` finds the files; there is no other list. examples/audit/ID has what it finds, and what it must not.
@@ -41,6 +42,7 @@ class Check:
     live: bool
     detect: Callable[[Scope], Iterable[Finding | Undecided]]
     only_manifests: bool = False
+    passes_live: bool = False
 
 
 @lru_cache(maxsize=1)
@@ -53,6 +55,7 @@ def load() -> tuple[Check, ...]:
         Check(
             m.ID, m.TITLE, (m.__doc__ or "").strip(), m.SEVERITY, tuple(m.SOURCES), m.EVIDENCE, m.PROOF, m.FIX, m.SILENT,
             tuple(m.NEEDS), getattr(m, "LIVE", False), m.detect, getattr(m, "MANIFESTS", False),
+            getattr(m, "PASSES_LIVE", False),
         )
         for m in modules
     )  # fmt: skip

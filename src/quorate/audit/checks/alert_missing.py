@@ -19,6 +19,7 @@ PROOF = f"the drill {DRILL}, replayed against the rules if promtool is installed
 FIX = "load the rules of quorate rules; route them to a receiver that sends"
 SILENT = "manifests without --prometheus; monitoring out of reach is 'could not tell'"
 NEEDS = (SETS,)
+PASSES_LIVE = True
 MAX_REPLAYS = 2
 """Of one audit. Each takes a second, and one fix ends all these findings."""
 

@@ -22,6 +22,7 @@ SILENT = (
     "caches; no volumes; manifests, unless their backup is suspended. Signs of another backup tool are 'could not tell'"
 )
 NEEDS = (SETS,)
+PASSES_LIVE = True
 UNSEEN = "backups that are taken from outside the cluster, such as a cloud's snapshots of disks, are not seen"
 
 

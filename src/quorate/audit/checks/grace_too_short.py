@@ -176,7 +176,7 @@ def _few_seconds(workload: AuditedWorkload) -> Finding | None:
     if grace > FEW_SECONDS or declared_duration(workload, STOP_AFTER) or workload.application is None:
         return None
     message = f"{workload.application.software.name if workload.application.is_known else 'it'} has only {duration_text(grace)} to stop cleanly"
-    proof = AuditProof("not played", f"no stop was measured; declare one with {STOP_AFTER}")
+    proof = AuditProof("not played", f"no stop was measured; annotate the pod template with {STOP_AFTER}")
     return _finding(
         workload,
         message,
