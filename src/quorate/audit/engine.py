@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef, patched
@@ -54,7 +53,7 @@ def audit(
     findings = [f for f in findings if (f.check, f.workload) not in explained]
     undecided += unjudged(scopes, checks, findings)
     undecided += [u for f in findings if (u := _unproven(suspicions[f.key], f.proven)) is not None]
-    silent = {c.id for c in checks} - {found.check for found in chain(findings, undecided)}
+    silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in undecided}
     skipped |= {c.id: NEEDS_CLUSTER for c in checks if c.passes_live and c.id in silent and not given.is_live}
     return AuditResult(
         given.kind, given.source, tuple(sorted(findings, key=_worst_first)), tuple(dict.fromkeys(undecided)),
