@@ -35,6 +35,7 @@ GROUPS = {
         "claims": "Find volumes that nobody uses, and delete them safely.",
     },
     "Monitor clusters": {
+        "watch": "A live page, error budgets, and alerts that were tested.",
         "metrics": "Serve a live cluster's metrics for Prometheus.",
         "rules": "Print alerting rules for Prometheus.",
     },

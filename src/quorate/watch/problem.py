@@ -1,0 +1,25 @@
+"""A diagnosis, shortened to what the page and a notification show."""
+
+from quorate.diagnosis.diagnosis import Diagnosis
+from quorate.kernel.clock import Instant
+from quorate.watch.workload import Problem
+
+MAX_EVIDENCE, MAX_OTHERS = 4, 3
+
+
+def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | None:
+    """Return None if nothing is wrong. `since` is when the trouble was first seen, for a diagnosis that does not know its onset."""
+    if diagnosis.verdict in ("healthy", "progressing"):
+        return None
+    began = diagnosis.onset or since or diagnosis.at
+    where = f" -n {diagnosis.namespace}" if diagnosis.namespace else ""
+    command = f"quorate diagnose {diagnosis.kind.lower()}/{diagnosis.name}{where}"
+    first = diagnosis.first
+    if first is None:
+        symptoms = tuple(symptom.message for symptom in diagnosis.symptoms[:MAX_EVIDENCE])
+        return Problem(began, diagnosis.headline, evidence=symptoms, commands=diagnosis.next_steps, diagnose=command)
+    others = (f.title for f in diagnosis.findings if f.severity == "problem" and f is not first and not f.explained_by)
+    return Problem(
+        began, first.sentence, first.cause, first.title, tuple(item.message for item in first.evidence_for[:MAX_EVIDENCE]),
+        first.advice.summary, first.advice.commands, first.advice.risk, tuple(others)[:MAX_OTHERS], command,
+    )  # fmt: skip

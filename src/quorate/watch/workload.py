@@ -1,0 +1,147 @@
+"""What is known of one stateful workload at one time. The page gets these classes as JSON, field by field.
+
+They hold instants, never ages, so that a workload in which nothing happens stays equal.
+"""
+
+from typing import Literal
+
+from quorate.kernel.clock import Duration, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.observe.slo.objective import Needs
+
+State = Literal["down", "problem", "degraded", "changing", "healthy", "stopped"]
+"""The worst first. down: too few members are ready to serve. problem: it serves, and the diagnosis has found a cause or an alert
+fires. degraded: a member is missing, no cause is known. changing: it starts, grows or is updated. stopped: it wants no members."""
+MemberState = Literal["ready", "not-ready", "pending", "terminating", "missing"]
+AlertSeverity = Literal["critical", "warning", "info"]
+"""critical: a page; the others: a ticket."""
+
+
+@dataclass(frozen=True, slots=True)
+class Volume:
+    """The claim of a member. `phase` is the claim's, or "Missing"; `size` e.g. "10Gi"."""
+
+    claim: str
+    phase: str
+    size: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Member:
+    """One pod, or the place of a missing one. `ordinal` is None for pods without one; `reason` e.g. "CrashLoopBackOff"."""
+
+    pod: str
+    ordinal: int | None
+    state: MemberState
+    reason: str = ""
+    node: str = ""
+    zone: str = ""
+    revision: str = ""
+    restarts: int = 0
+    volumes: tuple[Volume, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Revisions:
+    """The revisions of a StatefulSet; they differ during an update."""
+
+    current: str = ""
+    update: str = ""
+    partition: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class DisruptionBudget:
+    """A PodDisruptionBudget, and how many evictions it allows now."""
+
+    name: str
+    allowed: int
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """The main result of a diagnosis.
+
+    cause      the id of the most likely cause; "" if none was found. `commands` then tell more
+    others     the titles of further causes
+    diagnose   the command that shows the whole diagnosis
+    """
+
+    since: Instant
+    headline: str
+    cause: str = ""
+    title: str = ""
+    evidence: tuple[str, ...] = ()
+    remedy: str = ""
+    commands: tuple[str, ...] = ()
+    risk: str = ""
+    others: tuple[str, ...] = ()
+    diagnose: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ErrorBudget:
+    """The time without service in the period of an objective, as far as it was observed.
+
+    slo        the name of the objective; "" for the default one
+    objective  in percent
+    allowed    the budget of a whole period
+    left       the share of it that is left; negative if it is overspent
+    burn_1h    the burn rate: at 1 the budget lasts exactly one period
+    """
+
+    slo: str
+    objective: float
+    period: Duration
+    outage: Duration
+    allowed: Duration
+    left: float
+    burn_1h: float = 0
+    burn_6h: float = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Alert:
+    """A firing alert. `silenced`: by a planned change, so that nobody is notified."""
+
+    name: str
+    severity: AlertSeverity
+    since: Instant
+    summary: str
+    source: Literal["quorate", "alertmanager"] = "quorate"
+    silenced: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Workload:
+    """A StatefulSet, or other pods with claims that have one owner.
+
+    id          "prod/db" for a StatefulSet, else with its kind: "prod/Deployment/cache"
+    software    e.g. "etcd"; "" if it is not known
+    needed      the number of ready members that it needs to serve
+    since       when it last became or ceased to be healthy, or down; None if that was before the watching began
+    planned     the planned change that is under way, e.g. "node-2 is drained"; "" if there is none
+    """
+
+    id: str
+    kind: str
+    namespace: str
+    name: str
+    state: State
+    wanted: int
+    ready: int
+    needed: int
+    needs: Needs = "majority"
+    software: str = ""
+    since: Instant | None = None
+    members: tuple[Member, ...] = ()
+    revisions: Revisions = Revisions()
+    budget: DisruptionBudget | None = None
+    planned: str = ""
+    problem: Problem | None = None
+    error_budget: ErrorBudget | None = None
+    alerts: tuple[Alert, ...] = ()
+
+
+def workload_id(kind: str, namespace: str, name: str) -> str:
+    return f"{namespace}/{name}" if kind == "StatefulSet" else f"{namespace}/{kind}/{name}"
