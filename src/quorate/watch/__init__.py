@@ -1,4 +1,4 @@
-"""Watching a cluster over time: the state of each stateful workload, its error budget, its alerts, and who is told.
+"""Watching a cluster over time: the state of each stateful workload, its error budget, its alerts, and notifications.
 
 changes of objects -> Monitor -> a Workload for each set -> the page, the history, notifications
 """
