@@ -1,9 +1,19 @@
-"""Reads the routes and receivers of an Alertmanager. It only reads."""
+"""The routes, the receivers and the silences of an Alertmanager. Silences are all that is written."""
 
+import time
+from email.utils import parsedate_to_datetime
 from typing import Any
+from urllib.parse import quote
 
-from quorate.edge.monitoring_server import MonitoringServer, NoResponseError
+from quorate.contract.plan import Obj
+from quorate.edge.alerts import InputError
+from quorate.edge.monitoring_server import MonitoringServer, NoResponseError, json_of
+from quorate.kernel.clock import SECOND, Instant
 from quorate.objects import go_yaml
+from quorate.objects.times import time_text
+
+SILENCES = "/api/v2/silences"
+_SILENCE_KEYS = frozenset({"id", "status", "matchers", "createdBy", "startsAt"})
 
 
 class Alertmanager(MonitoringServer):
@@ -19,3 +29,33 @@ class Alertmanager(MonitoringServer):
             return {"route": dict(loaded["route"]), "receivers": list(map(dict, loaded["receivers"]))}
         except (AttributeError, KeyError, TypeError, ValueError, go_yaml.YamlError):
             raise NoResponseError(f"{self.label} does not tell its routes") from None
+
+    def silences(self) -> tuple[Instant, list[Obj]]:
+        """Return the time by Alertmanager's clock, and all its silences. Raises InputError, NoResponseError."""
+        response = self._request("GET", SILENCES)
+        if response.status >= 500:
+            raise NoResponseError(f"{self.label}: no response: status {response.status}")
+        found = json_of(response)
+        if not isinstance(found, list) or not all(isinstance(s, dict) and s.keys() >= _SILENCE_KEYS for s in found):
+            raise self._other_api(response, SILENCES)
+        try:
+            now = parsedate_to_datetime(response.headers.get("Date", "")).timestamp()
+        except ValueError:
+            now = time.time()
+        return int(now) * SECOND, found
+
+    def write_silence(self, silence: Obj, now: Instant, until: Instant) -> None:
+        """Create a silence, or change one that `silences` has returned. Raises InputError, NoResponseError."""
+        # Alertmanager replaces a silence by a new one unless its id, its start and the order of its matchers are the same.
+        kept = {key: silence[key] for key in ("id", "startsAt", "matchers", "createdBy", "comment") if key in silence}
+        self._change("POST", SILENCES, json={"startsAt": time_text(now), **kept, "endsAt": time_text(until)})
+
+    def expire_silence(self, silence_id: str) -> None:
+        """Raises InputError, NoResponseError."""
+        self._change("DELETE", f"/api/v2/silence/{quote(silence_id, safe='')}")
+
+    def _change(self, method: str, path: str, **content: Any) -> None:
+        response = self._request(method, path, **content)
+        if response.status != 200:
+            message = " ".join(response.data.decode(errors="replace").split())[:160]
+            raise InputError(f"{self.label}: it refuses the change of a silence ({response.status}): {message}")

@@ -1,6 +1,7 @@
 """Requests to a server of the monitoring, such as Prometheus or Alertmanager: its address, the login, and its errors."""
 
 import os
+import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -29,7 +30,7 @@ class MonitoringServer:
 
     def __init__(self, url: str, environment: Mapping[str, str] = os.environ) -> None:
         self.url, self.prefix = url.rstrip("/"), self.NAME.upper()
-        self.label = f"--{self.NAME.lower()} {self.url}"
+        self.label = f"--{self.NAME.lower()} {re.sub('//[^/]*@', '//', self.url, count=1)}"
         if not self.url.startswith(("http://", "https://")):
             raise InputError(f"--{self.NAME.lower()}: write the address with http:// or https://, not {url!r}")
         self._headers = {"User-Agent": USER_AGENT, "Accept": "application/json", **_login(self.prefix, environment)}
@@ -37,9 +38,17 @@ class MonitoringServer:
 
     def _get(self, path: str, fields: Mapping[str, str]) -> Any:
         """Return the JSON of a response; also of one that refuses a query."""
+        response = self._request("GET", path, fields=fields)
+        answer = json_of(response)
+        if not isinstance(answer, dict) or self.KEY not in answer:
+            raise self._other_api(response, path)
+        return answer
+
+    def _request(self, method: str, path: str, **content: Any) -> urllib3.BaseHTTPResponse:
+        """`content`: urllib3's `fields` or `json`. Raises NoResponseError, and InputError if the login is refused."""
         try:
             response = self._pool.request(
-                "GET", self.url + path, fields=fields, headers=self._headers, timeout=TIMEOUT, retries=False
+                method, self.url + path, headers=self._headers, timeout=TIMEOUT, retries=False, **content
             )
         except urllib3.exceptions.HTTPError as error:
             reason = " ".join(str(error).split()).rpartition(": ")[2][:160]
@@ -49,14 +58,19 @@ class MonitoringServer:
                 f"{self.label}: it refuses the login ({response.status}): set {self.prefix}_TOKEN, or {self.prefix}_USER and "
                 f"{self.prefix}_PASSWORD"
             )
-        try:
-            answer = orjson.loads(response.data)
-        except orjson.JSONDecodeError:
-            answer = None
-        if not isinstance(answer, dict) or self.KEY not in answer:
-            whose = f"{self.NAME}'{'' if self.NAME.endswith('s') else 's'}"
-            raise InputError(f"{self.label}: this is not {whose} API ({response.status} at {path}): is a path missing?")
-        return answer
+        return response
+
+    def _other_api(self, response: urllib3.BaseHTTPResponse, path: str) -> InputError:
+        whose = f"{self.NAME}'{'' if self.NAME.endswith('s') else 's'}"
+        return InputError(f"{self.label}: this is not {whose} API ({response.status} at {path}): is a path missing?")
+
+
+def json_of(response: urllib3.BaseHTTPResponse) -> Any:
+    """Return None if the body is no JSON."""
+    try:
+        return orjson.loads(response.data)
+    except orjson.JSONDecodeError:
+        return None
 
 
 def _login(prefix: str, environment: Mapping[str, str]) -> dict[str, str]:

@@ -1,0 +1,75 @@
+"""Keeps silences in an Alertmanager for the StatefulSets that are being changed."""
+
+import os
+from collections.abc import Callable, Mapping
+
+from quorate.edge.alertmanager import Alertmanager
+from quorate.edge.alerts import InputError
+from quorate.edge.monitoring_server import NoResponseError
+from quorate.kernel.clock import Duration, Instant, wall_microseconds
+from quorate.watch.silences import LENGTH, RENEWAL, RETRY, SetKey, matchers, own_silences
+
+CLUSTER_VARIABLE = "QUORATE_CLUSTER_LABEL"
+
+
+class Silencer:
+    """Silences sets on the real clock. It never raises: `log` gets a line when requests begin to fail, or work again.
+
+    One thread at a time may call it. A call that is due waits for Alertmanager, up to 20 s for each request.
+
+    cluster   the label `cluster` of the alerts; None: $QUORATE_CLUSTER_LABEL, or else any cluster
+    author    of the silences. Those that an earlier process of this author has left are taken over; others are never touched
+    failure   why the last requests have failed; "" if they have not
+    """
+
+    def __init__(
+        self,
+        alertmanager: Alertmanager,
+        log: Callable[[str], None],
+        cluster: str | None = None,
+        author: str = "quorate watch",
+    ) -> None:
+        self._alertmanager, self._log, self._author = alertmanager, log, author
+        self._cluster = os.environ.get(CLUSTER_VARIABLE, "") if cluster is None else cluster
+        self._held: dict[SetKey, str] = {}
+        self._due: Instant = 0
+        self.failure = ""
+
+    def keep(self, wanted: Mapping[SetKey, str]) -> None:
+        """Silence these sets, each with its comment, and no others. Call it at least every few minutes; it is cheap."""
+        is_due = not 0 < self._due - wall_microseconds() <= RENEWAL  # The clock may have been set back.
+        if (wanted or self._held) and (is_due or (wanted != self._held and not self.failure)):
+            self._send(wanted, LENGTH)
+
+    def close(self, tail: Duration = 0) -> None:
+        """End all silences: at once, or after `tail`."""
+        if self._held:
+            self._send(dict(self._held) if tail else {}, tail)
+            self._held.clear()
+
+    def _send(self, wanted: Mapping[SetKey, str], length: Duration) -> None:
+        try:
+            self._write(wanted, length)
+        except (InputError, NoResponseError) as error:
+            if not self.failure:
+                then = "alerts are not silenced" if wanted else "its silences end within 10 minutes"
+                self._log(f"{error}; {then}")
+            self.failure, self._due = str(error), wall_microseconds() + RETRY
+        else:
+            if self.failure:
+                self._log(f"{self._alertmanager.label} responds again")
+            self.failure, self._due = "", wall_microseconds() + RENEWAL
+
+    def _write(self, wanted: Mapping[SetKey, str], length: Duration) -> None:
+        now, silences = self._alertmanager.silences()
+        silences = [silence for silence in silences if silence["createdBy"] == self._author]
+        for key in {**self._held, **wanted}:
+            own = own_silences(silences, self._author, key, self._cluster)
+            if key in wanted:
+                self._held[key] = wanted[key]  # Before the request: its response may get lost.
+                silence = own.pop() if own else {"matchers": matchers(key, self._cluster), "createdBy": self._author}
+                self._alertmanager.write_silence({**silence, "comment": wanted[key]}, now, now + length)
+            for silence in own:
+                self._alertmanager.expire_silence(silence["id"])
+            if key not in wanted:
+                del self._held[key]
