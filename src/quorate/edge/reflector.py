@@ -19,6 +19,8 @@ from quorate.objects import api_resources
 from quorate.objects.indexer import Indexer, Obj, key_of
 
 T = TypeVar("T")
+OnChange = Callable[[str, Obj | None, Obj | None], None]
+"""Takes (resource, old object, new object). It is called under the lock of the objects, so it must not wait."""
 
 MAX_CONCURRENT_LISTS = 4
 """Lists that run at the same time."""
@@ -40,9 +42,10 @@ class Reflector:
     """Starts with `start`. Its threads call `log` with a line for the user when a resource fails or recovers."""
 
     def __init__(
-        self, cluster: ClusterClient, resources: Iterable[str], log: Callable[[str], None], namespace: str = ""
-    ) -> None:
-        self.log = log
+        self, cluster: ClusterClient, resources: Iterable[str], log: Callable[[str], None], namespace: str = "",
+        on_change: OnChange | None = None,
+    ) -> None:  # fmt: skip
+        self.log, self._on_change = log, on_change
         self.attempts = Attempts()
         self.unread: dict[str, str] = {}
         """Resources that cannot be read at present, and the reason."""
@@ -144,16 +147,21 @@ class Reflector:
             with self._lock:
                 old = self._objects.get(kind.group_resource, *key_of(obj))
                 if old is not None or new is not None:
-                    self._objects.apply(kind.group_resource, old, new, 0)
+                    self._apply(kind, old, new)
         return str(obj["metadata"]["resourceVersion"])
 
     def _replace(self, kind: api_resources.APIResource, objects: Iterable[Obj]) -> None:
         with self._lock:
             old = {key_of(obj): obj for obj in self._objects.list(kind.group_resource)}
             for obj in objects:
-                self._objects.apply(kind.group_resource, old.pop(key_of(obj), None), _trim(obj), 0)
+                self._apply(kind, old.pop(key_of(obj), None), _trim(obj))
             for deleted in old.values():
-                self._objects.apply(kind.group_resource, deleted, None, 0)
+                self._apply(kind, deleted, None)
+
+    def _apply(self, kind: api_resources.APIResource, old: Obj | None, new: Obj | None) -> None:
+        self._objects.apply(kind.group_resource, old, new, 0)
+        if self._on_change is not None:
+            self._on_change(kind.group_resource, old, new)
 
     def _on_success(self, kind: api_resources.APIResource) -> None:
         if self.unread.pop(kind.group_resource, None) is not None:
