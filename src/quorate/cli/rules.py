@@ -1,11 +1,15 @@
-"""quorate rules: print alerting rules for Prometheus."""
+"""quorate rules: print alerting rules for Prometheus. `quorate watch rules` shares its options."""
 
-from typing import Annotated
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+
+if TYPE_CHECKING:
+    from quorate.observe.alerting import Rule
 
 EPILOG = """\
 Examples:
@@ -26,69 +30,105 @@ def _complete(incomplete: str) -> list[str]:
     return [rule.alert for rule in known() if rule.alert.startswith(incomplete)]
 
 
+Output = Annotated[
+    str,
+    typer.Option(
+        "--output",
+        "-o",
+        help="prometheus (a rule file) or operator (a PrometheusRule).",
+        metavar="FORMAT",
+        autocompletion=one_of("prometheus", "operator"),
+    ),
+]
+Select = Annotated[
+    list[str] | None,
+    typer.Option(
+        help="source (the runbook's), mixin (the kubernetes-mixin's), quorate (Quorate's own); by default all. Repeatable.",
+        metavar="SET",
+    ),
+]
+Only = Annotated[
+    list[str] | None,
+    typer.Option(
+        help="Alerts with this name; * matches any text. Repeatable.", metavar="ALERT", autocompletion=_complete
+    ),
+]
+Plain = Annotated[bool, typer.Option("--plain", help="Omit rules that need metrics that only Quorate serves.")]
+Job = Annotated[str, typer.Option(help='The job label of the metrics; "" matches any job.')]
+Runbooks = Annotated[
+    str,
+    typer.Option(
+        help="Base URL of the pages of docs/alerts, for runbook_url; by default the rules contain only the page's name.",
+        metavar="URL",
+    ),
+]
+Name = Annotated[str, typer.Option(help="Name of the PrometheusRule.")]
+Namespace = Annotated[str, typer.Option("--namespace", "-n", help="Namespace of the PrometheusRule.")]
+Labels = Annotated[
+    list[str] | None, typer.Option(help="A label of the PrometheusRule. Repeatable.", metavar="KEY=VALUE")
+]
+
+
+@dataclass(frozen=True)
+class RuleFile:
+    """The options that say how rules are written. Raises UsageError if they cannot be used."""
+
+    output: str
+    runbooks: str
+    name: str
+    namespace: str
+    labels: list[str]
+
+    def __post_init__(self) -> None:
+        if self.output not in FORMATS:
+            raise UsageError(f"no such output format: {self.output} ({', '.join(FORMATS)})")
+        if self.output == "prometheus" and (self.namespace or self.labels or self.name != "quorate"):
+            raise UsageError("--name, --namespace and --label are for -o operator")
+        if self.runbooks and not self.runbooks.startswith(("https://", "http://")):
+            raise UsageError(f"--runbooks: write a URL, https://..., not {self.runbooks!r}")
+        _labels(self.labels)
+
+    def text(self, groups: list[dict[str, Any]]) -> str:
+        from quorate.observe import alerting
+
+        document: dict[str, Any] = {"groups": groups}
+        if self.output == "operator":
+            document = alerting.prometheus_rule((), self.name, self.namespace, _labels(self.labels)) | {
+                "spec": document
+            }
+        return alerting.to_yaml(document)
+
+
 def rules(
-    output: Annotated[
-        str,
-        typer.Option(
-            "--output",
-            "-o",
-            help="prometheus (a rule file) or operator (a PrometheusRule).",
-            metavar="FORMAT",
-            autocompletion=one_of("prometheus", "operator"),
-        ),
-    ] = "prometheus",
-    select: Annotated[
-        list[str] | None,
-        typer.Option(
-            help="source (the runbook's), mixin (the kubernetes-mixin's), quorate (Quorate's own); by default all. Repeatable.",
-            metavar="SET",
-        ),
-    ] = None,
-    only: Annotated[
-        list[str] | None,
-        typer.Option(
-            help="Alerts with this name; * matches any text. Repeatable.", metavar="ALERT", autocompletion=_complete
-        ),
-    ] = None,
-    plain: Annotated[
-        bool, typer.Option("--plain", help="Omit rules that need metrics that only Quorate serves.")
-    ] = False,
-    job: Annotated[str, typer.Option(help='The job label of the metrics; "" matches any job.')] = "kube-state-metrics",
-    runbooks: Annotated[
-        str,
-        typer.Option(
-            help="Base URL of the pages of docs/alerts, for runbook_url; by default the rules contain only the page's name.",
-            metavar="URL",
-        ),
-    ] = "",
-    name: Annotated[str, typer.Option(help="Name of the PrometheusRule.")] = "quorate",
-    namespace: Annotated[str, typer.Option("--namespace", "-n", help="Namespace of the PrometheusRule.")] = "",
-    label: Annotated[
-        list[str] | None, typer.Option(help="A label of the PrometheusRule. Repeatable.", metavar="KEY=VALUE")
-    ] = None,
+    output: Output = "prometheus",
+    select: Select = None,
+    only: Only = None,
+    plain: Plain = False,
+    job: Job = "kube-state-metrics",
+    runbooks: Runbooks = "",
+    name: Name = "quorate",
+    namespace: Namespace = "",
+    label: Labels = None,
 ) -> None:
     """Print alerting rules for Prometheus, each with a link to its runbook."""
     from quorate.observe import alerting
 
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} ({', '.join(FORMATS)})")
+    file = RuleFile(output, runbooks, name, namespace, label or [])
+    print(file.text(alerting.rule_groups(selected_rules(select, only, plain, job), runbooks)["groups"]), end="")
+
+
+def selected_rules(select: list[str] | None, only: list[str] | None, plain: bool, job: str) -> tuple["Rule", ...]:
+    """Return the alerts that these options choose. Raises UsageError."""
+    from quorate.observe import alerting
+
     sets = select or list(alerting.SETS)
-    for name_ in sets:
-        if name_ not in alerting.SETS:
-            raise UsageError(f"--select: no such set: {name_} ({', '.join(alerting.SETS)})")
-    if output == "prometheus" and (namespace or label or name != "quorate"):
-        raise UsageError("--name, --namespace and --label are for -o operator")
+    for name in sets:
+        if name not in alerting.SETS:
+            raise UsageError(f"--select: no such set: {name} ({', '.join(alerting.SETS)})")
     try:
-        selected = alerting.select_rules(sets, only or (), plain=plain, job=job)
+        return alerting.select_rules(sets, only or (), plain=plain, job=job)
     except ValueError as error:
         raise UsageError(f"{error}: see quorate rules | grep alert:") from None
-    if runbooks and not runbooks.startswith(("https://", "http://")):
-        raise UsageError(f"--runbooks: write a URL, https://..., not {runbooks!r}")
-    if output == "operator":
-        document = alerting.prometheus_rule(selected, name, namespace, _labels(label or []), runbooks)
-    else:
-        document = alerting.rule_groups(selected, runbooks)
-    print(alerting.to_yaml(document), end="")
 
 
 def _labels(given: list[str]) -> dict[str, str]:

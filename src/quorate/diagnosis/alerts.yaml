@@ -95,6 +95,10 @@ aliases:
   quoratedeploymentpausedforgotten: KubeDeploymentRolloutStuck
   quoratebudgetneverallows: KubePdbNotEnoughHealthyPods
   quorateheadlessservicemissing: peers-unreachable
+  # Those of `quorate watch rules`.
+  quorateerrorbudgetburn: KubeStatefulSetReplicasMismatch
+  quoratemetricsmissing:
+  quoratemetricsmislabeled:
 # Labels that say what an alert is about, the most telling first.
 labels:
   - [statefulset, StatefulSet]

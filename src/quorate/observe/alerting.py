@@ -98,14 +98,14 @@ def rule_groups(rules: Iterable[Rule], runbooks: str = "") -> dict[str, Any]:
             "alert": rule.alert, "expr": rule.expr, "for": rule.for_, "labels": {"severity": rule.severity},
             "annotations": {
                 "summary": rule.summary, "description": rule.description,
-                **_runbook(rule, runbooks),
+                **runbook_annotation(rule.alert, runbooks),
             },
         })  # fmt: skip
     return {"groups": [{"name": name, "rules": entries} for name, entries in groups.items()]}
 
 
-def _runbook(rule: Rule, runbooks: str) -> dict[str, str]:
-    page = f"{rule.alert}.md"
+def runbook_annotation(alert: str, runbooks: str) -> dict[str, str]:
+    page = f"{alert}.md"
     return {"runbook_url": f"{runbooks.rstrip('/')}/{page}"} if runbooks else {"runbook": f"{PAGES}/{page}"}
 
 

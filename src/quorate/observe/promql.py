@@ -94,3 +94,14 @@ def lookback(expr: str) -> Duration:
 def duration(text: str) -> Duration:
     """Read a duration as Prometheus writes it, e.g. "1h30m" or "7d"."""
     return sum(int(n) * _UNITS[unit] for n, unit in re.findall(r"(\d+)(ms|[smhdwy])", text))
+
+
+def duration_text(length: Duration) -> str:
+    """Write a duration of whole milliseconds in its largest unit up to days, e.g. "90m"."""
+    unit = next(unit for unit in ("d", "h", "m", "s", "ms") if length % _UNITS[unit] == 0)
+    return f"{length // _UNITS[unit]}{unit}"
+
+
+def words(expr: str) -> list[str]:
+    """Return the tokens of an expression, without spaces and comments."""
+    return [text for _, text in _tokens(expr)]
