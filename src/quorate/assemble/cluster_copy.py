@@ -69,15 +69,20 @@ def copy_of_cluster(objects: dict[str, list[Obj]], namespace: str, now: Instant,
     names = {obj["metadata"]["name"] for resource, obj in basics if resource == "namespaces"}
     if namespace not in names:
         basics.append(("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}))
-    store = Store(config.watch_cache_size)
     entries = [*basics, *((r, simulated(r, obj)) for r, items in objects.items() for obj in items)]
-    store.restore(_versions(entries), len(entries), len(entries))
-    # A copy of a simulated cluster must not have its seed: it would give new objects the uids of present ones.
-    seed = zlib.crc32("".join(obj["metadata"].get("uid") or "" for _, obj in entries).encode())
-    world = create_world(seed, config, store, bootstrapped=True)
+    world = world_of(entries, config)
     for obj in (*objects.get("statefulsets.apps", ()), *new):
         _create_unread(world, objects, obj)
     return world
+
+
+def world_of(entries: Sequence[tuple[str, Obj]], config: WorldConfig) -> World:
+    """Return a world that has only these (resource, object). They are stored as they are, without admission."""
+    store = Store(config.watch_cache_size)
+    store.restore(_versions(entries), len(entries), len(entries))
+    # A copy of a simulated cluster must not have its seed: it would give new objects the uids of present ones.
+    seed = zlib.crc32("".join(obj["metadata"].get("uid") or "" for _, obj in entries).encode())
+    return create_world(seed, config, store, bootstrapped=True)
 
 
 def _create_unread(world: World, objects: dict[str, list[Obj]], workload: Obj) -> None:

@@ -5,7 +5,7 @@ Errors complete nothing: a completion must not fail, print messages or block the
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import typer
 
@@ -37,6 +37,21 @@ def context(ctx: typer.Context, incomplete: str) -> list[str]:
     from quorate.edge.connect import context_names
 
     return [n for n in _or_nothing(lambda: context_names(_path(ctx, "kubeconfig"))) if n.startswith(incomplete)]
+
+
+def objects(ctx: typer.Context, resource: str) -> list[dict[str, Any]]:
+    """Return the objects of a resource in the cluster or the dump: of the namespace that was given, else of all."""
+    from quorate.edge.dump import DumpFiles
+    from quorate.edge.dump_scope import Scope
+
+    namespace_ = ctx.params.get("namespace")
+    try:
+        if not ctx.params.get("dump"):
+            return _cluster(ctx).list(resource, namespace_ or "")
+        found = DumpFiles([Path(p) for p in ctx.params["dump"]]).read(Scope(None, only=frozenset({resource}))).objects
+    except Exception:
+        return []
+    return [o for o in found if namespace_ in (None, o["metadata"].get("namespace", namespace_))]
 
 
 def playbook(incomplete: str) -> list[str]:

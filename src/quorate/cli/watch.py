@@ -19,6 +19,7 @@ SUBCOMMANDS: tuple[str, ...] = (
     # dashboards
 
     # questions
+    "what-if",
 )  # fmt: skip
 """Each is the function `name` of the module `watch_name`."""
 

@@ -25,6 +25,9 @@ class Effect:
     outage     how long it does not serve, within the time that was played
     recovers   after how long all members are ready again; None if they are not by the end
     story      (time after the event, sentence)
+    before     the members that are ready without the event
+    needed     the ready members that it needs to serve
+    remedy     what a person would have to do, with commands between backticks; "" if there is nothing
     """
 
     workload: str
@@ -35,6 +38,9 @@ class Effect:
     outage: Duration
     recovers: Duration | None
     story: tuple[tuple[Duration, str], ...] = ()
+    before: int = 0
+    needed: int = 0
+    remedy: str = ""
 
 
 @dataclass(frozen=True, slots=True)

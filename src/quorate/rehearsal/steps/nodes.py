@@ -193,13 +193,14 @@ def _evict(run: "DrillRunner", pod: Obj, refusals: dict[str, str]) -> None:
     except StatusError as error:
         if error.reason in ("NotFound", "Conflict"):
             return
-        message = f"{meta['name']} cannot be evicted: {_message(error)}"
+        message = f"{meta['name']} cannot be evicted: {refusal_text(error)}"
         refusals[meta["name"]] = message
         if message not in run.log.refused_evictions:
             run.log.refused_evictions.append(message)
 
 
-def _message(error: StatusError) -> str:
+def refusal_text(error: StatusError) -> str:
+    """Return why an eviction was refused."""
     causes = (error.details or {}).get("causes") or ()
     return shorten("; ".join(c["message"] for c in causes if c.get("message")) or error.message)
 

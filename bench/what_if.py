@@ -1,0 +1,74 @@
+"""Questions about 1,000 StatefulSets of 3 members and 2,000 other pods on 100 nodes, the start of the child process included."""
+
+import resource
+import threading
+import time
+from contextlib import closing
+
+from quorate.assemble.what_if import RESOURCES, WhatIf
+from quorate.assemble.world import WorldConfig, create_world
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import MINUTE
+from quorate.watch.what_if import Question
+
+SETS, DEPLOYMENTS, NODES = 1000, 200, 100
+QUESTIONS = (
+    Question("pod-deleted", "default/db-7-0"),
+    Question("node-dies", "node-2"),
+    Question("node-drained", "node-2"),
+    Question("zone-dies", "zone-b"),
+)
+
+
+def workload(kind: str, name: str, replicas: int) -> Obj:
+    labels = {"app": name}
+    selector = {"matchLabels": labels}
+    container = {"name": "main", "image": "etcd:3", "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}}}
+    template: Obj = {"metadata": {"labels": labels}, "spec": {"containers": [container]}}
+    spec: Obj = {"replicas": replicas, "selector": selector, "template": template}
+    if kind == "StatefulSet":
+        spread = {"maxSkew": 1, "topologyKey": "topology.kubernetes.io/zone", "whenUnsatisfiable": "DoNotSchedule"}
+        template["spec"]["topologySpreadConstraints"] = [{**spread, "labelSelector": selector}]
+        claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        spec["volumeClaimTemplates"] = [
+            {"metadata": {"name": "data"}, "spec": {**claim, "storageClassName": "topology-aware"}}
+        ]
+    return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name, "namespace": "default"}, "spec": spec}
+
+
+def live_objects() -> tuple[dict[str, list[Obj]], int]:
+    world = create_world(1, WorldConfig(nodes=NODES, heartbeats=False, observed=False))
+    client = world.client()
+    for i in range(SETS):
+        obj = workload("StatefulSet", f"db-{i}", 3)
+        client.create("statefulsets.apps", obj)
+        spec = {"maxUnavailable": 1, "selector": obj["spec"]["selector"]}
+        budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": obj["metadata"], "spec": spec}
+        client.create("poddisruptionbudgets.policy", budget)
+    for i in range(DEPLOYMENTS):
+        client.create("deployments.apps", workload("Deployment", f"web-{i}", 10))
+    world.run_for(5 * MINUTE)
+    return {r: list(world.reader.list(r)) for r in RESOURCES}, world.now
+
+
+def main() -> None:
+    live = live_objects()
+    with closing(WhatIf(lambda: live, seconds=600)) as what_if:
+        for question in QUESTIONS:
+            before, start, pause = resource.getrusage(resource.RUSAGE_CHILDREN), time.perf_counter(), 0.0
+            asking = threading.Thread(target=lambda q=question: print(what_if(q).summary))
+            asking.start()
+            while asking.is_alive():
+                tick = time.perf_counter()
+                time.sleep(0.001)
+                pause = max(pause, time.perf_counter() - tick)
+            after = resource.getrusage(resource.RUSAGE_CHILDREN)
+            print(
+                f"  {time.perf_counter() - start:.1f} s, of the child's processor {sum(after[:2]) - sum(before[:2]):.1f} s; "
+                f"longest pause of another thread {pause * 1000:.0f} ms",
+                flush=True,
+            )
+
+
+if __name__ == "__main__":
+    main()

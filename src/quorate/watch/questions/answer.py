@@ -1,0 +1,173 @@
+"""The answer to a question: copy, play, and say what it means."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import Instant
+from quorate.objects.taints import OUT_OF_SERVICE, tolerated
+from quorate.rehearsal.durations import short_duration
+from quorate.rehearsal.ports import World
+from quorate.rehearsal.unavailability import join_words
+from quorate.watch.questions.copies import ASSUMED_START, Entry, moves_roles, objects_of_copy
+from quorate.watch.questions.effects import effect_of, stuck_pods
+from quorate.watch.questions.owners import BUDGETS, LiveCluster, Objects, key_of, name_of, node_of
+from quorate.watch.questions.play import PLAYED, Play, Record
+from quorate.watch.questions.selection import Selection, priority_of, select
+from quorate.watch.questions.targets import Target, target_of
+from quorate.watch.questions.volumes import Volumes
+from quorate.watch.what_if import Answer, Effect, Question
+
+CreateWorld = Callable[[Sequence[Entry], Instant], World]
+
+VERDICTS = {
+    "down": ("goes down", "go down"),
+    "blocks": ("blocks the drain", "block the drain"),
+    "degraded": ("loses members", "lose members"),
+}
+"""The worst first, each as it is said of one workload and of several."""
+PHRASES = {"node-dies": "dies", "node-drained": "is drained", "zone-dies": "loses power", "pod-deleted": "is deleted"}
+
+
+def answer(
+    question: Question, objects: Objects, now: Instant, create_world: CreateWorld, namespace: str = ""
+) -> Answer:
+    """Play the question in a copy of these objects. Raises QuestionError.
+
+    With `namespace` the answer is about its workloads, and about others only if they block a drain.
+    """
+    cluster = LiveCluster(objects, now)
+    target, volumes = target_of(question, cluster, namespace), Volumes(cluster)
+
+    def played(selection: Selection) -> Play:
+        play = Play(create_world(objects_of_copy(cluster, selection, volumes), now), cluster, selection, target)
+        play.run()
+        return play
+
+    selection = select(cluster, target)
+    play = played(selection)
+    if play.preempting is not None and any(priority_of(pod) < play.preempting for pod in cluster.pods.values()):
+        selection = select(cluster, target, play.preempting)
+        play = played(selection)
+    found = [
+        (record, effect)
+        for record in play.records.values()
+        if (effect := effect_of(record, play, target))
+        and (namespace in ("", record.owner.namespace) or record.refusals or effect.verdict == "blocks")
+    ]
+    assumed = tuple(_assumptions(cluster, selection, target, volumes, [record for record, _ in found]))
+    effects = sorted(_with_release(found, cluster, play, target, volumes), key=_worst_first)
+    stateful = {id for id, owner in cluster.owners.items() if owner.is_stateful and namespace in ("", owner.namespace)}
+    unaffected = len(stateful - {effect.workload for effect in effects})
+    return Answer(
+        target.question, _summary(cluster, target, play, effects), PLAYED, tuple(effects), unaffected, assumed
+    )
+
+
+def _worst_first(effect: Effect) -> tuple[int, int, int, str]:
+    return list(VERDICTS).index(effect.verdict), -effect.outage, effect.lowest - effect.needed, effect.workload
+
+
+def _with_release(
+    found: list[tuple[Record, Effect]], cluster: LiveCluster, play: Play, target: Target, volumes: Volumes
+) -> Iterator[Effect]:
+    """Yield the effects, with the remedy for members that stay on a dead node. Whether it helps is tried in the copy."""
+    stuck = {record.owner.id: stuck_pods(record, play, target) for record, _ in found}
+    movable = {
+        key_of(pod): pod
+        for pods in stuck.values()
+        for pod in pods
+        if volumes.can_use(cluster.pods[key_of(pod)], play.dead)
+    }
+    play.release(list(movable.values()))
+    for record, effect in found:
+        if pods := stuck[record.owner.id]:
+            bound = [pod for pod in pods if key_of(pod) not in movable]
+            remedy = _bound_remedy(bound, target) if bound else _release_remedy(record, pods)
+            yield replace(effect, remedy=f"{remedy} {effect.remedy}".strip())
+        else:
+            yield effect
+
+
+def _bound_remedy(pods: list[Obj], target: Target) -> str:
+    return (
+        f"Bring {target.question.target} back: no other node can use the volume of {join_words(map(name_of, pods))}. "
+        "If it is gone for good, so is that data: it has to come from another member that has a copy, or from a backup."
+    )
+
+
+def _release_remedy(record: Record, pods: list[Obj]) -> str:
+    nodes = sorted({node_of(pod) for pod in pods})
+    first = f"Bring {join_words(nodes)} back."
+    if len(record.serving) < len(record.history[0][1]):
+        why = next((f"finds no node: {message}" for message in record.unplaced.values()), "does not become ready")
+        return f"{first} The out-of-service taint alone would not help, as a new pod {why}."
+    new = sorted(record.serving - (record.history[0][1] - set(record.lost)))
+    moved = join_words(new) if set(new) <= set(record.lost) else "its new pod"
+    taint = {"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}
+    tolerant = [name_of(pod) for pod in pods if tolerated(taint, pod["spec"].get("tolerations") or ())]
+    return (
+        f"{first} Only if somebody has seen that the machine is powered off (one that is just cut off still writes to its "
+        f"volumes): `kubectl taint nodes {' '.join(nodes)} {OUT_OF_SERVICE}=nodeshutdown:NoExecute`. "
+        + (
+            f"Its pods tolerate that: `kubectl delete pod -n {record.owner.namespace} {' '.join(tolerant)}`. "
+            if tolerant
+            else ""
+        )
+        + f"In the copy {moved} then {'starts' if len(new) == 1 or ' new ' in moved else 'start'} on "
+        f"{join_words(sorted({node_of(record.pods[name]) for name in new}))}. "
+        "Remove the taint once the node is back."
+    )
+
+
+def _summary(cluster: LiveCluster, target: Target, play: Play, effects: list[Effect]) -> str:
+    question = target.question
+    if target.loses_power and target.nodes <= cluster.dead:
+        return f"{question.target} is down already: nothing changes."
+    counts, parts = Counter(effect.verdict for effect in effects), []
+    for verdict, (one, many) in VERDICTS.items():
+        names = [effect.workload for effect in effects if effect.verdict == verdict]
+        if names:
+            subject = join_words(names) if len(names) <= 2 else f"{len(names)} workloads"
+            parts.append(f"{subject} {one if len(names) == 1 else many}")
+    if not counts["down"]:
+        parts.append("nothing goes down" if effects else "no stateful workload loses a ready member")
+    if play.drained is not None:
+        parts.append(
+            f"the drain ends after {short_duration(play.drained)}" if play.drained else "there is nothing to evict"
+        )
+    return f"If {question.target} {PHRASES[question.event]} now, {'; '.join(parts)}."
+
+
+def _assumptions(
+    cluster: LiveCluster, selection: Selection, target: Target, volumes: Volumes, records: list[Record]
+) -> Iterator[str]:
+    owners = [record.owner for record in records]
+    yield "Nobody helps: no person, autoscaler or cloud adds, repairs or removes a node, and no update goes on."
+    if target.loses_power:
+        yield "The control plane survives, and notices a dead node after about 45s."
+    if target.question.event == "node-drained":
+        yield "The drain is kubectl drain --ignore-daemonsets --delete-emptydir-data --force, and the node stays cordoned."
+        if BUDGETS not in cluster.objects:
+            yield "PodDisruptionBudgets were not read: none holds up the drain in the copy."
+    hit = [cluster.pods[key] for key in sorted(target.pods) if cluster.owner_of[key].is_stateful]
+    if broken := dict.fromkeys(
+        name_of(p) for p in (*hit, *(p for o in owners for p in o.pods)) if cluster.is_broken(p)
+    ):
+        yield f"What is not ready now stays so, also in a new pod: {join_words(broken)}."
+    if cluster.dead:
+        yield f"Nodes that are not ready stay so: {join_words(sorted(cluster.dead))}."
+    if owners:
+        unknown = [owner.id for owner in owners if cluster.start_time(owner) is None]
+        rest = f"; {short_duration(ASSUMED_START)} for {join_words(unknown)}, whose pods do not tell" if unknown else ""
+        yield f"A new pod is ready as quickly as the present ones were{rest}. Workloads do not depend on each other."
+    if operated := [owner.id for owner in owners if owner.is_operator]:
+        yield (
+            f"No operator runs in the copy. That of {join_words(operated)} is assumed to want the pods that exist, "
+            "and to create each again once it is gone."
+        )
+    if roles := [name_of(b) for b, pods in selection.budgets if moves_roles(cluster.owner_of[key_of(pods[0])], pods)]:
+        yield f"The operator moves the primary away in time, so that its budgets allow one eviction: {join_words(roles)}."
+    if unread := [owner.id for owner in owners if not all(volumes.are_known(pod) for pod in owner.pods)]:
+        yield f"The volumes of {join_words(unread)} were not read: each is taken for a disk in the zone of its pod."

@@ -1,0 +1,203 @@
+"""The pods of a live cluster by their owner, and which of them work."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from statistics import median_low
+
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
+from quorate.nodes.simulated.annotations import is_unreachable
+from quorate.objects.api_resources import by_kind
+from quorate.objects.owners import controller_of
+from quorate.objects.pod import condition, is_finished, is_ready, is_terminating
+from quorate.objects.times import parse_time
+from quorate.rehearsal.pod_data import claims_of
+from quorate.watch.workload import workload_id
+
+Objects = Mapping[str, Sequence[Obj]]
+PodKey = tuple[str, str]
+"""(namespace, name)."""
+
+SETS, DEPLOYMENTS, BUDGETS = "statefulsets.apps", "deployments.apps", "poddisruptionbudgets.policy"
+REVISION, POD_NAME = "controller-revision-hash", "statefulset.kubernetes.io/pod-name"
+REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "Job")
+"""Kinds that replace a pod as soon as it terminates, by one with another name."""
+WITH_THEIR_NODE = ("DaemonSet", "Node")
+"""The owners of pods that a drain leaves alone, and that no other node takes."""
+LONGEST_START: Duration = 10 * MINUTE
+"""A pod that became ready later than this has rather been unready in between."""
+CRASH_LOOP_RESTARTS, CRASH_LOOP_RUN = 3, 30 * SECOND
+
+
+@dataclass
+class Owner:
+    """What makes pods. `obj` is None if it was not read; a pod without an owner is its own, of the kind "Pod".
+
+    is_operator   no controller of the copy makes its pods, but they come back under their names
+    """
+
+    kind: str
+    namespace: str
+    name: str
+    obj: Obj | None = None
+    is_operator: bool = False
+    pods: list[Obj] = field(default_factory=list)
+
+    @cached_property
+    def id(self) -> str:
+        return workload_id(self.kind, self.namespace, self.name)
+
+    @property
+    def is_set(self) -> bool:
+        return self.kind == "StatefulSet" and self.obj is not None
+
+    @cached_property
+    def is_stateful(self) -> bool:
+        if self.kind != "Deployment" and not self.is_operator:
+            return self.kind == "StatefulSet"
+        return self.kind == "StatefulSet" or any(claims_of(pod) for pod in self.pods)
+
+    @cached_property
+    def wanted(self) -> int:
+        if self.obj is not None:
+            replicas = self.obj["spec"].get("replicas")
+            return 1 if replicas is None else int(replicas)
+        return sum(not is_terminating(pod) for pod in self.pods) if self.kind in REPLICATED else len(self.pods)
+
+    @cached_property
+    def ordinals(self) -> dict[str, int]:
+        """The wanted pods of a StatefulSet, by name."""
+        if self.obj is None or not self.is_set:
+            return {}
+        start = (self.obj["spec"].get("ordinals") or {}).get("start") or 0
+        return {f"{self.name}-{i}": i for i in range(start, start + self.wanted)}
+
+    def is_member(self, pod: str) -> bool:
+        """Whether the pod is wanted: a StatefulSet that shrinks has others, too."""
+        return not self.is_set or pod in self.ordinals
+
+
+class LiveCluster:
+    """The objects of a cluster at `now`. Finished pods are left out."""
+
+    def __init__(self, objects: Objects, now: Instant) -> None:
+        self.objects, self.now = objects, now
+        self.nodes = {name_of(node): node for node in objects.get("nodes", ())}
+        self.dead = frozenset(name for name, node in self.nodes.items() if _is_dead(node))
+        self.owners: dict[str, Owner] = {}
+        self.owner_of: dict[PodKey, Owner] = {}
+        self.pods: dict[PodKey, Obj] = {}
+        for resource, kind in ((SETS, "StatefulSet"), (DEPLOYMENTS, "Deployment")):
+            for obj in objects.get(resource, ()):
+                if (obj.get("spec") or {}).get("template"):
+                    owner = Owner(kind, *key_of(obj), obj)
+                    self.owners[owner.id] = owner
+        for pod in objects.get("pods", ()):
+            if pod.get("spec") and not is_finished(pod):
+                new = _owner(pod)
+                owner = self.owner_of[key_of(pod)] = self.owners.setdefault(new.id, new)
+                owner.pods.append(pod)
+                self.pods[key_of(pod)] = pod
+
+    def serves(self, pod: Obj) -> bool:
+        """Whether the pod is ready, and not only between two crashes or because its node's death is not noticed yet."""
+        return is_ready(pod) and not is_terminating(pod) and node_of(pod) not in self.dead and not self._crashes(pod)
+
+    def is_broken(self, pod: Obj) -> bool:
+        """Whether the pod does not serve for a reason of its own, which a new pod in its place would have, too."""
+        return not self.serves(pod) and (self._crashes(pod) or not (is_terminating(pod) or node_of(pod) in self.dead))
+
+    def successor_works(self, owner: Owner, name: str) -> bool:
+        """Whether a new pod of this name would become ready. That of a StatefulSet may get another revision."""
+        old = self.pods.get((owner.namespace, name))
+        if old is None:
+            return False
+        revision = next_revision(owner, name)
+        others = [pod for pod in owner.pods if object_labels(pod).get(REVISION) == revision]
+        if revision and others and object_labels(old).get(REVISION) != revision:
+            return bool(node_of(old)) and not all(self.is_broken(pod) for pod in others)
+        return not self.is_broken(old)
+
+    def start_time(self, owner: Owner) -> Duration | None:
+        """Return how long its pods took from getting a node to being ready; None if none of them tells."""
+        times = [time for pod in owner.pods if self.serves(pod) for time in _start_time(pod)]
+        return median_low(times) if times else None
+
+    def _crashes(self, pod: Obj) -> bool:
+        for status in _containers(pod):
+            state = status.get("state") or {}
+            if (state.get("waiting") or {}).get("reason") == "CrashLoopBackOff":
+                return True
+            if (status.get("restartCount") or 0) >= CRASH_LOOP_RESTARTS:
+                started = _instant((state.get("running") or {}).get("startedAt"))
+                if started is not None and self.now - started < CRASH_LOOP_RUN:
+                    return True
+        return False
+
+
+def next_revision(owner: Owner, name: str) -> str:
+    """Return the revision that a StatefulSet gives a new pod of this name; "" if it is not known."""
+    if owner.obj is None or name not in owner.ordinals:
+        return ""
+    strategy, status = owner.obj["spec"].get("updateStrategy") or {}, owner.obj.get("status") or {}
+    position = owner.ordinals[name] - next(iter(owner.ordinals.values()))
+    is_held = position < ((strategy.get("rollingUpdate") or {}).get("partition") or 0)
+    return str(status.get("currentRevision" if is_held else "updateRevision") or "")
+
+
+def name_of(obj: Obj) -> str:
+    return str(obj["metadata"]["name"])
+
+
+def key_of(obj: Obj) -> PodKey:
+    return obj["metadata"].get("namespace") or "default", obj["metadata"]["name"]
+
+
+def object_labels(obj: Obj) -> dict[str, str]:
+    return (obj.get("metadata") or {}).get("labels") or {}
+
+
+def node_of(pod: Obj) -> str:
+    return pod["spec"].get("nodeName") or ""
+
+
+def _owner(pod: Obj) -> Owner:
+    namespace, name = key_of(pod)
+    ref = controller_of(pod)
+    if ref is None and POD_NAME in object_labels(pod):  # a resize leaves the pods without an owner for a moment
+        return Owner("StatefulSet", namespace, name.rpartition("-")[0], is_operator=True)
+    if ref is None:
+        return Owner("Pod", namespace, name)
+    if by_kind(ref.get("apiVersion", ""), ref["kind"]) is None:
+        if pod["spec"].get("restartPolicy") == "Never":  # a task, not a member
+            return Owner("Pod", namespace, name)
+        is_ambiguous = ref["kind"] in ("StatefulSet", *REPLICATED)
+        kind = f"{ref['kind']}.{ref.get('apiVersion', '').partition('/')[0]}" if is_ambiguous else ref["kind"]
+        return Owner(kind, namespace, ref["name"], is_operator=True)
+    suffix = f"-{object_labels(pod).get('pod-template-hash')}"
+    if ref["kind"] == "ReplicaSet" and ref["name"].endswith(suffix):
+        return Owner("Deployment", namespace, ref["name"].removesuffix(suffix))
+    return Owner(ref["kind"], namespace, ref["name"], is_operator=ref["kind"] == "StatefulSet")
+
+
+def _is_dead(node: Obj) -> bool:
+    return is_unreachable(node) or (condition(node, "Ready") is not None and not is_ready(node))
+
+
+def _containers(pod: Obj) -> Sequence[Obj]:
+    return (pod.get("status") or {}).get("containerStatuses") or ()
+
+
+def _start_time(pod: Obj) -> Iterator[Duration]:
+    start, end = (_instant((condition(pod, t) or {}).get("lastTransitionTime")) for t in ("PodScheduled", "Ready"))
+    restarted = any(status.get("restartCount") for status in _containers(pod))
+    if start is not None and end is not None and 0 <= end - start <= LONGEST_START and not restarted:
+        yield end - start
+
+
+def _instant(text: str | None) -> Instant | None:
+    try:
+        return parse_time(text) if text else None
+    except ValueError:
+        return None

@@ -1,0 +1,212 @@
+"""Plays the event in the copy, and records what happens to the pods of each owner."""
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from quorate.contract.errors import StatusError
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import MINUTE, SECOND, Duration
+from quorate.nodes.simulated.annotations import DOWN
+from quorate.objects.pod import condition, is_ready, is_terminating
+from quorate.rehearsal.not_ready_reason import shorten
+from quorate.rehearsal.ports import World
+from quorate.rehearsal.steps.nodes import EVICTION_RETRY, refusal_text
+from quorate.watch.questions.copies import label_of, start_of
+from quorate.watch.questions.owners import REPLICATED, LiveCluster, Owner, key_of, name_of, node_of, object_labels
+from quorate.watch.questions.pods import NEVER_READY, OWNER, template_of, uid_of
+from quorate.watch.questions.selection import Selection, priority_of
+from quorate.watch.questions.targets import Target
+
+PLAYED: Duration = 20 * MINUTE
+"""Enough for pods to leave a dead zone: its nodes are tainted one every 10 s, and their pods evicted 5 minutes later."""
+NO_ROOM = ("Insufficient ", "Too many pods")
+
+
+@dataclass
+class Record:
+    """What has happened to the pods of one owner. Times are those after the event.
+
+    serving    the members that serve
+    history    (time, members that serve from then on); the first entry is that before the event
+    lost       the members that served until the event stopped them
+    refusals   pod -> why its eviction is still refused
+    unplaced   pod -> why the scheduler finds no node for it
+    broken     new pods that do not become ready
+    """
+
+    owner: Owner
+    serving: set[str]
+    history: list[tuple[Duration, frozenset[str]]]
+    story: list[tuple[Duration, str]] = field(default_factory=list)
+    lost: list[str] = field(default_factory=list)
+    refusals: dict[str, str] = field(default_factory=dict)
+    unplaced: dict[str, str] = field(default_factory=dict)
+    broken: set[str] = field(default_factory=set)
+    pods: dict[str, Obj] = field(default_factory=dict)
+
+
+class Play:
+    """One event in one copy.
+
+    drained      after how long the drained node was empty; None if it never was
+    preempting   the highest priority of a pod that found no room; None if all did
+    """
+
+    def __init__(self, world: World, cluster: LiveCluster, selection: Selection, target: Target) -> None:
+        self._world, self._cluster, self._target = world, cluster, target
+        self._client, self._start = world.client(), world.now
+        self.dead = set(cluster.dead)
+        self.drained: Duration | None = None
+        self.preempting: int | None = None
+        self.records: dict[str, Record] = {}
+        for owner in selection.owners:
+            serving = {name_of(pod) for pod in owner.pods if cluster.serves(pod) and owner.is_member(name_of(pod))}
+            self.records[label_of(owner)] = Record(owner, serving, [(0, frozenset(serving))])
+        for pod in list(world.reader.list("pods")):
+            if record := self._record_of(pod):
+                record.pods[name_of(pod)] = pod
+                if key_of(pod) not in cluster.pods:  # it was missing, and the copy's controller has made it at once
+                    self._admit(record, pod)
+        world.subscribe(self._on_change)
+
+    def run(self) -> None:
+        if self._target.loses_power:
+            self._turn_off()
+        elif self._target.question.event == "node-drained":
+            self._drain()
+        else:
+            for key in self._target.pods:
+                if self._world.reader.get("pods", *key) is not None:
+                    self._client.delete("pods", *key)
+        self._world.run_for(max(0, self._start + PLAYED - self._world.now))
+
+    def release(self, pods: list[Obj]) -> None:
+        """Go on after these pods of dead nodes are removed, as the out-of-service taint does it."""
+        for pod in pods:
+            self._client.delete("pods", *key_of(pod), grace_seconds=0)
+        self._world.run_for(PLAYED if pods else 0)
+
+    def _turn_off(self) -> None:
+        for node in sorted(self._target.nodes - self.dead):
+            self.dead.add(node)
+            self._client.patch("nodes", "", node, {"metadata": {"annotations": {DOWN: "true"}}})
+            for pod in self._world.reader.indexed("pods", "node", node):
+                if record := self._record_of(pod):
+                    self._tell(record, f"{name_of(pod)} stops: {node} is without power")
+                    self._count(record, pod, serves=False)
+
+    def _drain(self) -> None:
+        """Do what kubectl drain does: evict all pods at once, and try the refused ones again."""
+        self._client.patch("nodes", "", self._target.question.target, {"spec": {"unschedulable": True}})
+        while self._world.now < self._start + PLAYED:
+            # Pods that come to the node later stay there.
+            pods = self._world.reader.indexed("pods", "node", self._target.question.target)
+            left = [(r, pod) for pod in pods if (r := self._record_of(pod)) and self._is_original(pod)]
+            if not left:
+                self.drained = self._world.now - self._start
+                return
+            for record, pod in left:
+                if not is_terminating(pod):
+                    self._evict(record, pod)
+            self._world.run_for(EVICTION_RETRY)
+
+    def _is_original(self, pod: Obj) -> bool:
+        return key_of(pod) in self._target.pods and pod["metadata"]["uid"] == uid_of("pod", *key_of(pod))
+
+    def _evict(self, record: Record, pod: Obj) -> None:
+        name = name_of(pod)
+        try:
+            self._client.evict(*key_of(pod))
+            record.refusals.pop(name, None)
+        except StatusError as error:
+            if name not in record.refusals:
+                self._tell(record, f"{name} cannot be evicted: {refusal_text(error)}")
+            record.refusals[name] = refusal_text(error)
+
+    def _record_of(self, pod: Obj) -> Record | None:
+        return self.records.get(object_labels(pod).get(OWNER, ""))
+
+    def _on_change(self, change: Any) -> None:
+        record = self._record_of(change.new) if change.resource == "pods" else None
+        if record is None:
+            return
+        pod, name = change.new, name_of(change.new)
+        if change.type == "DELETED":
+            del record.pods[name]
+            record.unplaced.pop(name, None)
+            record.refusals.pop(name, None)
+            self._count(record, pod, serves=False)
+            if record.owner.is_operator:
+                self._world.loop.call_later(SECOND, self._create_again, record.owner, name)
+            return
+        record.pods[name] = pod
+        if change.old is None:
+            self._admit(record, pod)
+        else:
+            self._tell_change(record, change.old, pod)
+        self._count(record, pod, is_ready(pod) and not is_terminating(pod) and node_of(pod) not in self.dead)
+
+    def _tell_change(self, record: Record, old: Obj, pod: Obj) -> None:
+        name, node = name_of(pod), node_of(pod)
+        scheduled = condition(pod, "PodScheduled") or {}
+        if is_terminating(pod) and not is_terminating(old):
+            reason = (condition(pod, "DisruptionTarget") or {}).get("reason")
+            how = "deleted" if not reason else "preempted" if reason == "PreemptionByScheduler" else "evicted"
+            stays = f", but stays Terminating: {node} cannot confirm that it has stopped" if node in self.dead else ""
+            self._tell(record, f"{name} is {how}{stays}")
+        elif node and not node_of(old):
+            record.unplaced.pop(name, None)
+            self._tell(
+                record, f"{name} is placed on {node}" + (", and does not become ready" if name in record.broken else "")
+            )
+        elif not node and scheduled.get("status") == "False":
+            message = shorten(scheduled.get("message") or "")
+            if name not in record.unplaced:
+                self._tell(record, f"{name} finds no node: {message}")
+            record.unplaced[name] = message
+            if any(text in message for text in NO_ROOM):
+                self.preempting = max(
+                    priority_of(pod), priority_of(pod) if self.preempting is None else self.preempting
+                )
+        elif is_ready(pod) and not is_ready(old):
+            self._tell(record, f"{name} is ready")
+        elif is_ready(old) and not is_ready(pod) and node in self.dead:
+            self._tell(record, f"Kubernetes notices it: {name} is not ready")
+
+    def _admit(self, record: Record, pod: Obj) -> None:
+        """Keep a new pod from becoming ready if it takes the place of a broken or missing one."""
+        owner, name = record.owner, name_of(pod)
+        if owner.kind in REPLICATED:
+            failing = record.broken | {name_of(p) for p in owner.pods if self._cluster.is_broken(p)}
+            working = [n for n, p in record.pods.items() if n not in failing and not is_terminating(p)]
+            works = len(working) <= sum(not self._cluster.is_broken(p) for p in owner.pods)
+        else:
+            works = self._cluster.successor_works(owner, name)
+        if not works:
+            record.broken.add(name)
+            self._world.loop.call_later(0, self._break, pod)
+
+    def _break(self, pod: Obj) -> None:
+        if self._world.reader.get("pods", *key_of(pod)) is not None:
+            self._client.patch("pods", *key_of(pod), {"metadata": {"annotations": NEVER_READY}})
+
+    def _create_again(self, owner: Owner, name: str) -> None:
+        """Do the least that an operator does: create a pod again, with the same name and claims, once it is gone."""
+        template = template_of(
+            self._cluster.pods[owner.namespace, name], label_of(owner), start_of(self._cluster, owner)
+        )
+        meta = {**template["metadata"], "name": name, "namespace": owner.namespace}
+        self._client.create("pods", {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": template["spec"]})
+
+    def _count(self, record: Record, pod: Obj, serves: bool) -> None:
+        name = name_of(pod)
+        if serves == (name in record.serving) or not record.owner.is_member(name):
+            return
+        record.serving ^= {name}
+        record.history.append((self._world.now - self._start, frozenset(record.serving)))
+        is_preempted = (condition(pod, "DisruptionTarget") or {}).get("reason") == "PreemptionByScheduler"
+        if not serves and name not in record.lost and (key_of(pod) in self._target.pods or is_preempted):
+            record.lost.append(name)
+
+    def _tell(self, record: Record, text: str) -> None:
+        record.story.append((self._world.now - self._start, text))

@@ -1,0 +1,116 @@
+"""What has to be copied: the owners that the event hits, and the pods that decide where theirs may go. The rest only takes room."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+
+from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
+from quorate.objects.pod_resources import host_ports
+from quorate.objects.selectors import selector
+from quorate.rehearsal.pod_data import claims_of
+from quorate.watch.questions.owners import (
+    BUDGETS,
+    WITH_THEIR_NODE,
+    LiveCluster,
+    Owner,
+    PodKey,
+    key_of,
+    node_of,
+    object_labels,
+)
+from quorate.watch.questions.targets import Target
+
+REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+
+
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """owners       those whose pods are replaced in the copy
+    neighbours   further pods, which are only there
+    budgets      each with the pods that it selects
+    """
+
+    owners: tuple[Owner, ...]
+    neighbours: tuple[Obj, ...]
+    budgets: tuple[tuple[Obj, list[Obj]], ...]
+
+
+class _PodsByLabel:
+    def __init__(self, pods: Iterable[Obj]) -> None:
+        self._pods = list(pods)
+        self._index: dict[tuple[str, str], list[Obj]] = defaultdict(list)
+        for pod in self._pods:
+            for label in (("", key_of(pod)[0]), *object_labels(pod).items()):
+                self._index[label].append(pod)
+
+    def select(self, spec: Obj | None, namespace: str | None) -> list[Obj]:
+        """Return the pods that a LabelSelector matches; `namespace` None: in all."""
+        if spec is None:
+            return []
+        lists = [self._index.get(label, []) for label in (spec.get("matchLabels") or {}).items()]
+        lists += [
+            [pod for value in e.get("values") or () for pod in self._index.get((e["key"], value), ())]
+            for e in spec.get("matchExpressions") or ()
+            if e["operator"] == "In"
+        ]
+        lists.append(self._pods if namespace is None else self._index.get(("", namespace), []))
+        matches = selector(spec).matches
+        return [p for p in min(lists, key=len) if namespace in (None, key_of(p)[0]) and matches(object_labels(p))]
+
+
+def select(cluster: LiveCluster, target: Target, preempting: int | None = None) -> Selection:
+    """`preempting`: a priority that finds no room, so that the owners of all pods with a lower one are played, too."""
+    hit = set(target.pods)
+    if preempting is not None:
+        hit |= {key for key, pod in cluster.pods.items() if priority_of(pod) < preempting}
+    owners = {o.id: o for key in sorted(hit) if (o := cluster.owner_of[key]).kind not in WITH_THEIR_NODE}
+    played = {key_of(pod): pod for owner in owners.values() for pod in owner.pods}
+    everywhere = _PodsByLabel(cluster.pods.values())
+    budgets = []
+    if target.question.event == "node-drained" or preempting is not None:
+        for budget in cluster.objects.get(BUDGETS, ()):
+            pods = everywhere.select((budget.get("spec") or {}).get("selector"), key_of(budget)[0])
+            if any(key_of(pod) in played for pod in pods):
+                budgets.append((budget, pods))
+    others = [pod for key, pod in cluster.pods.items() if key not in played and node_of(pod)]
+    found = [*_deciding(played, others), *(pod for _, pods in budgets for pod in pods)]
+    neighbours = {key_of(pod): pod for pod in found if key_of(pod) not in played}
+    return Selection(tuple(owners.values()), tuple(neighbours.values()), tuple(budgets))
+
+
+def priority_of(pod: Obj) -> int:
+    return int(pod["spec"].get("priority") or 0)
+
+
+def _deciding(played: dict[PodKey, Obj], others: list[Obj]) -> Iterator[Obj]:
+    """Yield the other pods that attract or repel the played ones, or have their host ports or claims."""
+    own, foreign = _PodsByLabel(played.values()), _PodsByLabel(others)
+    seen = set()
+    for (namespace, _), pod in played.items():
+        spread = [
+            c
+            for c in pod["spec"].get("topologySpreadConstraints") or ()
+            if c.get("whenUnsatisfiable") != "ScheduleAnyway"
+        ]
+        for term in (*_terms(pod, "podAffinity"), *_terms(pod, "podAntiAffinity"), *spread):
+            if (identity := (namespace, str(term))) not in seen:
+                seen.add(identity)
+                yield from foreign.select(term.get("labelSelector"), _scope(term, namespace))
+    ports = {port for pod in played.values() for _, _, port in host_ports(pod["spec"])}
+    claims = {(namespace, claim) for (namespace, _), pod in played.items() for claim in claims_of(pod)}
+    for pod in others:
+        namespace = key_of(pod)[0]
+        if (
+            any(own.select(t.get("labelSelector"), _scope(t, namespace)) for t in _terms(pod, "podAntiAffinity"))
+            or (ports and any(port in ports for _, _, port in host_ports(pod["spec"])))
+            or any((namespace, claim) in claims for claim in claims_of(pod))
+        ):
+            yield pod
+
+
+def _terms(pod: Obj, kind: str) -> list[Obj]:
+    return ((pod["spec"].get("affinity") or {}).get(kind) or {}).get(REQUIRED) or []
+
+
+def _scope(term: Obj, namespace: str) -> str | None:
+    return None if term.get("namespaces") or term.get("namespaceSelector") is not None else namespace
