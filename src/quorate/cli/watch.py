@@ -1,9 +1,14 @@
 """quorate watch: a live page for one cluster; objectives, rules, routes and dashboards for Prometheus."""
 
 from importlib import import_module
+from pathlib import Path
+from typing import Annotated
 
 import typer
 
+from quorate.cli import diagnose_complete, slo_options
+from quorate.cli.complete import one_of
+from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
 
 SUBCOMMANDS: tuple[str, ...] = (
@@ -23,12 +28,119 @@ SUBCOMMANDS: tuple[str, ...] = (
 )  # fmt: skip
 """Each is the function `name` of the module `watch_name`."""
 
-app = typer.Typer(cls=Group, rich_markup_mode=None, epilog="Example:\n  quorate watch rules   rules for Prometheus")
+EPILOG = """\
+Examples:
+  quorate watch test                        does every alert fire in its drill, and none in a good rollout?
+  quorate watch                             the live page of kubectl's current cluster
+  quorate watch -n prod --slo slos.yaml     one namespace, with your objectives
+  quorate watch --notify env:SLACK_URL      page from this process, with cause and remedy
+  quorate watch --once                      print the state and exit; exit code 1 if something is wrong
+
+It lists and watches, and never writes to the cluster. docs/watch.md has more.
+"""
+PORT = 9747
+FORMATS = ("text", "json", "yaml")
+
+app = typer.Typer(cls=Group, rich_markup_mode=None, epilog=EPILOG)
 
 
-@app.callback()
-def watch() -> None:
-    """Watch the stateful workloads of a cluster."""
+@app.callback(invoke_without_command=True)
+def watch(
+    command: typer.Context,
+    namespace: Annotated[
+        str,
+        typer.Option(
+            "--namespace", "-n", help="Only this namespace; by default all.", autocompletion=diagnose_complete.namespace
+        ),
+    ] = "",
+    all_namespaces: Annotated[bool, typer.Option("--all-namespaces", "-A", hidden=True)] = False,
+    kubeconfig: Annotated[
+        Path | None,
+        typer.Option(
+            help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.", metavar="FILE"
+        ),
+    ] = None,
+    context: Annotated[
+        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
+    ] = None,
+    slo: slo_options.Slo = None,
+    period: slo_options.Period = "30d",
+    notify: Annotated[
+        list[str] | None,
+        typer.Option(
+            help="Send each incident with its diagnosis here: a webhook's URL, slack:URL, mailto:ADDRESS, env:NAME, "
+            "file:PATH or -. With page= or ticket= before it, only these. Repeatable.",
+            metavar="DESTINATION",
+        ),
+    ] = None,
+    alertmanager: Annotated[
+        str, typer.Option(help="Silence sets in this Alertmanager while they are drained or changed.", metavar="URL")
+    ] = "",
+    tested: Annotated[
+        Path | None, typer.Option(help="Show this result of quorate watch test -o json on the page.", metavar="FILE")
+    ] = None,
+    port: Annotated[
+        int, typer.Option(help="Port of the page; 0 takes a free one.", min=0, max=65535, metavar="PORT")
+    ] = PORT,
+    listen: Annotated[str, typer.Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
+    token_file: Annotated[
+        Path | None,
+        typer.Option(help="The page's token; by default $QUORATE_WATCH_TOKEN, or a random one.", metavar="FILE"),
+    ] = None,
+    page_url: Annotated[
+        str, typer.Option(help="The page's address in notifications, if a proxy serves it.", metavar="URL")
+    ] = "",
+    data_dir: Annotated[
+        Path | None,
+        typer.Option(
+            help="Folder for the history; by default one for this cluster in ~/.local/state/quorate.", metavar="DIR"
+        ),
+    ] = None,
+    keep: Annotated[str, typer.Option(help="How far back the timeline reaches.", metavar="DURATION")] = "24h",
+    once: Annotated[bool, typer.Option("--once", help="Print the state and exit.")] = False,
+    output: Annotated[
+        str,
+        typer.Option(
+            "--output", "-o", help="With --once: text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)
+        ),
+    ] = "text",
+) -> None:
+    """Serve a live page of a cluster's stateful workloads: what is wrong, since when, and the remedy."""
+    if (name := command.invoked_subcommand) is not None:
+        if any(
+            command.params[p.name] not in (p.default, None, (), [])
+            for p in command.command.params
+            if p.name in command.params
+        ):
+            raise UsageError(f"write the options after the command: quorate watch {name} OPTIONS")
+        return
+    if output not in FORMATS or (output != "text" and not once):
+        raise UsageError(f"-o takes {', '.join(FORMATS)}, and is for --once")
+    if once and (notify or alertmanager):
+        raise UsageError("--once only prints: leave out --notify and --alertmanager")
+    if namespace and all_namespaces:
+        raise UsageError("give either -n or -A")
+    if page_url and not page_url.startswith(("http://", "https://")):
+        raise UsageError(f"--page-url: write the address with http:// or https://, not {page_url!r}")
+
+    from quorate.assemble.watching import WatchOptions
+    from quorate.cli import watch_input, watch_run
+
+    objectives = slo_options.objectives_of(slo, period)
+    options = WatchOptions(
+        namespace,
+        objectives,
+        slo_options.period_of(period),
+        data_dir,
+        watch_input.kept_for(keep),
+        watch_input.tested_of(tested),
+        not once,
+    )
+    if once:
+        raise typer.Exit(watch_run.print_once(kubeconfig, context, options, output))
+    token, is_new = watch_input.token_of(token_file)
+    serving = watch_run.serving_options(token, listen, port, page_url, notify or [], alertmanager)
+    watch_run.serve(kubeconfig, context, options, serving, shows_token=is_new)
 
 
 for _name in SUBCOMMANDS:

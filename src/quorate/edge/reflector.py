@@ -6,12 +6,12 @@ and retried now and then.
 
 import threading
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Container, Iterable
 from dataclasses import field
 from typing import TypeVar
 
 from quorate.edge.cluster_client import ClusterClient, ClusterError
-from quorate.edge.listwatch import ListWatch, StatusError, WatchStream
+from quorate.edge.listwatch import METADATA_ONLY, ListWatch, StatusError, WatchStream
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MILLISECOND, SECOND, Instant
 from quorate.kernel.dataclass import dataclass
@@ -43,8 +43,10 @@ class Reflector:
 
     def __init__(
         self, cluster: ClusterClient, resources: Iterable[str], log: Callable[[str], None], namespace: str = "",
-        on_change: OnChange | None = None,
+        on_change: OnChange | None = None, with_managers: Container[str] = (),
     ) -> None:  # fmt: skip
+        """`with_managers`: the resources whose managedFields are kept."""
+        self._with_managers = with_managers
         self.log, self._on_change = log, on_change
         self.attempts = Attempts()
         self.unread: dict[str, str] = {}
@@ -66,6 +68,10 @@ class Reflector:
 
     def stop(self) -> None:
         self._stop.set()
+        self.renew_watches()
+
+    def renew_watches(self) -> None:
+        """End the open watches, so that they are resumed: after a break of the network they may be dead without an error."""
         for watched in list(self._open.values()):
             watched.end()
 
@@ -81,6 +87,19 @@ class Reflector:
         """Return `call(objects)`. The objects do not change meanwhile."""
         with self._lock:
             return call(self._objects)
+
+    def listed(self, resource: str, namespace: str) -> list[Obj] | None:
+        """Return what a request for this list would; None if the copy does not have it whole. `namespace` "": all."""
+        kind = next((kind for kind in self._resources if kind.group_resource == resource), None)
+        if kind is None or resource in METADATA_ONLY or resource in self.unread or resource in self._unsynced:
+            return None
+        if kind.namespaced and self._source.namespace not in ("", namespace):
+            return None
+        return self.read(lambda objects: [*objects.list(resource, namespace or None if kind.namespaced else None)])
+
+    def check_connection(self) -> None:
+        """Raises ClusterError if the server does not respond or rejects the credentials."""
+        self._source.check_connection()
 
     def now(self) -> Instant:
         """Return the cluster's time."""
@@ -143,7 +162,7 @@ class Reflector:
     def _apply_event(self, kind: api_resources.APIResource, change: str, obj: Obj) -> str:
         """Apply a watch event and return its resourceVersion."""
         if change != "BOOKMARK":
-            new = None if change == "DELETED" else _trim(obj)
+            new = None if change == "DELETED" else self._stored(kind, obj)
             with self._lock:
                 old = self._objects.get(kind.group_resource, *key_of(obj))
                 if old is not None or new is not None:
@@ -154,9 +173,14 @@ class Reflector:
         with self._lock:
             old = {key_of(obj): obj for obj in self._objects.list(kind.group_resource)}
             for obj in objects:
-                self._apply(kind, old.pop(key_of(obj), None), _trim(obj))
+                self._apply(kind, old.pop(key_of(obj), None), self._stored(kind, obj))
             for deleted in old.values():
                 self._apply(kind, deleted, None)
+
+    def _stored(self, kind: api_resources.APIResource, obj: Obj) -> Obj:
+        # Items of a list have neither kind nor apiVersion.
+        kept = obj if kind.group_resource in self._with_managers else _trim(obj)
+        return {**kept, "kind": kind.kind, "apiVersion": kind.api_version}
 
     def _apply(self, kind: api_resources.APIResource, old: Obj | None, new: Obj | None) -> None:
         self._objects.apply(kind.group_resource, old, new, 0)

@@ -1,10 +1,15 @@
 """A diagnosis, shortened to what the page and a notification show."""
 
+import re
+import shlex
+from dataclasses import replace
+
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.kernel.clock import Instant
 from quorate.watch.workload import Problem
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3
+_PROGRAM = re.compile(r"(?:^|[|;&(]|\b(?:do|then|xargs))\s*(kubectl|helm) ", re.M)
 
 
 def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | None:
@@ -23,3 +28,19 @@ def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | 
         began, first.sentence, first.cause, first.title, tuple(item.message for item in first.evidence_for[:MAX_EVIDENCE]),
         first.advice.summary, first.advice.commands, first.advice.risk, tuple(others)[:MAX_OTHERS], command,
     )  # fmt: skip
+
+
+def in_context(problem: Problem, context: str) -> Problem:
+    """Let its commands name the context: whoever copies them may have another cluster as the current one."""
+    if not context:
+        return problem
+    name = shlex.quote(context)
+
+    def named(command: str) -> str:
+        if command.startswith("quorate ") and not re.search(r"[|;&>\n]", command.partition(" #")[0]):
+            words, space, comment = re.split(r"(\s+(?=#)|$)", command, maxsplit=1)
+            return f"{words} --context {name}{space}{comment}"
+        options = {"kubectl": "--context", "helm": "--kube-context"}
+        return _PROGRAM.sub(lambda found: f"{found[0]}{options[found[1]]} {name} ", command)
+
+    return replace(problem, commands=tuple(map(named, problem.commands)), diagnose=named(problem.diagnose))

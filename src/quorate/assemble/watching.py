@@ -1,0 +1,205 @@
+"""Watch a live cluster: `quorate watch`. It only reads the cluster."""
+
+import hashlib
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from contextlib import ExitStack, suppress
+from pathlib import Path
+
+from quorate.assemble.watch_diagnoser import Diagnoser
+from quorate.assemble.watch_overview import LiveOverview, StateWriter
+from quorate.assemble.what_if import RESOURCES as FOR_QUESTIONS
+from quorate.contract.plan import Obj
+from quorate.diagnosis.diagnosis import Diagnosis
+from quorate.edge.cluster_client import ClusterClient, ClusterError, StatusError
+from quorate.edge.reflector import Reflector
+from quorate.edge.running import state_folder
+from quorate.edge.watch_history import History, HistoryError
+from quorate.kernel.clock import HOUR, MINUTE, Duration, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.observe.slo.objective import DEFAULT_PERIOD, Objective
+from quorate.observe.slo.windows import LONGEST
+from quorate.watch import monitor
+from quorate.watch.groups import DEPLOYMENTS, SETS
+from quorate.watch.monitor import Change, Monitor, Step
+from quorate.watch.outages import Outage
+from quorate.watch.overview import Cluster, Entry
+from quorate.watch.what_if import QuestionError
+
+FOR_DIAGNOSES = (
+    "events", "replicasets.apps", "controllerrevisions.apps", "persistentvolumes", "storageclasses.storage.k8s.io",
+)  # fmt: skip
+"""Lists that nearly every diagnosis needs. Others are requested when they are."""
+NEEDED = (SETS, "pods")
+INTERVAL, HEARTBEAT, PATIENCE, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
+"""In seconds: between steps; between signs of life of the server; how late a change or a sign may be; for the first lists."""
+
+
+@dataclass(frozen=True, slots=True)
+class WatchOptions:
+    """`namespace` "": all. `data_dir` None: the user's folder for this cluster. Without `writes` it is only read."""
+
+    namespace: str = ""
+    objectives: Sequence[Objective] = ()
+    period: Duration = DEFAULT_PERIOD
+    data_dir: Path | None = None
+    keep: Duration = 24 * HOUR
+    tested: str = ""
+    writes: bool = True
+
+
+class Watcher:
+    """Reads the cluster on construction; then call `step` every INTERVAL, and `close`. Raises ClusterError, HistoryError."""
+
+    def __init__(self, cluster: ClusterClient, options: WatchOptions, log: Callable[[str], None]) -> None:
+        self.name, self._context, self._options = cluster.context or cluster.source, cluster.context, options
+        self.namespace = options.namespace
+        self.more_warnings: list[Callable[[], Sequence[str]]] = []
+        self._changes: deque[Change] = deque()
+        self._results: deque[tuple[str, Diagnosis]] = deque()
+        self._stop, self._history_error, self._unreachable = threading.Event(), "", ""
+        self._resources = tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *FOR_QUESTIONS)))
+        self.reflector = Reflector(
+            cluster, self._resources, lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
+        )
+        self.diagnoser = Diagnoser(cluster, self.reflector, lambda *result: self._results.append(result), log)
+        with ExitStack() as stack:
+            stack.callback(self.reflector.stop)
+            self._read(cluster)
+            self.data_dir = options.data_dir or state_folder() / "watch" / _identity(cluster, options.namespace)
+            self._history = History(self.data_dir / "history.db", writes=options.writes)
+            stack.callback(self._history.close)
+            self._begin()
+            self._stack = stack.pop_all()
+        self.diagnoser.start()
+        threading.Thread(target=self._check_server, name="heartbeat", daemon=True).start()
+
+    def _read(self, cluster: ClusterClient) -> None:
+        self.reflector.start()
+        if not self.reflector.wait_for_sync(LIST_TIMEOUT):
+            raise ClusterError(f"{cluster.source}: not listed in time: {', '.join(self.reflector.unsynced())}")
+        if problem := self._unread():
+            advice = "; if you may read one namespace only, name it with -n" if not self._options.namespace else ""
+            raise ClusterError(f"{cluster.source}: {problem}{advice if 'forbidden' in problem else ''}")
+
+    def _begin(self) -> None:
+        self.now = now = self.reflector.now()
+        if self._options.writes:
+            self._history.forget_after(now)
+        known = {id: [Outage(*row) for row in rows] for id, rows in self._history.outages().items()}
+        self.monitor = Monitor(self._options.objectives, known, self._options.period)
+        self.overview = LiveOverview(self._history, self._cluster)
+        self._writer = StateWriter(self._history, now, 5 * MINUTE)
+        self._first, self._forgotten_at = self._history.first_time() or now, 0
+        self._answered = time.monotonic()
+        self._times = deque([(self._answered, now)])
+        """The last steps: (the real time, the cluster's)."""
+        self._notes = [Entry(now, "", "watch", "the watching begins")]
+        self._was_stale = False
+
+    def close(self) -> None:
+        self._stop.set()
+        self.diagnoser.stop()
+        self._stack.close()
+
+    def step(self) -> Step:
+        """Apply what has happened since the last step. While the cluster cannot be read, everything stays as it was."""
+        changes = [self._changes.popleft() for _ in range(len(self._changes))]
+        self.now = now = max(self.now, self.reflector.now())
+        problem = self.problem()
+        if bool(problem) != self._was_stale:
+            self._notes.append(Entry(now, "", "watch", problem or "the cluster can be read again"))
+            self._was_stale = bool(problem)
+        if problem:
+            self._changes.extendleft(reversed(changes))
+            step = Step()
+        else:
+            while self._results:
+                self.monitor.take_diagnosis(*self._results.popleft(), self._context)
+            step = self.monitor.step(changes, self._times[0][1], now)
+            self._times.append((time.monotonic(), now))
+            while self._times[0][0] < self._times[-1][0] - PATIENCE and len(self._times) > 2:
+                self._times.popleft()
+        step.entries[:0], self._notes = self._notes, []
+        self._remember(step, now)
+        self.overview.publish(step)
+        self.diagnoser.update(step)
+        return step
+
+    def first_step(self, patience: float) -> Step:
+        """Step until what is in trouble has been diagnosed, for `patience` seconds at most. Return all of it as one step."""
+        end, entries, is_last = time.monotonic() + patience, self.step().entries, False
+        while not is_last:
+            is_last = time.monotonic() >= end or not self.diagnoser.is_behind()
+            time.sleep(0 if is_last else INTERVAL / 4)
+            entries += self.step().entries
+        return Step(self.overview.workloads(), entries=entries)
+
+    def problem(self) -> str:
+        """Return why the workloads cannot be read; "" if they can."""
+        if time.monotonic() - self._answered > PATIENCE:
+            return self._unreachable or "the cluster does not respond"
+        return self._unread()
+
+    def objects(self) -> tuple[dict[str, list[Obj]], Instant]:
+        """Return the objects for a copy by resource, and the cluster's time. Every thread may call it. Raises QuestionError."""
+        if problem := self.problem():
+            raise QuestionError(f"there is no present state to copy: {problem}")
+        readable = [resource for resource in FOR_QUESTIONS if resource not in self.reflector.unread]
+        return self.reflector.read(lambda objects: {r: [*objects.list(r)] for r in readable}), self.now
+
+    def _unread(self) -> str:
+        unread = self.reflector.unread.copy()
+        return next((f"cannot read {resource}: {unread[resource]}" for resource in NEEDED if resource in unread), "")
+
+    def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if resource in monitor.RESOURCES:
+            self._changes.append((resource, old, new))
+
+    def _check_server(self) -> None:
+        """A watch that is silent may be dead. So something is requested."""
+        while not self._stop.wait(HEARTBEAT):
+            try:
+                self.reflector.check_connection()
+            except ClusterError as error:
+                self._unreachable = str(error)
+                continue
+            if time.monotonic() - self._answered > PATIENCE:
+                self.reflector.renew_watches()
+            self._answered, self._unreachable = time.monotonic(), ""
+
+    def _remember(self, step: Step, now: Instant) -> None:
+        if not self._options.writes:
+            return
+        try:
+            self._writer.write(step, now)
+            if now - self._forgotten_at >= HOUR:
+                self._forgotten_at = now
+                self._history.forget(now - self._options.keep, now - LONGEST)
+                self._history_error = ""
+        except HistoryError as error:  # A full disk must not end the paging.
+            self._history_error = f"the history has gaps: {error}"
+
+    def _cluster(self) -> Cluster:
+        (real, last), problem = self._times[-1], self.problem()
+        unread = {} if problem else self.reflector.unread.copy()
+        warnings = [problem, self._history_error, *(line for more in self.more_warnings for line in more())]
+        for reason in sorted(set(unread.values())):
+            warnings.append(f"cannot read {', '.join(sorted(r for r in unread if unread[r] == reason))}: {reason}")
+        is_stale = bool(problem) or time.monotonic() - real > PATIENCE
+        kept_since = max(self._first, self.now - self._options.keep)
+        return Cluster(
+            self.name, self._options.namespace, self.now, kept_since, last if is_stale else None,
+            tuple(filter(None, warnings)), self._options.tested,
+        )  # fmt: skip
+
+
+def _identity(cluster: ClusterClient, namespace: str) -> str:
+    """Return a name for the folder of a cluster. Addresses and contexts get used again; the namespace kube-system does not."""
+    key = cluster.source
+    with suppress(StatusError, StopIteration):
+        meta = next(n["metadata"] for n in cluster.list("namespaces") if n["metadata"]["name"] == "kube-system")
+        key = f"{meta.get('uid')} {meta.get('creationTimestamp')}"
+    return hashlib.sha256(key.encode()).hexdigest()[:16] + (f"-{namespace}" if namespace else "")

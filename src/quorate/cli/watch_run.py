@@ -1,0 +1,92 @@
+"""quorate watch without a subcommand: serve the page, or print the state once."""
+
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import closing, contextmanager
+from pathlib import Path
+
+from quorate.assemble.notifying import parse_destination
+from quorate.assemble.watch_serving import ServingOptions, WatchService
+from quorate.assemble.watching import Watcher, WatchOptions
+from quorate.cli.errors import UsageError
+from quorate.cli.progress import shown_progress
+from quorate.cli.signals import exit_on_signals
+from quorate.cli.watch_output import print_entry, print_state
+from quorate.edge.alertmanager import Alertmanager
+from quorate.edge.alerts import InputError
+from quorate.edge.cluster_client import ClusterError
+from quorate.edge.connect import connect
+from quorate.edge.running import RunningWorldError
+from quorate.edge.serve import ListenError
+from quorate.edge.watch_history import HistoryError
+from quorate.watch import report
+
+DIAGNOSES_OF_ONCE = 60.0
+"""Seconds for which --once waits for diagnoses."""
+
+
+def serving_options(
+    token: str, listen: str, port: int, page_url: str, notify: Sequence[str], alertmanager: str
+) -> ServingOptions:
+    """Raises UsageError."""
+    try:
+        destinations = [parse_destination(text) for text in notify]
+        return ServingOptions(
+            token, listen, port, page_url, destinations, Alertmanager(alertmanager) if alertmanager else None
+        )
+    except InputError as error:
+        raise UsageError(str(error)) from None
+    except ValueError as error:
+        raise UsageError(f"--notify: {error}") from None
+
+
+def print_once(kubeconfig: Path | None, context: str | None, options: WatchOptions, output: str) -> int:
+    """Return the exit code. Raises UsageError."""
+    with _watching(kubeconfig, context, options) as watcher:
+        with shown_progress() as show:
+            show("diagnosing")
+            workloads = report.worst_first(watcher.first_step(DIAGNOSES_OF_ONCE).changed)
+        _warn(watcher)
+        print_state(watcher.name, workloads, watcher.now, output)
+    return int(any(workload.state in report.WRONG for workload in workloads))
+
+
+def serve(
+    kubeconfig: Path | None, context: str | None, options: WatchOptions, serving: ServingOptions, *, shows_token: bool
+) -> None:
+    """Serve until a signal ends it. A token of the user's is not printed: the output may go to a log. Raises UsageError."""
+    try:
+        with (
+            exit_on_signals(),
+            _watching(kubeconfig, context, options) as watcher,
+            closing(WatchService(watcher, serving, _log)) as service,
+        ):
+            url = service.page.login_url if shows_token else f"{service.page.url}/#token=YOUR-TOKEN"
+            print(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n", flush=True)
+            _warn(watcher)
+            print(report.summary(report.worst_first(watcher.overview.workloads())), flush=True)
+            service.run(print_entry)
+    except SystemExit:
+        _log("Stopped.")
+
+
+@contextmanager
+def _watching(kubeconfig: Path | None, context: str | None, options: WatchOptions) -> Iterator[Watcher]:
+    try:
+        cluster = connect(kubeconfig, context)
+        with shown_progress() as show:
+            show(f"reading {cluster.source}")
+            watcher = Watcher(cluster, options, _log)
+        with closing(watcher):
+            yield watcher
+    except (ClusterError, HistoryError, ListenError, RunningWorldError) as error:
+        raise UsageError(str(error)) from None
+
+
+def _warn(watcher: Watcher) -> None:
+    for line in watcher.overview.update(0, 0).cluster.warnings:
+        _log(f"warning: {line}")
+
+
+def _log(line: str) -> None:
+    print(line, file=sys.stderr, flush=True)

@@ -1,0 +1,119 @@
+"""Which pods form a stateful workload: those of a StatefulSet, and those with claims of a Deployment or an operator."""
+
+from collections.abc import Iterable, Mapping
+
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import MINUTE, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.objects.api_resources import by_kind
+from quorate.objects.indexer import Indexer
+from quorate.objects.owners import controller_of
+from quorate.objects.pod import is_finished, is_ready
+from quorate.watch.workload import workload_id
+
+SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
+OWNERS = {"StatefulSet": SETS, "Deployment": DEPLOYMENTS}
+INDEX = "workload"
+REMEMBERED = 15 * MINUTE
+"""How long a pod of an operator counts as missing. Only the operator knows whether it is to come back."""
+
+Gone = Mapping[str, tuple[Obj, Instant]]
+"""Deleted pods of an operator by name: the pod, and when it went."""
+
+
+@dataclass(frozen=True, slots=True)
+class Group:
+    """The objects of a workload. `owner` is None for an operator's pods; `missing` are names of pods that should be there."""
+
+    kind: str
+    namespace: str
+    name: str
+    owner: Obj | None
+    wanted: int
+    pods: tuple[Obj, ...]
+    missing: tuple[str, ...] = ()
+
+    @property
+    def ready(self) -> int:
+        """As in the status of a StatefulSet: a pod that terminates counts until its probe fails."""
+        return sum(map(is_ready, self.pods))
+
+    @property
+    def template(self) -> Obj:
+        if self.owner is not None:
+            return self.owner["spec"].get("template") or {}
+        return {"metadata": self.pods[0]["metadata"], "spec": self.pods[0]["spec"]} if self.pods else {}
+
+
+def parts_of(id: str) -> tuple[str, str, str]:
+    """Return (kind, namespace, name)."""
+    namespace, *kind, name = id.split("/")
+    return kind[0] if kind else "StatefulSet", namespace, name
+
+
+def ordinal_of(pod: str) -> int | None:
+    suffix = pod.rpartition("-")[2]
+    return int(suffix) if suffix.isdecimal() and str(int(suffix)) == suffix else None
+
+
+def own_claims(pod_spec: Obj) -> list[str]:
+    """Return the claims that outlive the pod."""
+    volumes = pod_spec.get("volumes") or ()
+    return [v["persistentVolumeClaim"]["claimName"] for v in volumes if v.get("persistentVolumeClaim")]
+
+
+def workloads_of_pod(pod: Obj) -> Iterable[str]:
+    """Return the id of its workload, if it has one. It is the function of the index `INDEX`."""
+    meta, owner = pod["metadata"], controller_of(pod)
+    namespace, labels = meta["namespace"], meta.get("labels") or {}
+    if owner is None:  # A resize leaves the pods without an owner for a moment.
+        is_member = "statefulset.kubernetes.io/pod-name" in labels and ordinal_of(meta["name"]) is not None
+        return (workload_id("StatefulSet", namespace, meta["name"].rpartition("-")[0]),) if is_member else ()
+    kind, name = owner["kind"], owner["name"]
+    if by_kind(owner["apiVersion"], kind) is None:
+        is_member = ordinal_of(meta["name"]) is not None and pod["spec"].get("restartPolicy") != "Never"
+        # Others have a kind StatefulSet, too.
+        kind = f"{kind}.{owner['apiVersion'].partition('/')[0]}" if kind in OWNERS else kind
+        return (workload_id(kind, namespace, name),) if is_member and own_claims(pod["spec"]) else ()
+    if kind == "ReplicaSet" and "pod-template-hash" in labels and own_claims(pod["spec"]):
+        return (workload_id("Deployment", namespace, name.rpartition("-")[0]),)
+    return (workload_id(kind, namespace, name),) if kind == "StatefulSet" else ()
+
+
+def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Instant) -> Group | None:
+    """Return None if there is no such workload. `owner` is its StatefulSet or Deployment."""
+    kind, namespace, name = parts_of(id)
+    pods = tuple(objects.indexed("pods", INDEX, id))
+    if kind not in OWNERS:
+        return _of_operator(objects, Group(kind, namespace, name, None, 0, pods), gone, now)
+    if owner is None:
+        return None
+    spec = owner["spec"]
+    wanted = 0 if owner["metadata"].get("deletionTimestamp") and not pods else spec.get("replicas", 1)
+    if kind == "Deployment":
+        if not own_claims((spec.get("template") or {}).get("spec") or {}):
+            return None
+        return Group(kind, namespace, name, owner, wanted, tuple(pod for pod in pods if not is_finished(pod)))
+    start, present = (spec.get("ordinals") or {}).get("start", 0), {pod["metadata"]["name"] for pod in pods}
+    # Somebody may ask for a million replicas by mistake.
+    names = (f"{name}-{ordinal}" for ordinal in range(start, start + min(wanted, len(pods) + 100)))
+    return Group(kind, namespace, name, owner, wanted, pods, tuple(n for n in names if n not in present))
+
+
+def _of_operator(objects: Indexer, found: Group, gone: Gone, now: Instant) -> Group | None:
+    present = {pod["metadata"]["name"] for pod in found.pods}
+    missing = tuple(
+        name
+        for name, (pod, at) in sorted(gone.items())
+        if name not in present and now - at < REMEMBERED and _has_claims(objects, pod)
+    )
+    if not present and not missing:
+        return None
+    # Without any pod it may have been deleted or put to sleep; that must not wake anybody.
+    missing = missing if present else ()
+    return Group(found.kind, found.namespace, found.name, None, len(present) + len(missing), found.pods, missing)
+
+
+def _has_claims(objects: Indexer, pod: Obj) -> bool:
+    claims = (objects.get(CLAIMS, pod["metadata"]["namespace"], name) for name in own_claims(pod["spec"]))
+    return any(claim is not None and not claim["metadata"].get("deletionTimestamp") for claim in claims)

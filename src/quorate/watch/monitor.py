@@ -1,0 +1,267 @@
+"""Follows the changes of a cluster's objects, and says which workloads have changed with them.
+
+Work is done only for workloads that a change concerns or whose time has come, so a quiet cluster costs nothing.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import field
+
+from quorate.contract.plan import Obj
+from quorate.diagnosis.diagnosis import Diagnosis
+from quorate.diagnosis.events import instant
+from quorate.diagnosis.unfinished_change import LABEL
+from quorate.kernel.clock import Duration, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.objects.ages import human_duration
+from quorate.objects.indexer import Indexer
+from quorate.objects.pod import condition, is_ready, is_terminating
+from quorate.objects.selector_index import SelectorIndex
+from quorate.objects.selectors import selector
+from quorate.observe.slo.objective import DEFAULT_PERIOD, Objective
+from quorate.watch import groups
+from quorate.watch.entries import entries_between
+from quorate.watch.groups import CLAIMS, DEPLOYMENTS, OWNERS, SETS, Group, parts_of, workloads_of_pod
+from quorate.watch.members import node_of
+from quorate.watch.outages import Outage, Outages
+from quorate.watch.overview import Entry, Node
+from quorate.watch.own_alerts import ATTACHMENTS, volume_of_attachment
+from quorate.watch.service import Service, ready_changed_at
+from quorate.watch.tracker import Tracker
+from quorate.watch.workload import Alert, DisruptionBudget, Workload, workload_id
+
+BUDGETS = "poddisruptionbudgets.policy"
+RESOURCES = (SETS, DEPLOYMENTS, "pods", CLAIMS, BUDGETS, "nodes", ATTACHMENTS, "configmaps", "services")
+RECORD = "quorate-change-"
+"""Prefix of the ConfigMap that `quorate rollout` and `quorate resize` keep while they run."""
+
+Change = tuple[str, Obj | None, Obj | None]
+"""(resource, old object, new object)."""
+
+
+@dataclass(slots=True)
+class Step:
+    """What has changed.
+
+    outages   by workload: (an instant, all outages that start then or later)
+    touched   the workloads whose objects have changed, so that their diagnosis is old
+    nodes     None if they are the same
+    """
+
+    changed: list[Workload] = field(default_factory=list)
+    removed: list[str] = field(default_factory=list)
+    entries: list[Entry] = field(default_factory=list)
+    outages: dict[str, tuple[Instant, list[Outage]]] = field(default_factory=dict)
+    touched: set[str] = field(default_factory=set)
+    nodes: tuple[Node, ...] | None = None
+
+
+class Monitor:
+    """`outages`: by workload, those that an earlier run has seen. The first `step` takes all objects of the cluster."""
+
+    def __init__(
+        self, objectives: Iterable[Objective] = (), outages: Mapping[str, Sequence[Outage]] | None = None,
+        period: Duration = DEFAULT_PERIOD,
+    ) -> None:  # fmt: skip
+        """`period` is that of the default objective."""
+        self._default = [Objective("", period=period)]
+        self.objects = Indexer()
+        self.objects.add_index("pods", groups.INDEX, workloads_of_pod)
+        self.objects.add_index(ATTACHMENTS, "volume", volume_of_attachment)
+        self._objectives: dict[str, list[Objective]] = {}
+        for objective in objectives:
+            if (of := objective.availability) is not None:
+                self._objectives.setdefault(workload_id("StatefulSet", of.namespace, of.statefulset), []).append(
+                    objective
+                )
+        self._earlier = dict(outages or {})
+        self._trackers: dict[str, Tracker] = {}
+        self._due: dict[str, Instant] = {}
+        self._budgets: dict[str, SelectorIndex] = {}
+        self._step, self._is_first = Step(), True
+
+    def step(self, changes: Iterable[Change], since: Instant, now: Instant) -> Step:
+        """Apply changes that happened between `since` and `now`; those of one resource are in their order."""
+        step = self._step
+        # Pods last: a set that is scaled down or deleted explains why its pods end.
+        for resource, old, new in sorted(changes, key=lambda change: change[0] == "pods"):
+            self.objects.apply(resource, self._present(resource, old or new), new, 0)
+            if resource == "pods":
+                self._on_pod(old, new, since, now)
+            else:
+                step.touched.update(self._concerned(resource, old, new, now))
+        for id in sorted(step.touched | {id for id, due in self._due.items() if due <= now}):
+            self._look_at(id, since, now)
+        step.touched &= self._trackers.keys()
+        if step.nodes is not None:
+            step.nodes = tuple(map(node_of, self.objects.list("nodes")))
+        step.entries.sort(key=lambda entry: entry.at)
+        self._step, self._is_first = Step(), False
+        return step
+
+    def take_diagnosis(self, id: str, diagnosis: Diagnosis, context: str = "") -> None:
+        """It shows in the next step. `context` is kubectl's name of the cluster."""
+        if id in self._trackers:
+            self._trackers[id].take(diagnosis, context)
+            self._due[id] = 0
+
+    def take_alerts(self, received: Mapping[str, tuple[Alert, ...]]) -> None:
+        """Take all alerts that Alertmanager has sent, by workload."""
+        for id, tracker in self._trackers.items():
+            if tracker.received != (alerts := received.get(id, ())):
+                tracker.received, self._due[id] = alerts, 0
+
+    # -- changes
+
+    def _present(self, resource: str, obj: Obj | None) -> Obj | None:
+        assert obj is not None
+        return self.objects.get(resource, obj["metadata"].get("namespace", ""), obj["metadata"]["name"])
+
+    def _on_pod(self, old: Obj | None, new: Obj | None, since: Instant, now: Instant) -> None:
+        """Outages begin and end here, by the pod's own time: between two steps of a fast clock lie minutes."""
+        pod = new or old
+        assert pod is not None
+        was_ready, ready = old is not None and is_ready(old), new is not None and is_ready(new)
+        stamp = ready_changed_at(pod) if new is not None else instant(pod["metadata"].get("deletionTimestamp"))
+        at = max(since, min(now, stamp or now))  # The clock of a node may be wrong.
+        for id in {*(workloads_of_pod(old) if old else ()), *workloads_of_pod(pod)}:
+            self._step.touched.add(id)
+            if (tracker := self._trackers.get(id)) is None:
+                continue
+            if parts_of(id)[0] not in OWNERS and new is None:
+                tracker.gone[pod["metadata"]["name"]] = pod, now
+            if (new is None or is_terminating(new)) and old is not None and not is_terminating(old):
+                if self._is_drained(pod):
+                    tracker.service.plan(f"{pod['spec']['nodeName']} is drained", now)
+            elif ready and not was_ready and (kind := self._change_of(id)):
+                tracker.service.plan(f"quorate {kind} runs", now)
+            if ready != was_ready and (group := self._group(tracker, now)) is not None:
+                self._observe(tracker, group, at, since)
+
+    def _is_drained(self, pod: Obj) -> bool:
+        node = self.objects.get("nodes", "", pod["spec"].get("nodeName") or "")
+        if node is None or not is_ready(node):
+            return False
+        is_evicted = (condition(pod, "DisruptionTarget") or {}).get("reason") == "EvictionByEvictionAPI"
+        # Autoscalers taint a node instead of cordoning it.
+        is_tainted = any(taint.get("effect") == "NoSchedule" for taint in node["spec"].get("taints") or ())
+        return node_of(node).cordoned or (is_evicted and is_tainted)
+
+    def _change_of(self, id: str) -> str:
+        """Return the kind of the change that is recorded for a workload; "" if there is none."""
+        kind, namespace, name = parts_of(id)
+        record = self.objects.get("configmaps", namespace, RECORD + name) if kind == "StatefulSet" else None
+        return str((record["metadata"].get("labels") or {}).get(LABEL) or "") if record is not None else ""
+
+    def _concerned(self, resource: str, old: Obj | None, new: Obj | None, now: Instant) -> Iterator[str]:
+        obj = new or old
+        assert obj is not None
+        namespace, name = obj["metadata"].get("namespace", ""), obj["metadata"]["name"]
+        if resource in (SETS, DEPLOYMENTS):
+            yield workload_id("StatefulSet" if resource == SETS else "Deployment", namespace, name)
+        elif resource == "nodes" and (old is None or new is None or node_of(old) != node_of(new)):
+            self._step.nodes = ()
+            yield from self._of_pods("node", name)
+        elif resource == ATTACHMENTS:
+            yield from self._of_pods("node", obj["spec"].get("nodeName") or "", only_unready=True)
+        elif resource == CLAIMS:
+            yield from self._of_pods("claim", f"{namespace}/{name}")
+            words = name.split("-")[:-1]  # TEMPLATE-SET-ORDINAL, of a member that may be missing
+            yield from (f"{namespace}/{'-'.join(words[first:])}" for first in range(1, len(words)))
+        elif resource == BUDGETS:
+            yield from self._of_budget(namespace, old, new)
+        elif resource == "services" and (old is None or new is None) and not self._is_first:
+            sets = self.objects.list(SETS, namespace)
+            yield from (f"{namespace}/{s['metadata']['name']}" for s in sets if s["spec"].get("serviceName") == name)
+        elif resource == "configmaps" and name.startswith(RECORD):
+            id = workload_id("StatefulSet", namespace, name.removeprefix(RECORD))
+            if id in self._trackers and new is not None and (kind := self._change_of(id)):
+                self._trackers[id].service.plan(f"quorate {kind} runs", now)
+            yield id
+
+    def _of_pods(self, index: str, value: str, *, only_unready: bool = False) -> Iterator[str]:
+        for pod in self.objects.indexed("pods", index, value):
+            if not (only_unready and is_ready(pod)):
+                yield from workloads_of_pod(pod)
+
+    def _of_budget(self, namespace: str, old: Obj | None, new: Obj | None) -> Iterator[str]:
+        if old is None or new is None or old["spec"] != new["spec"]:
+            self._budgets.pop(namespace, None)
+        selectors = [selector(budget["spec"].get("selector")) for budget in (old, new) if budget is not None]
+        for pod in self.objects.list("pods", namespace) if not self._is_first else ():
+            if any(s.matches(pod["metadata"].get("labels") or {}) for s in selectors):
+                yield from workloads_of_pod(pod)
+
+    # -- one workload
+
+    def _group(self, tracker: Tracker, now: Instant) -> Group | None:
+        kind, namespace, name = parts_of(tracker.id)
+        owner = self.objects.get(OWNERS[kind], namespace, name) if kind in OWNERS else None
+        if owner is not None or not self._change_of(tracker.id):  # A resize deletes the set for a moment.
+            tracker.owner = owner
+        tracker.gone = {name: gone for name, gone in tracker.gone.items() if now - gone[1] < groups.REMEMBERED}
+        return groups.group_of(self.objects, tracker.id, tracker.owner, tracker.gone, now)
+
+    def _observe(self, tracker: Tracker, group: Group, at: Instant, since: Instant) -> None:
+        service, was_down = tracker.service, tracker.service.down_since
+        tracker.observe(group, at, since)
+        if was_down is None and service.down_since is not None:
+            text = f"down: {group.ready} of {group.wanted} members are ready, it needs {service.needed}"
+            self._step.entries.append(Entry(service.down_since, tracker.id, "down", text))
+        elif was_down is not None and service.down_since is None and group.wanted:
+            text = f"serves again, after {human_duration(max(0, at - was_down))}"
+            self._step.entries.append(Entry(at, tracker.id, "recovered", text))
+
+    def _look_at(self, id: str, since: Instant, now: Instant) -> None:
+        step, is_new = self._step, id not in self._trackers
+        tracker = self._trackers.get(id) or Tracker(id, self._objectives.get(id, self._default))
+        self._due.pop(id, None)
+        if (group := self._group(tracker, now)) is None:
+            if not is_new:
+                self._remove(tracker, since, now)
+            return
+        if is_new:
+            tracker.service = Service(Outages(self._earlier.pop(id, ())))
+            self._trackers[id] = tracker
+        self._observe(tracker, group, now, since)
+        service = tracker.service
+        all_serving = service.short_since is None and not any(map(is_terminating, group.pods))
+        if all_serving and not self._change_of(id):
+            service.planned, service.planned_until = "", 0
+        shown = tracker.workload(self.objects, group, self._budget_of(group), now)
+        if shown != tracker.shown:
+            step.changed.append(shown)
+            step.entries += entries_between(tracker.shown, shown, now)
+            tracker.shown = shown
+        if (due := tracker.requeue_at(now)) is not None:
+            self._due[id] = due
+        self._note_outages(tracker)
+
+    def _remove(self, tracker: Tracker, since: Instant, now: Instant) -> None:
+        tracker.service.end(now, since)
+        self._note_outages(tracker)
+        if outages := tracker.service.outages.since(0):
+            self._earlier[tracker.id] = outages  # To delete a set and create it again does not renew its budget.
+        del self._trackers[tracker.id]
+        self._step.removed.append(tracker.id)
+        self._step.entries.append(Entry(now, tracker.id, "member", "deleted"))
+
+    def _note_outages(self, tracker: Tracker) -> None:
+        outages = tracker.service.outages
+        if outages.changed_from is not None:
+            self._step.outages[tracker.id] = outages.changed_from, outages.since(outages.changed_from)
+            outages.changed_from = None
+
+    def _budget_of(self, group: Group) -> DisruptionBudget | None:
+        """Return the strictest of those that select a member."""
+        if group.namespace not in self._budgets:
+            listed = self.objects.list(BUDGETS, group.namespace)
+            self._budgets[group.namespace] = SelectorIndex((selector(b["spec"].get("selector")), b) for b in listed)
+        index = self._budgets[group.namespace]
+        labels = [(pod.get("metadata") or {}).get("labels") or {} for pod in group.pods or (group.template,)]
+        names = {budget["metadata"]["name"] for each in labels for budget in index.matching(each)}
+        statuses = (
+            (name, (self.objects.get(BUDGETS, group.namespace, name) or {}).get("status") or {})
+            for name in sorted(names)
+        )
+        budgets = (DisruptionBudget(name, status.get("disruptionsAllowed", 0)) for name, status in statuses)
+        return min(budgets, key=lambda budget: budget.allowed, default=None)

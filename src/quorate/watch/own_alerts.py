@@ -1,0 +1,128 @@
+"""The alerts that need no Prometheus. They have the names, severities and waits of the rules for it."""
+
+from collections.abc import Iterable, Iterator
+
+from quorate.contract.plan import Obj
+from quorate.diagnosis.events import instant
+from quorate.kernel.clock import MINUTE, Duration, Instant
+from quorate.objects.ages import human_duration
+from quorate.objects.indexer import Indexer
+from quorate.objects.pod import is_ready
+from quorate.observe.slo.objective import Objective
+from quorate.observe.slo.windows import windows
+from quorate.watch.groups import CLAIMS, Group
+from quorate.watch.service import Service, ready_changed_at
+from quorate.watch.workload import Alert, AlertSeverity, Member, Problem, Workload
+
+ATTACHMENTS = "volumeattachments.storage.k8s.io"
+BURN = "QuorateErrorBudgetBurn"
+RULES: dict[str, tuple[AlertSeverity, Duration]] = {
+    "QuorateQuorumLost": ("critical", 3 * MINUTE),
+    "QuorateMemberOnLostNode": ("critical", 5 * MINUTE),
+    "QuorateClaimLost": ("critical", MINUTE),
+    "QuorateVolumeNotAttached": ("critical", 10 * MINUTE),
+    "QuorateMemberMissing": ("warning", 20 * MINUTE),
+}
+"""Name -> (severity, for how long its condition must hold)."""
+SILENCED_IF_PLANNED = frozenset({"QuorateVolumeNotAttached", "QuorateMemberMissing"})
+
+BLIND_AFTER = 180.0
+"""Real seconds for which the cluster may not respond before that pages."""
+
+Condition = tuple[str, Instant | None, str]
+"""(alert, since when it holds if the objects tell that, summary)."""
+
+
+def volume_of_attachment(attachment: Obj) -> Iterable[str]:
+    return filter(None, [(attachment["spec"].get("source") or {}).get("persistentVolumeName")])
+
+
+def conditions(objects: Indexer, group: Group, members: Iterable[Member], service: Service) -> Iterator[Condition]:
+    """Yield what holds now; an alert may come once for each member."""
+    ready = f"{group.ready} of {group.wanted} members are ready"
+    if service.down_since is not None and service.has_quorum_to_lose:
+        yield "QuorateQuorumLost", service.down_since, f"{ready}; it needs {service.needed}"
+    if service.short_since is not None:
+        yield "QuorateMemberMissing", service.short_since, ready
+    for member in members:
+        node = objects.get("nodes", "", member.node)
+        # A Deployment replaces such a pod by itself.
+        if node is not None and not is_ready(node) and group.kind != "Deployment":
+            yield (
+                "QuorateMemberOnLostNode",
+                ready_changed_at(node),
+                f"{member.pod} is on {member.node}, which does not respond",
+            )
+        for volume in member.volumes:
+            if volume.phase == "Lost":
+                yield "QuorateClaimLost", None, f"the volume of claim {volume.claim} no longer exists"
+            elif member.state == "pending" and (since := _unattached_since(objects, group, member, volume.claim)):
+                yield "QuorateVolumeNotAttached", since, f"the volume of {member.pod} does not attach to {member.node}"
+
+
+def _unattached_since(objects: Indexer, group: Group, member: Member, claim_name: str) -> Instant | None:
+    claim = objects.get(CLAIMS, group.namespace, claim_name) or {"spec": {}}
+    for attachment in objects.indexed(ATTACHMENTS, "volume", claim["spec"].get("volumeName") or ""):
+        if attachment["spec"].get("nodeName") == member.node and not (attachment.get("status") or {}).get("attached"):
+            return instant(attachment["metadata"].get("creationTimestamp"))
+    return None
+
+
+def firing(found: Iterable[Condition], pending: dict[str, Instant], is_planned: bool, now: Instant) -> Iterator[Alert]:
+    """Yield the alerts whose conditions have held long enough. `pending`, alert -> since when, is kept up to date."""
+    summaries: dict[str, str] = {}
+    for name, since, summary in found:
+        pending[name] = min(pending.get(name, now), since or now)
+        summaries.setdefault(name, summary)
+    for name in pending.keys() - summaries.keys():
+        del pending[name]
+    for name, summary in summaries.items():
+        severity, wait = RULES[name]
+        if now >= pending[name] + wait:
+            yield Alert(
+                name, severity, pending[name] + wait, summary, silenced=is_planned and name in SILENCED_IF_PLANNED
+            )
+
+
+def burn_alerts(service: Service, objective: Objective, before: Iterable[Alert], now: Instant) -> Iterator[Alert]:
+    """Yield at most a page and a ticket. One that only planned outages raise is silenced, also after the change has ended."""
+    began = {alert.severity: alert.since for alert in before if alert.name == BURN}
+    found: dict[AlertSeverity, Alert] = {}
+    for planned in (False, True):
+        for window in windows(objective.period):
+            is_wanted = objective.pages if window.severity == "critical" else objective.tickets
+            rates = (service.outages.burn_rate(objective, w, now, planned=planned) for w in (window.short, window.long))
+            if is_wanted and window.severity not in found and all(rate > window.factor for rate in rates):
+                summary = (
+                    f"the error budget of {objective.target:g} % burns more than {window.factor:g} times as fast as it may, "
+                    f"over {human_duration(window.long)}"
+                )
+                found[window.severity] = Alert(
+                    BURN, window.severity, began.get(window.severity, now), summary, silenced=planned
+                )
+    yield from found.values()
+
+
+def reason_to_silence(workload: Workload) -> str:
+    """Return why Alertmanager should hold back the alerts of a workload; "" if it should not.
+
+    The burn alerts of a planned outage outlast the change, so the silence does, too: until something else goes wrong.
+    """
+    if workload.state == "down" and workload.wanted >= 3:
+        return ""
+    is_burning = any(
+        alert.name == BURN and alert.silenced and alert.severity == "critical" for alert in workload.alerts
+    )
+    return workload.planned or (
+        "a planned restart has spent error budget" if is_burning and workload.state == "healthy" else ""
+    )
+
+
+def blind_cluster(name: str, problem: str, now: Instant) -> Workload:
+    """Return the cluster as a workload for notifications: silence must not pass for health. `problem` "": it can be read again."""
+    if not problem:
+        return Workload("cluster", "Cluster", "", name, "healthy", 0, 0, 0)
+    summary = f"nothing is watched: {problem}"
+    found = Problem(now, summary, commands=("kubectl get --raw '/readyz?verbose'",))
+    alerts = (Alert("QuorateWatchBlind", "critical", now, summary),)
+    return Workload("cluster", "Cluster", "", name, "problem", 0, 0, 0, since=now, problem=found, alerts=alerts)

@@ -1,0 +1,65 @@
+"""The state of all workloads at one time, for a terminal and for scripts."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, get_args
+
+import orjson
+
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import SECOND, Instant
+from quorate.objects.ages import human_duration
+from quorate.objects.times import time_text
+from quorate.watch.workload import State, Workload
+
+WRONG = ("down", "problem", "degraded")
+COLUMNS = ("WORKLOAD", "STATE", "READY", "NEEDED", "MEMBERS", "EVICTIONS", "ERROR BUDGET")
+_SIGNS = {"ready": "+", "not-ready": "!", "pending": "?", "terminating": "x", "missing": "_"}
+LEGEND = "members by ordinal: " + ", ".join(f"{sign} {state}" for state, sign in _SIGNS.items())
+_DURATIONS = ("period", "outage", "allowed")
+
+
+def worst_first(workloads: Iterable[Workload]) -> list[Workload]:
+    return sorted(workloads, key=lambda workload: (get_args(State).index(workload.state), workload.id))
+
+
+def summary(workloads: Sequence[Workload]) -> str:
+    """Return one sentence. The workloads are the worst first."""
+    wrong = [workload for workload in workloads if workload.state in WRONG]
+    if not wrong:
+        return f"Nothing is wrong with the {len(workloads)} stateful workloads." if len(workloads) > 1 else (
+            f"Nothing is wrong with {workloads[0].id}." if workloads else "There are no stateful workloads."
+        )  # fmt: skip
+    first, more = wrong[0], f" Something is wrong with {len(wrong) - 1} more." if len(wrong) > 1 else ""
+    state = "has a problem" if first.state == "problem" else f"is {first.state}"
+    return f"{first.id} {state}: {first.ready} of {first.wanted} members are ready.{more}"
+
+
+def row(workload: Workload) -> tuple[str, ...]:
+    budget = workload.error_budget
+    return (
+        workload.id, workload.state, f"{workload.ready}/{workload.wanted}", str(workload.needed),
+        "".join(_SIGNS[member.state] for member in workload.members[:12]) + "..." * (len(workload.members) > 12),
+        str(workload.budget.allowed) if workload.budget else "no budget",
+        f"{budget.left:.1%} left".replace("%", " %") if budget else "",
+    )  # fmt: skip
+
+
+def problem_lines(workload: Workload, now: Instant) -> Iterator[str]:
+    if (problem := workload.problem) is not None:
+        yield f"{workload.id}, for {human_duration(max(0, now - problem.since))}: {problem.headline}"
+        yield from (f"  {line}" for line in (problem.remedy, problem.risk and f"Risk: {problem.risk}") if line)
+        yield from (f"    {command}" for command in (*problem.commands, problem.diagnose))
+
+
+def as_data(name: str, workloads: Sequence[Workload], now: Instant) -> Obj:
+    """Return the fields of `Workload`; times in RFC 3339, and the durations of the error budget in seconds."""
+    listed = [_with_times(orjson.loads(orjson.dumps(workload))) for workload in workloads]
+    for budget in filter(None, (workload["error_budget"] for workload in listed)):
+        budget.update({f"{key}_seconds": budget.pop(key) // SECOND for key in _DURATIONS})
+    return {"cluster": name, "at": time_text(now), "summary": summary(workloads), "workloads": listed}
+
+
+def _with_times(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: time_text(item) if key == "since" and item else _with_times(item) for key, item in value.items()}
+    return [_with_times(item) for item in value] if isinstance(value, list) else value

@@ -1,0 +1,123 @@
+"""Whether a workload serves, since when, and whether somebody has planned what happens to it."""
+
+from dataclasses import field
+
+from quorate.contract.plan import Obj
+from quorate.diagnosis.events import instant
+from quorate.kernel.clock import MINUTE, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.objects.pod import condition, is_ready
+from quorate.observe.slo.objective import Needs
+from quorate.watch.groups import Group
+from quorate.watch.needs import members_needed
+from quorate.watch.outages import Outages
+
+TIME_TO_START = 15 * MINUTE
+"""What a set has to start, wake up or grow, as in the rule quorate:members_wanted:min15m."""
+PLANNED_FOR = 20 * MINUTE
+"""How long a change counts as planned after its last progress. To replace a node takes a quarter of an hour."""
+
+
+def ready_changed_at(obj: Obj) -> Instant | None:
+    """Return when a pod or a node last became or ceased to be ready."""
+    found = condition(obj, "Ready") or {}
+    return instant(found.get("lastTransitionTime")) or instant(obj["metadata"].get("creationTimestamp"))
+
+
+def short_since(group: Group, needed: int) -> Instant | None:
+    """Return since when fewer than `needed` members have been ready, at least; None if the pods do not tell."""
+    # A missing pod may have been ready until a moment ago.
+    times = sorted(at for pod in group.pods if not is_ready(pod) and (at := ready_changed_at(pod)) is not None)
+    enough = max(group.wanted, len(group.pods)) - needed
+    return times[enough] if 0 <= enough < len(times) else None
+
+
+@dataclass(slots=True)
+class Service:
+    """Follows one workload through `observe`.
+
+    counted      the number of members by which it is judged: what it wants, once it has served with that or had the time to
+    down_since   None while it serves, starts or is stopped
+    short_since  since when a member has been missing
+    standbys     members that are not ready by design
+    """
+
+    outages: Outages = field(default_factory=Outages)
+    needs: Needs = "majority"
+    wanted: int = 0
+    counted: int = 0
+    grew_at: Instant = 0
+    down_since: Instant | None = None
+    short_since: Instant | None = None
+    standbys: int = 0
+    planned: str = ""
+    planned_until: Instant = 0
+    changed_at: Instant | None = None
+    _seen_at: Instant | None = None
+    _ready: int = 0
+
+    @property
+    def needed(self) -> int:
+        return members_needed("one" if self.standbys else self.needs, self.counted)
+
+    @property
+    def has_quorum_to_lose(self) -> bool:
+        """With fewer than three members every restart may be an outage; only their error budget pages."""
+        return self.counted >= 3
+
+    def plan(self, what: str, at: Instant) -> None:
+        self.planned, self.planned_until = what, at + PLANNED_FOR
+
+    def observe(self, group: Group, at: Instant, unsure_since: Instant) -> None:
+        """Take the state that it has had since `at`. Changes after `unsure_since` may still be on their way."""
+        is_first = self._seen_at is None
+        if is_first:
+            created = instant((group.owner or {}).get("metadata", {}).get("creationTimestamp"))
+            self.wanted, self.grew_at = group.wanted, created or at - TIME_TO_START
+        elif self.down_since is not None:
+            self._count(self.down_since, at)
+        shrinks = group.wanted < self.wanted
+        self._resize(group, at)
+        is_down, is_short = group.ready < self.needed, group.ready + self.standbys < group.wanted
+        if is_down and self.down_since is None:
+            began = short_since(group, self.needed) if is_first else None
+            self.down_since = self.changed_at = (
+                min(at, max(began or at, self.grew_at + TIME_TO_START)) if is_first else at
+            )
+            self._count(self.down_since, at)
+        elif not is_down and self.down_since is not None:
+            # The end of its pods can be seen before the change of the set that asked for it.
+            self.outages.cut(self.down_since if shrinks and self.down_since >= unsure_since else at)
+            self.down_since, self.changed_at = None, at
+        if is_short != (self.short_since is not None):
+            began = (short_since(group, group.wanted) if is_first else None) or at
+            self.short_since = began if is_short else None
+            self.changed_at = self.down_since or began
+        self._seen_at, self._ready = at, group.ready
+
+    def accept_standbys(self, count: int) -> None:
+        """Its members that are not ready stand by: what was counted as an outage was none."""
+        if self.down_since is not None and self._ready:
+            self.outages.cut(self.down_since)
+            self.down_since = None
+        self.standbys, self.short_since, self.changed_at = count, None, None
+
+    def end(self, at: Instant, unsure_since: Instant) -> None:
+        """It was deleted."""
+        if self.down_since is not None:
+            self.outages.cut(self.down_since if self.down_since >= unsure_since else at)
+
+    def _resize(self, group: Group, at: Instant) -> None:
+        if group.wanted > self.wanted and self.counted == self.wanted:
+            self.grew_at = at
+        self.wanted = group.wanted
+        if group.ready >= members_needed(self.needs, group.wanted) or at >= self.grew_at + TIME_TO_START:
+            self.counted = group.wanted
+        self.counted = min(self.counted, group.wanted)
+        if group.ready >= group.wanted:
+            self.standbys = 0
+
+    def _count(self, start: Instant, end: Instant) -> None:
+        if self.planned and not self.has_quorum_to_lose:
+            self.outages.add(start, min(end, self.planned_until), planned=True)
+        self.outages.add(start, end, planned=False)

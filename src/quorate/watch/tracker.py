@@ -1,0 +1,115 @@
+"""One workload over time: from its objects, its diagnosis and its past to what the page shows."""
+
+from collections.abc import Sequence
+from dataclasses import field, replace
+
+from quorate.contract.plan import Obj
+from quorate.diagnosis.diagnosis import Diagnosis
+from quorate.kernel.clock import HOUR, MINUTE, SECOND, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.objects.indexer import Indexer
+from quorate.observe.slo.objective import Objective
+from quorate.software.entry import Software
+from quorate.watch import own_alerts
+from quorate.watch.groups import Group
+from quorate.watch.members import members_of, revisions_of
+from quorate.watch.needs import needs_of, software_of
+from quorate.watch.problem import in_context, problem_of
+from quorate.watch.service import Service
+from quorate.watch.workload import Alert, DisruptionBudget, Problem, State, Workload
+
+TICK, SLOW_TICK = 5 * SECOND, 5 * MINUTE
+"""How often a workload is looked at while an alert may begin or end, and while only its budget recovers."""
+
+
+@dataclass(slots=True)
+class Tracker:
+    """`objectives` are those that name it, or the default one; the strictest is shown, and all alert. `gone`: see `groups.Gone`."""
+
+    id: str
+    objectives: Sequence[Objective]
+    service: Service = field(default_factory=Service)
+    owner: Obj | None = None
+    gone: dict[str, tuple[Obj, Instant]] = field(default_factory=dict)
+    received: tuple[Alert, ...] = ()
+    problem: Problem | None = None
+    is_progressing: bool = False
+    shown: Workload | None = None
+    _software: tuple[object, Software] | None = None
+    _pending: dict[str, Instant] = field(default_factory=dict)
+    _burning: dict[str, tuple[Alert, ...]] = field(default_factory=dict)
+
+    def observe(self, group: Group, at: Instant, unsure_since: Instant) -> None:
+        software = self._software_of(group)
+        chosen = next((o.availability.needs for o in self.objectives if o.availability is not None), None)
+        # The pods of a Deployment have no names by which they could vote.
+        self.service.needs = chosen or ("one" if group.kind == "Deployment" else needs_of(software, group.wanted))
+        self.service.observe(group, at, unsure_since)
+
+    def take(self, diagnosis: Diagnosis, context: str) -> None:
+        same = self.problem is not None and self.problem.cause == (diagnosis.first.cause if diagnosis.first else "")
+        problem = problem_of(diagnosis, self.service.short_since)
+        if problem is not None and self.problem is not None and same:
+            problem = replace(
+                problem, since=min(problem.since, self.problem.since)
+            )  # Events expire, pods are replaced.
+        self.problem, self.is_progressing = problem and in_context(problem, context), diagnosis.verdict == "progressing"
+        reach = diagnosis.blast_radius
+        if diagnosis.verdict == "healthy" and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
+            self.service.accept_standbys(reach.desired - reach.ready)
+
+    def workload(self, objects: Indexer, group: Group, budget: DisruptionBudget | None, now: Instant) -> Workload:
+        service, members = self.service, members_of(objects, group)
+        objectives = self.objectives
+        service.outages.forget(now - max(objective.period for objective in objectives))
+        planned = service.planned if now < service.planned_until else ""
+        found = own_alerts.conditions(objects, group, members, service)
+        alerts = [*own_alerts.firing(found, self._pending, bool(planned), now)]
+        for objective in objectives:
+            before = self._burning.get(objective.name, ())
+            self._burning[objective.name] = burning = tuple(own_alerts.burn_alerts(service, objective, before, now))
+            alerts += burning
+        names = {(alert.name, alert.severity) for alert in alerts}
+        alerts += [alert for alert in self.received if (alert.name, alert.severity) not in names]
+        software = self._software_of(group)
+        shown = Workload(
+            self.id, group.kind, group.namespace, group.name, "healthy", group.wanted, group.ready, service.needed,
+            "one" if service.standbys else service.needs, "" if software.id == "unknown" else software.name, service.changed_at,
+            members, revisions_of(group), budget, planned, self.problem,
+            service.outages.budget(max(objectives, key=lambda objective: objective.target), now),
+            tuple(sorted(alerts, key=lambda alert: (alert.severity != "critical", alert.since, alert.name))),
+        )  # fmt: skip
+        return replace(shown, state=self._state(shown))
+
+    def requeue_at(self, now: Instant) -> Instant | None:
+        """Return when time alone may change what is shown."""
+        service = self.service
+        is_active = self._pending or self.gone or service.counted < service.wanted or now < service.planned_until
+        if is_active or now - service.outages.last_end < 6 * HOUR + TICK:
+            return now + TICK
+        return now + SLOW_TICK if service.outages.last_end else None
+
+    def _state(self, shown: Workload) -> State:
+        if self.service.down_since is not None:
+            return "down"
+        # A burn alert outlasts its outage by hours; that alone is no reason to act.
+        is_alerted = any(not a.silenced and a.name != own_alerts.BURN and a.severity != "info" for a in shown.alerts)
+        if is_alerted or (self.problem is not None and self.problem.cause):
+            return "problem"
+        if not shown.wanted:
+            return "stopped"
+        if shown.planned or self.is_progressing or self.service.counted < shown.wanted:
+            return "changing"
+        if self.service.short_since is None and self.problem is None:
+            return "healthy"
+        is_updated = shown.revisions.current != shown.revisions.update
+        return "changing" if is_updated and self.problem is None else "degraded"
+
+    def _software_of(self, group: Group) -> Software:
+        template = group.template
+        key = [container.get("image") for container in (template.get("spec") or {}).get("containers") or ()]
+        if self._software is None or (key and self._software[0] != key):
+            meta = {"name": group.name, "namespace": group.namespace}
+            workload = group.owner or {"metadata": meta, "spec": {"template": template or {"spec": {"containers": []}}}}
+            self._software = key, software_of(workload)
+        return self._software[1]

@@ -1,0 +1,268 @@
+"""What the monitor makes of things that really happen in a world."""
+
+from itertools import pairwise
+from typing import Any
+
+import pytest
+from scenarios.cluster import NAMESPACE, ScenarioCluster
+from tests.watch.monitored import Monitored
+
+from quorate.assemble.diagnosing import DiagnosisRequest, diagnose_evidence
+from quorate.assemble.world_config import WorldConfig
+from quorate.diagnosis.target import Target
+from quorate.kernel.clock import HOUR, MINUTE, SECOND
+from quorate.observe.alerting import rules
+from quorate.observe.promql import duration
+from quorate.observe.slo.objective import DAY, Availability, Objective
+from quorate.watch.own_alerts import BURN, RULES, reason_to_silence
+
+SETS, DB = "statefulsets.apps", f"{NAMESPACE}/db"
+READY = "sim.quorate.dev/ready"
+
+
+def watched(*objectives: Objective, **spec: Any) -> Monitored:
+    cluster = ScenarioCluster(1, WorldConfig(nodes=3, heartbeats=False))
+    cluster.statefulset(**spec)
+    cluster.run(20 * MINUTE)
+    return Monitored(cluster, *objectives)
+
+
+def set_ready(m: Monitored, ready: bool, *pods: str) -> None:
+    for pod in pods:
+        m.cluster.client.patch("pods", NAMESPACE, pod, {"metadata": {"annotations": {READY: str(ready).lower()}}})
+
+
+def scale(m: Monitored, replicas: int) -> None:
+    m.cluster.client.patch(SETS, NAMESPACE, "db", {"spec": {"replicas": replicas}})
+
+
+def cordon(m: Monitored, pod: str) -> str:
+    node: str = m.cluster.get("pods", pod)["spec"]["nodeName"]
+    m.cluster.client.patch("nodes", "", node, {"spec": {"unschedulable": True}})
+    return node
+
+
+def cordon_all(m: Monitored) -> None:
+    for number in range(3):
+        m.cluster.client.patch("nodes", "", f"node-{number}", {"spec": {"unschedulable": True}})
+
+
+def diagnose(m: Monitored) -> None:
+    request = DiagnosisRequest(((Target("StatefulSet", "db", NAMESPACE), None),))
+    m.monitor.take_diagnosis(DB, diagnose_evidence(m.cluster.evidence(), request).diagnoses[0], "prod cluster")
+    m.step()
+
+
+def test_a_healthy_set_is_shown_and_then_costs_nothing() -> None:
+    m = watched()
+    m.cluster.create(
+        "poddisruptionbudgets.policy",
+        "policy/v1",
+        "PodDisruptionBudget",
+        "db",
+        {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "db"}}},
+    )
+    m.run(MINUTE)
+    db = m["db"]
+    assert (db.state, db.ready, db.needed, db.budget.allowed, db.error_budget.left) == ("healthy", 3, 2, 1, 1)
+    assert [(x.ordinal, x.state, x.volumes[0].phase, x.volumes[0].size) for x in db.members] == [
+        (i, "ready", "Bound", "1Gi") for i in range(3)
+    ]
+    assert {x.revision for x in db.members} == {db.revisions.update} and all(x.node and x.zone for x in db.members)
+    m.cluster.run(HOUR)
+    assert m.step().changed == []
+
+
+@pytest.mark.parametrize("every", [5 * SECOND, 7 * MINUTE])
+def test_the_outage_is_the_worlds_however_seldom_it_looks(every: int) -> None:
+    m, changes = watched(), []
+    world = m.cluster.world
+    world.store.watch(SETS, lambda c: changes.append((world.now, c.new["status"].get("readyReplicas", 0) < 2)))
+    for minutes in (2, 9):
+        set_ready(m, False, "db-0", "db-1")
+        m.run(minutes * MINUTE, every)
+        set_ready(m, True, "db-0", "db-1")
+        m.run(14 * MINUTE, every)
+    truth = sum(end - start for (start, is_down), (end, _) in pairwise(changes) if is_down)
+    budget = m["db"].error_budget
+    assert truth > 10 * MINUTE and abs(budget.outage - truth) <= 2 * SECOND
+    assert budget.left == pytest.approx(1 - truth / (43.2 * MINUTE), abs=0.001)
+    assert [e.kind for e in m.entries if e.text.startswith(("down", "serves"))] == ["down", "recovered"] * 2
+
+
+def test_a_lost_quorum_pages_in_time_and_ends() -> None:
+    m = watched()
+    set_ready(m, False, "db-0", "db-1")
+    m.run(10 * MINUTE, 5 * SECOND)
+    down = m["db"].since
+    after = {(alert, severity): (at - down) // SECOND for at, _, alert, severity in m.fired}
+    assert (
+        m["db"].state == "down"
+        and 52 <= after[BURN, "critical"] <= 62
+        and 180 <= after["QuorateQuorumLost", "critical"] <= 190
+    )
+    set_ready(m, True, "db-0", "db-1")
+    m.run(31 * MINUTE)
+    assert m["db"].state == "healthy" and [(a.name, a.severity) for a in m["db"].alerts] == [(BURN, "warning")]
+    m.run(7 * HOUR, HOUR)
+    assert m["db"].alerts == ()
+    m.run(31 * DAY, 16 * DAY)
+    assert m["db"].error_budget.left == 1
+
+
+def test_a_slow_start_a_growth_and_a_sleep_are_no_outages() -> None:
+    cluster = ScenarioCluster(1, WorldConfig(nodes=3, heartbeats=False))
+    m = Monitored(cluster)
+    cluster.statefulset(annotations={"ready_after": "4m"}, wait=False)
+    m.run(5 * MINUTE)
+    assert m["db"].state == "changing"
+    for replicas, state in ((3, "healthy"), (7, "healthy"), (0, "stopped"), (3, "healthy")):
+        scale(m, replicas)
+        m.run(18 * MINUTE)
+        assert m["db"].state == state
+    assert m.fired == [] and m["db"].error_budget.outage == 0
+
+
+def test_a_set_that_never_starts_is_down_after_a_quarter_of_an_hour() -> None:
+    cluster = ScenarioCluster(1, WorldConfig(nodes=3, heartbeats=False))
+    m = Monitored(cluster)
+    cluster.statefulset(annotations={"ready": "false"}, wait=False)
+    m.run(14 * MINUTE)
+    assert not m.fired
+    m.run(6 * MINUTE)
+    assert m["db"].state == "down" and "QuorateQuorumLost" in m.pages()
+    assert [x.state for x in m["db"].members] == ["not-ready", "missing", "missing"]
+
+
+def test_pods_that_end_before_the_news_of_the_scaling_are_no_outage() -> None:
+    m = watched()
+    scale(m, 0)
+    m.cluster.run(MINUTE)
+    began, changes = m.cluster.world.now - MINUTE, m._changes
+    m.monitor.step([c for c in changes if c[0] == "pods"], began, began + MINUTE)
+    (db,) = m.monitor.step([c for c in changes if c[0] != "pods"], began, began + MINUTE + SECOND).changed
+    assert (db.state, db.error_budget.outage) == ("stopped", 0)
+
+
+def test_a_second_run_goes_on_with_the_budget_and_counts_nothing_twice() -> None:
+    m = watched()
+    set_ready(m, False, "db-0", "db-1")
+    m.run(5 * MINUTE)
+    since, earlier = m["db"].since, dict(m.outages)
+    m.cluster.run(5 * MINUTE)
+    again = Monitored(m.cluster, outages=earlier)
+    assert abs(again["db"].since - since) < SECOND and "QuorateQuorumLost" in again.pages()
+    assert abs(again["db"].error_budget.outage - (m.cluster.world.now - since)) < SECOND
+
+
+@pytest.mark.parametrize("replicas", [1, 3])
+def test_a_drain_notifies_nobody_but_spends_the_budget(replicas: int) -> None:
+    m = watched(replicas=replicas, annotations={"ready_after": "4m"})
+    m.run(MINUTE)
+    node = cordon(m, "db-0")
+    m.cluster.client.evict(NAMESPACE, "db-0")
+    m.run(3 * MINUTE)
+    assert m["db"].planned == reason_to_silence(m["db"]) == f"{node} is drained"
+    m.cluster.client.patch("nodes", "", node, {"spec": {"unschedulable": False}})
+    m.run(4 * MINUTE)
+    assert bool(reason_to_silence(m["db"])) == (replicas == 1)
+    m.run(8 * HOUR, 10 * MINUTE)
+    assert m.fired == [] and m["db"].state == "healthy" and not reason_to_silence(m["db"])
+    assert (m["db"].error_budget.outage > 3 * MINUTE) == (replicas == 1)
+
+
+def test_a_drain_that_never_ends_stops_being_planned() -> None:
+    m = watched(replicas=1)
+    cordon_all(m)
+    m.cluster.client.evict(NAMESPACE, "db-0")
+    m.run(19 * MINUTE)
+    assert m["db"].state == "down" and not m.fired
+    m.run(4 * MINUTE)
+    assert m.pages() == [BURN] and not m["db"].planned
+
+
+def test_a_lost_quorum_is_never_planned() -> None:
+    m = watched()
+    cordon_all(m)
+    for pod in ("db-0", "db-1"):
+        m.cluster.client.evict(NAMESPACE, pod)
+    m.run(4 * MINUTE)
+    assert m["db"].planned and not reason_to_silence(m["db"]) and m.pages() == [BURN, "QuorateQuorumLost"]
+
+
+def test_a_set_stays_while_a_resize_replaces_it() -> None:
+    m = watched()
+    labels = {"labels": {"quorate.dev/change": "resize"}}
+    m.cluster.create("configmaps", "v1", "ConfigMap", "quorate-change-db", {}, metadata=labels)
+    m.cluster.client.delete(SETS, NAMESPACE, "db", propagation="Orphan")
+    m.run(MINUTE)
+    assert (m["db"].state, m["db"].ready, m["db"].planned) == ("changing", 3, "quorate resize runs")
+    m.cluster.client.delete("configmaps", NAMESPACE, "quorate-change-db")
+    m.run(MINUTE)
+    assert not m.workloads and not m.fired
+
+
+def test_a_lost_node_pages_and_the_diagnosis_names_the_context() -> None:
+    cluster = ScenarioCluster(1, WorldConfig(nodes=3))
+    cluster.statefulset()
+    m = Monitored(cluster)
+    node = m["db"].members[1].node
+    cluster.inject("node-down", node=node)
+    m.run(7 * MINUTE)
+    diagnose(m)
+    db = m["db"]
+    assert (db.state, db.members[1].reason, m.pages()) == ("problem", "NodeNotReady", ["QuorateMemberOnLostNode"])
+    assert node in db.problem.headline and db.problem.diagnose.endswith("--context 'prod cluster'")
+    assert all("kubectl --context 'prod cluster' " in c for c in db.problem.commands if "kubectl" in c)
+
+
+def test_an_objective_sets_what_is_needed_and_how_fast_it_pages() -> None:
+    m = watched(Objective("db-up", 99, 7 * DAY, Availability(NAMESPACE, "db", "one")))
+    set_ready(m, False, "db-0", "db-1")
+    m.run(10 * MINUTE)
+    assert (m["db"].needed, m["db"].error_budget.outage, m.fired) == (1, 0, [])
+    set_ready(m, False, "db-2")
+    m.run(8 * MINUTE)
+    assert m.pages() == ["QuorateQuorumLost"]
+    m.run(2 * MINUTE)
+    assert m.pages() == ["QuorateQuorumLost", BURN] and m["db"].error_budget.slo == "db-up"
+
+
+def test_members_that_stand_by_are_not_missing() -> None:
+    m = watched(annotations={"log": "entering standby mode"})
+    set_ready(m, False, "db-1", "db-2")
+    m.run(45 * SECOND)
+    diagnose(m)
+    m.run(HOUR, 10 * MINUTE)
+    assert (m["db"].state, m["db"].error_budget.outage, m.fired) == ("healthy", 0, [])
+
+
+def test_deployments_with_claims_and_pods_of_operators_are_workloads() -> None:
+    cluster = ScenarioCluster(1, WorldConfig(nodes=3, heartbeats=False))
+    owner = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "1", "controller": True}
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    for name in ("pg-1", "pg-2", "files"):
+        cluster.create("persistentvolumeclaims", "v1", "PersistentVolumeClaim", name, claim)
+        spec = {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": name}}]}
+        if name == "files":
+            cluster.deployment("wiki", 1, pod=spec)
+        else:
+            containers = [{"name": "postgres", "image": "ghcr.io/cloudnative-pg/postgresql:17"}]
+            cluster.create(
+                "pods", "v1", "Pod", name, {**spec, "containers": containers}, metadata={"ownerReferences": [owner]}
+            )
+    cluster.deployment("stateless")
+    m = Monitored(cluster)
+    assert {(w.id, w.ready, w.needed) for w in m.workloads.values()} == {
+        (f"{NAMESPACE}/Cluster/pg", 2, 1), (f"{NAMESPACE}/Deployment/wiki", 1, 1),
+    }  # fmt: skip
+    cluster.client.delete("pods", NAMESPACE, "pg-2")
+    m.run(MINUTE)
+    assert [x.state for x in m["Cluster/pg"].members] == ["ready", "missing"] and m["Cluster/pg"].state == "degraded"
+    m.run(20 * MINUTE)
+    assert (m["Cluster/pg"].wanted, m["Cluster/pg"].state, m.fired) == (1, "healthy", [])
+
+
+def test_own_alerts_are_those_of_the_rules() -> None:
+    written = {rule.alert: (rule.severity, duration(rule.for_)) for rule in rules()}
+    assert {name: written.get(name, RULES[name]) for name in RULES} == RULES

@@ -1,0 +1,130 @@
+"""The watcher on a served cluster: threads, history, the command."""
+
+import json
+import time
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorate.assemble import watching
+from quorate.assemble.watching import Watcher, WatchOptions
+from quorate.cli.main import main
+from quorate.edge.connect import connect
+from quorate.edge.watch_history import History, HistoryError
+from quorate.kernel.clock import HOUR, MINUTE
+from quorate.testing.cluster import Cluster
+from quorate.watch.workload import Workload
+
+ETCD = Path(__file__).parents[2] / "examples" / "etcd.yaml"
+
+
+@pytest.fixture
+def cluster() -> Iterator[Cluster]:
+    with Cluster(tls=False) as served:
+        served.apply(ETCD)
+        served.wait_for("statefulset/etcd", "rollout", within="10m")
+        yield served
+
+
+def watcher(cluster: Cluster, folder: Path) -> closing[Watcher]:
+    return closing(Watcher(connect(cluster.kubeconfig), WatchOptions(data_dir=folder), pytest.fail))
+
+
+def until(found: Watcher, holds: Callable[[Workload], Any]) -> Workload:
+    end = time.monotonic() + 300
+    while found.step() and not holds(etcd := found.overview.workloads()[0]):
+        assert time.monotonic() < end, etcd
+        time.sleep(0.02)
+    return etcd
+
+
+def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path) -> None:
+    with watcher(cluster, tmp_path) as first:
+        until(first, lambda w: w.state == "healthy")
+        before, version = first.now, first.overview.update(0, 0).version
+        with pytest.raises(HistoryError, match="another quorate watch"):
+            Watcher(connect(cluster.kubeconfig), WatchOptions(data_dir=tmp_path), print)
+        with cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137):
+            cluster.advance("4m")
+            etcd = until(first, lambda w: w.problem and w.problem.cause and len(w.alerts) >= 2)
+        assert etcd.state == "down" and "memory" in etcd.problem.headline
+        update = first.overview.update(version, 0)
+        assert (update.complete, update.workloads, update.nodes) == (False, (etcd,), None)
+        cluster.advance("6m")
+        outage = until(first, lambda w: w.state == "healthy").error_budget.outage
+    with watcher(cluster, tmp_path) as second:
+        assert until(second, bool).error_budget.outage == outage > 3 * MINUTE
+        overview = second.overview
+        assert [w["state"] for w in overview.workloads_at(before)] == ["healthy"]
+        kinds = [entry.kind for entry in overview.timeline(None, "default/etcd", 100)]
+        assert {"recovered", "down", "problem", "alert", "member"} <= set(kinds)
+        points = overview.points("default/etcd")
+        assert (points[0].left, min(p.ready for p in points), points[-1].ready) == (1, 1, 3) and points[-1].left < 1
+
+
+def test_a_cluster_that_does_not_respond_is_not_shown_as_well(
+    cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with watcher(cluster, tmp_path) as found:
+        until(found, lambda w: w.state == "healthy")
+        monkeypatch.setattr(watching, "PATIENCE", 0.5)
+        cluster.stop()
+        until(
+            found, lambda _: any(entry.text != "the watching begins" for entry in found.overview.timeline(None, "", 1))
+        )
+        shown = found.overview.update(0, 0).cluster
+        assert shown.stale_since is not None and shown.warnings
+
+
+def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
+    def once(*words: str) -> tuple[Any, str]:
+        with pytest.raises(SystemExit) as ended:
+            main(["watch", "--once", "--kubeconfig", str(cluster.kubeconfig), *words])
+        return ended.value.code, capsys.readouterr().out
+
+    code, text = once()
+    assert code == 0 and text.startswith("Nothing is wrong with default/etcd.") and "+++" in text
+    cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
+    cluster.advance("3m")
+    code, text = once("-o", "json")
+    (etcd,) = json.loads(text)["workloads"]
+    assert (code, etcd["state"], etcd["error_budget"]["allowed_seconds"]) == (1, "problem", 2592)
+    assert etcd["problem"]["since"].endswith("Z") and etcd["problem"]["commands"]
+
+
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [
+        (["-o", "json"], "is for --once"), (["--keep", "5m"], "between 1h and 90d"), (["--notify", "ftp://x"], "--notify"),
+        (["--token-file", "/dev/null"], "at least 16"), (["--tested", __file__], "quorate watch test -o json"),
+        (["-n", "prod", "rules"], "after the command"), (["--once", "--notify", "-"], "only prints"),
+    ],
+)  # fmt: skip
+def test_bad_options_are_refused_before_anything_is_read(
+    words: list[str], message: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with pytest.raises(SystemExit) as ended:
+        main(["watch", *words])
+    assert ended.value.code == 2 and message in capsys.readouterr().err
+
+
+def test_the_history_forgets_the_old_but_knows_how_things_stood(tmp_path: Path) -> None:
+    with closing(History(tmp_path / "history.db")) as history:
+        for hour in range(1, 6):
+            entries = [(hour * HOUR, id, "member", "") for id in ("a", "b")]
+            states = {"a": b"%d" % hour, **{1: {"quiet": b"q", "gone": b"g"}, 2: {"gone": None}}.get(hour, {})}
+            history.write(
+                hour * HOUR, entries, states, {"a": (hour * HOUR, [(hour * HOUR, hour * HOUR + MINUTE, False)])}
+            )
+        assert [at // HOUR for at, *_ in history.entries(5 * HOUR, "", 3)] == [4, 4, 3, 3]
+        history.forget(3 * HOUR + MINUTE, 2 * HOUR)
+        history.forget_after(4 * HOUR + 1)
+        assert history.states_at(3 * HOUR + MINUTE) == {"a": b"3", "quiet": b"q"} and not history.states_of("gone")
+        assert [at // HOUR for at, *_ in history.entries(None, "a", 9)] == [4]
+        assert [end - start for start, end, _ in history.outages()["a"]] == [MINUTE, MINUTE, 1]
+    (tmp_path / "other.db").write_text("no database, but long enough to be read as one" * 9)
+    with pytest.raises(HistoryError, match="--data-dir"):
+        History(tmp_path / "other.db")
