@@ -1,0 +1,104 @@
+"""Three simulated days with ten incidents, watched by `quorate watch --notify` in a process of its own.
+
+It takes a quarter of an hour; QUORATE_SPEED sets the speed of the clock.
+"""
+
+import json
+import os
+import subprocess
+import sys
+import threading
+import time
+from contextlib import ExitStack
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from typing import Any
+
+from scenarios.three_days import COMMANDS, LENGTH, NAMESPACE, NODES, ThreeDays
+
+from quorate.kernel.clock import HOUR, MINUTE, SECOND
+from quorate.objects.times import parse_time
+from quorate.testing.cluster import Cluster
+
+SPEED = float(os.environ.get("QUORATE_SPEED", "300"))
+QUORATE = (sys.executable, "-m", "quorate")
+
+
+def receiver(messages: list[Any]) -> ThreadingHTTPServer:
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            messages.append(json.loads(self.rfile.read(int(self.headers["content-length"]))))
+            self.send_response(204)
+            self.end_headers()
+
+        def log_message(self, format: str, *args: object) -> None:
+            pass
+
+    server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    return server
+
+
+def resident_megabytes(pid: int) -> float:
+    lines = Path(f"/proc/{pid}/status").read_text().splitlines()
+    return next(int(line.split()[1]) for line in lines if line.startswith("VmRSS")) / 1024
+
+
+def main() -> None:
+    messages: list[Any] = []
+    with ExitStack() as stack:
+        cluster = stack.enter_context(Cluster(nodes=NODES, speed=SPEED))
+        hook, folder = receiver(messages), cluster.folder / "watch"
+        stack.callback(hook.shutdown)
+        options = ("--data-dir", str(folder))
+        watcher = subprocess.Popen(
+            [*QUORATE, "watch", *options, "--port", "0", "--notify", f"http://127.0.0.1:{hook.server_address[1]}/"],
+            env=cluster.env, stdout=stack.enter_context((log := cluster.folder / "log").open("w")),
+        )  # fmt: skip
+        stack.callback(watcher.wait)
+        stack.callback(watcher.terminate)
+        while "Watching" not in log.read_text():
+            assert watcher.poll() is None
+            time.sleep(0.1)
+        days = cluster._server.do(lambda: ThreeDays(cluster._world))
+        memory, commands, began = {}, list(COMMANDS), time.monotonic()
+        while (after := cluster.world.now - days.start) < LENGTH:
+            memory.setdefault(after // (6 * HOUR) * 6, resident_megabytes(watcher.pid))
+            if commands and after >= commands[0][0]:
+                words = [*QUORATE, *commands.pop(0)[1], "-n", NAMESPACE, "--yes"]
+                subprocess.run(words, env=cluster.env, check=True, stdout=subprocess.DEVNULL)
+            time.sleep(0.2)
+        memory[72] = resident_megabytes(watcher.pid)
+        print(f"72 hours at speed {SPEED:g} took {time.monotonic() - began:.0f} s")
+        state = subprocess.run(
+            [*QUORATE, "watch", *options, "--once", "-o", "json"], env=cluster.env, capture_output=True, check=False
+        )
+        report(days, messages, json.loads(state.stdout)["workloads"])
+        print("resident memory in MB, by hour: " + ", ".join(f"{hour}: {size:.1f}" for hour, size in memory.items()))
+        print(f"on disk: {sum(file.stat().st_size for file in folder.iterdir()) / 1e6:.1f} MB")
+
+
+def report(days: ThreeDays, messages: list[Any], workloads: list[Any]) -> None:
+    """A message is late if it is later than its alert allows plus two steps of the watcher, each a fifth of a real second."""
+    left, slack = list(messages), round(0.4 * SPEED) * SECOND
+    for incident in days.incidents:
+        begin = days.start + incident.at
+        own = [
+            m for m in left
+            if m["workload"] == f"{NAMESPACE}/{incident.workload}" and 0 <= parse_time(m["at"]) - begin < incident.lasts + 8 * HOUR
+        ]  # fmt: skip
+        left = [m for m in left if m not in own]
+        firing = [m for m in own if m["kind"] == "firing"]
+        after = parse_time(firing[0]["at"]) - begin if firing else LENGTH
+        is_right = [m["route"] for m in firing] == [incident.route] and after <= incident.within + slack
+        cause = next((m["finding"]["cause"] for m in own if m.get("finding") and m["finding"].get("cause")), "none")
+        print(
+            f"{'ok   ' if is_right else 'WRONG'} {incident.workload}: {incident.what}: {'+'.join(m['route'] for m in firing) or 'nothing'} "
+            f"after {after / MINUTE:.1f} min; then {', '.join(m['kind'] for m in own[1:])}; cause {cause}"
+        )
+    print(f"{len(days.planned) + len(COMMANDS)} planned changes and harmless accidents: {len(left)} messages")
+    for message in left:
+        print(f"  WRONG {message['at']} {message['workload']} {message['route']} {message['kind']}")
+    for workload in workloads:
+        counted, known = workload["error_budget"]["outage_seconds"], days.outage[workload["name"]] / SECOND
+        print(f"{workload['name']}: {counted} s of its error budget are spent; the world knows {known:.0f} s")
