@@ -30,7 +30,13 @@ DISCOVERS = discovers()
 if_it_discovers = pytest.mark.skipif(
     not DISCOVERS, reason="a build without kubernetes_sd: tools/prometheus.sh fetches another"
 )
-QUIET = {"QuorateSpecRewritten", "QuorateControllerNotRenewing"}
+QUIET = {
+    "QuorateSpecRewritten",
+    "QuorateControllerNotRenewing",
+    "QuorateLeaderChurn",
+    "QuorateBackupOld",
+    "QuorateVolumeFillsUp",
+}
 """Raised neither by these troubles nor in fast motion: promtool's tests have them."""
 
 

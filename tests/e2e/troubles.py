@@ -149,6 +149,25 @@ def with_claims(cluster: Cluster, space: str) -> None:
     stateful(cluster, space, template(), volumeClaimTemplates=[{"metadata": {"name": "data"}, "spec": claim}])
 
 
+def attaching_fails(cluster: Cluster, space: str) -> None:
+    disks = {"metadata": {"name": "disks"}, "provisioner": "disk.csi.sim.quorate.dev"}
+    cluster.apply(
+        {
+            "apiVersion": "storage.k8s.io/v1",
+            "kind": "StorageClass",
+            **disks,
+            "volumeBindingMode": "WaitForFirstConsumer",
+        }
+    )
+    claim = {
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "disks",
+        "resources": {"requests": {"storage": "1Gi"}},
+    }
+    meta = {"name": "data", "annotations": sim(fault="AttachFailed")}
+    stateful(cluster, space, template(), replicas=1, volumeClaimTemplates=[{"metadata": meta, "spec": claim}])
+
+
 def on_a_node_of_its_own(cluster: Cluster, space: str) -> None:
     pod = {"nodeSelector": {"kubernetes.io/hostname": LOST}, "tolerations": [{"key": "own", "operator": "Exists"}]}
     stateful(cluster, space, template(pod=pod), replicas=1)
@@ -196,8 +215,8 @@ TROUBLES = (
             remedy="quota"),
     Trouble("quota-web", ("QuorateDeploymentCreationRefused", "KubeDeploymentReplicasMismatch"), ("quota-exceeded",),
             deployment_short_of_quota, remedy="quota"),
-    Trouble("bad-update", ("KubeStatefulSetUpdateNotRolledOut", "QuorateQuorumAtRisk"), ("image-not-found",),
-            healthy, retemplated(STS, fault="ImagePullBackOff"), remedy="fix-then-delete"),
+    Trouble("bad-update", ("KubeStatefulSetUpdateNotRolledOut", "QuorateQuorumAtRisk", "QuorateMemberMissing"),
+            ("image-not-found",), healthy, retemplated(STS, fault="ImagePullBackOff"), remedy="fix-then-delete"),
     Trouble("bad-update-web", ("KubeDeploymentRolloutStuck", "KubeContainerWaiting"), ("image-not-found", "unhealthy-surge"),
             healthy_deployment, retemplated(DEPLOY, fault="ImagePullBackOff"), remedy="undo"),
     Trouble("rollback", ("QuorateStatefulSetRolloutBlocked",), ("broken-rollback",),
@@ -209,6 +228,7 @@ TROUBLES = (
     Trouble("class", ("QuorateClaimNotBound", "KubePodNotReady"), ("storage-class-missing",), class_missing),
     Trouble("lost-volume", ("QuorateClaimLost",), ("claim-lost",), with_claims,
             lambda cluster, space: cluster.faults.inject("volume-lost", claim="data-db-1", namespace=space)),
+    Trouble("attach", ("QuorateVolumeNotAttached",), ("volume-attach-failed",), attaching_fails),
     Trouble("lost-node", ("QuorateMemberOnLostNode", "QuoratePodStuckTerminating"), ("node-lost",), on_a_node_of_its_own,
             lambda cluster, space: cluster.faults.inject("node-down", node=LOST)),
     Trouble("unhealthy", ("KubePdbNotEnoughHealthyPods",), ("not-ready", "budget-blocks"), budget,

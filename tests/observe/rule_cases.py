@@ -66,6 +66,56 @@ OBSERVED = [sts("status_observed_generation", 4), sts("metadata_generation", 4)]
 LEASE = {"lease": "kube-controller-manager"}
 ROLLBACK = [about(), partition(0), *revisions("db-1", "db-3")]
 BLOCKER = {**DB, "pod": "db-1", "revision": "db-2"}
+OWNED = ("kube_pod_owner", {**POD, "owner_kind": "StatefulSet", "owner_name": "db"}, 1)
+CRASHING = ("kube_pod_container_status_waiting_reason", {**BOX, "reason": "CrashLoopBackOff"}, 1)
+DAY = 24 * 60 * 60
+NIGHTLY = {"namespace": "velero", "schedule": "nightly"}
+
+
+def waiting(phase: str = "Pending") -> list[Series]:
+    """A pod on the node n1, with the volume pv."""
+    return [
+        MOUNTED, ("kube_pod_status_phase", {**POD, "phase": phase}, 1), ("kube_pod_info", {**POD, "node": "n1"}, 1),
+        ("kube_persistentvolumeclaim_info", {**CLAIM, "volumename": "pv"}, 1),
+    ]  # fmt: skip
+
+
+def attachment(node: str, attached: int) -> list[Series]:
+    name = {"volumeattachment": f"csi-{node}"}
+    return [
+        ("kube_volumeattachment_info", {**name, "node": node}, 1),
+        ("kube_volumeattachment_spec_source_persistentvolume", {**name, "volumename": "pv"}, 1),
+        ("kube_volumeattachment_status_attached", name, attached),
+    ]
+
+
+def etcd(elections: str, members: int = 3, replaced: int = 0, owner: str = "StatefulSet") -> list[Series]:
+    """Members that all count the same elections. The first `replaced` ones get a new pod, one a minute from the tenth on."""
+    out: list[Series] = []
+    for ordinal in range(members):
+        pod = {"namespace": "ns", "pod": f"db-{ordinal}"}
+        owned, at = {**pod, "owner_kind": owner, "owner_name": "db"}, 10 + ordinal
+        lives = {"old": f"1+0x{at} stale", "new": f"_x{at + 1} 1+0x30"} if ordinal < replaced else {"old": 1}
+        out += [("kube_pod_owner", {**owned, "uid": f"{uid}-{ordinal}"}, life) for uid, life in lives.items()]
+        out.append(("etcd_server_leader_changes_seen_total", pod, elections))
+    return out
+
+
+def snapshot(ready: int, age: int | None = None) -> list[Series]:
+    """A VolumeSnapshot of the claim, and the age in seconds of its newest ready one."""
+    out: list[Series] = [
+        ("quorate_volumesnapshot_ready", {**CLAIM, "volumesnapshot": "s"}, ready), ("quorate_world_time_seconds", {}, 9 * DAY),
+    ]  # fmt: skip
+    return out if age is None else [*out, ("quorate_claim_last_volumesnapshot_time_seconds", CLAIM, 9 * DAY - age)]
+
+
+def disk(available: Any, inodes_used: int = 10) -> list[Series]:
+    """A file system of 1000 bytes and 100 inodes."""
+    values = {"available_bytes": available, "capacity_bytes": 1000, "inodes": 100, "inodes_used": inodes_used}
+    return [(f"kubelet_volume_stats_{name}", CLAIM, value) for name, value in values.items()]
+
+
+FIVE_ELECTIONS = "1+0x9 2+1x4 6+0x20"
 
 CASES: list[Case] = [
     ("KubernetesDeploymentGenerationMismatch", "ten minutes behind", 11,
@@ -98,6 +148,19 @@ CASES: list[Case] = [
     ("KubePodCrashLooping", "between crashes it runs for a minute", 20,
      [("kube_pod_container_status_waiting_reason", {**BOX, "reason": "CrashLoopBackOff"}, "1 1 1 _ " * 10)],
      [{**BOX, **JOB, "reason": "CrashLoopBackOff"}]),
+    ("KubePodCrashLooping", "a member whose pod is replaced: the label stays, and the time goes on", 16,
+     [(*CRASHING[:2], "1+0x5 stale _ 1+0x10"), (*OWNED[:2], "1+0x5 stale _ 1+0x10")],
+     [{**BOX, **JOB, **DB, "reason": "CrashLoopBackOff"}]),
+    ("KubePodCrashLooping", "scraped without honor_labels, every pod seems to be the exporter's: no set is named", 16,
+     [CRASHING, (OWNED[0], {**OWNED[1], "exported_pod": "other-0"}, 1)], [{**BOX, **JOB, "reason": "CrashLoopBackOff"}]),
+    ("KubePodNotReady", "a member", 16, [("kube_pod_status_phase", {**POD, "phase": "Pending"}, 1), OWNED], [{**POD, **DB}]),
+    ("KubeContainerWaiting", "a member", 61, [(CRASHING[0], {**BOX, "reason": "ErrImagePull"}, 1), OWNED],
+     [{**BOX, **JOB, **DB, "reason": "ErrImagePull"}]),
+    ("KubePdbNotEnoughHealthyPods", "named as its set", 16,
+     [*budget(desired_healthy=2, current_healthy=1), sts("replicas", 3)], [{**BUDGET, **JOB, **DB}]),
+    ("KubePdbNotEnoughHealthyPods", "named as its set, with a suffix", 16,
+     [*((name, {**BUDGET, "poddisruptionbudget": "db-pdb"}, n) for name, _, n in budget(desired_healthy=2, current_healthy=1)),
+      sts("replicas", 3)], [{**JOB, **DB, "poddisruptionbudget": "db-pdb"}]),
     ("KubePodCrashLooping", "waits for its image", 20,
      [("kube_pod_container_status_waiting_reason", {**BOX, "reason": "ImagePullBackOff"}, 1)], []),
     ("KubePodNotReady", "pending", 16,
@@ -206,4 +269,48 @@ CASES: list[Case] = [
     ("QuorateHeadlessServiceMissing", "missing", 11, [about()], [{**DB, "service_name": "db"}]),
     ("QuorateHeadlessServiceMissing", "there", 11, [about(), ("kube_service_info", {"namespace": "ns", "service": "db"}, 1)], []),
     ("QuorateHeadlessServiceMissing", "none named", 11, [about(service="")], []),
+
+    ("QuoratePodStuckTerminating", "a member", 20, [("kube_pod_deletion_timestamp", POD, NOW - 700), OWNED], [{**POD, **DB}]),
+    ("QuorateClaimNotBound", "of a member", 16, [*claim("Pending"), MOUNTED, OWNED], [{**CLAIM, **DB}]),
+    ("QuorateClaimLost", "of a member", 2, [*claim("Lost"), MOUNTED, OWNED], [{**CLAIM, **DB}]),
+    ("QuorateBudgetNeverAllows", "of a set", 61,
+     [*budget(pod_disruptions_allowed=0, current_healthy=3, expected_pods=3), sts("replicas", 3)], [{**BUDGET, **DB}]),
+    ("QuorateMemberMissing", "its node is lost, and its pod is evicted after five minutes", 20,
+     [sts("replicas", 5), sts("status_replicas_ready", 4), sts("status_replicas_updated", "5+0x5 4+0x20")], [DB]),
+    ("QuorateMemberMissing", "its node is replaced in a quarter of an hour", 22,
+     [sts("replicas", 5), sts("status_replicas_ready", "4+0x16 5+0x9"), sts("status_replicas_updated", 5)], []),
+    ("QuorateMemberMissing", "a rollout of ten minutes a member, in which one is always missing", 29,
+     [sts("replicas", 3), sts("status_replicas_ready", 2), sts("status_replicas_updated", "1+0x9 2+0x9 3+0x9")], []),
+    ("QuorateVolumeNotAttached", "the driver fails", 11, [*waiting(), *attachment("n1", 0), OWNED],
+     [{**POD, **CLAIM, **DB, "node": "n1"}]),
+    ("QuorateVolumeNotAttached", "another node still has it", 11, [*waiting(), *attachment("n0", 1)],
+     [{**POD, **CLAIM, "node": "n1"}]),
+    ("QuorateVolumeNotAttached", "attached: the pod waits for something else", 11,
+     [*waiting(), *attachment("n1", 1), *attachment("n0", 0)], []),
+    ("QuorateVolumeNotAttached", "it needs no attachment", 11, waiting(), []),
+    ("QuorateVolumeNotAttached", "the pod has ended", 11, [*waiting("Succeeded"), *attachment("n0", 1)], []),
+    ("QuorateLeaderChurn", "five elections", 20, etcd(FIVE_ELECTIONS), [DB]),
+    ("QuorateLeaderChurn", "five elections outside of a set", 20, etcd(FIVE_ELECTIONS, owner="Node"), [{"namespace": "ns"}]),
+    ("QuorateLeaderChurn", "two elections, which five members count", 20, etcd("1+0x9 2 3+0x20", 5), []),
+    ("QuorateLeaderChurn", "five elections in a rollout of five", 20, etcd(FIVE_ELECTIONS, 5, replaced=5), []),
+    ("QuorateLeaderChurn", "five elections, and one replaced pod", 20, etcd(FIVE_ELECTIONS, replaced=1), [DB]),
+    ("QuorateLeaderChurn", "a member restarts again and again, and finds the same leader", 20, etcd("1 0 " * 11, 1), []),
+    ("QuorateBackupOld", "Velero, two days ago", 61, [("velero_backup_last_successful_timestamp", NIGHTLY, -2 * DAY)], [NIGHTLY]),
+    ("QuorateBackupOld", "Velero, last night, after a failure", 61,
+     [("velero_backup_last_successful_timestamp", NIGHTLY, -DAY // 2), ("velero_backup_failure_total", NIGHTLY, 1)], []),
+    ("QuorateBackupOld", "Velero has never succeeded", 61,
+     [("velero_backup_failure_total", NIGHTLY, 0), ("velero_backup_partial_failure_total", NIGHTLY, 2)], [NIGHTLY]),
+    ("QuorateBackupOld", "a backup by hand, long ago", 61, [("velero_backup_last_successful_timestamp", {}, -9 * DAY)], []),
+    ("QuorateBackupOld", "a VolumeSnapshot of two days ago", 61,
+     [*claim("Bound"), MOUNTED, OWNED, *snapshot(1, 2 * DAY)], [{**CLAIM, **DB}]),
+    ("QuorateBackupOld", "one has failed, one is of last night", 61, [*claim("Bound"), *snapshot(0, DAY // 2)], []),
+    ("QuorateBackupOld", "none has ever become ready", 61, [*claim("Bound"), *snapshot(0)], [CLAIM]),
+    ("QuorateBackupOld", "the last one of a deleted claim", 61, snapshot(1, 2 * DAY), []),
+    ("QuorateVolumeFillsUp", "85 %, and three hours left", 35, [*disk("190-1x60"), MOUNTED, OWNED], [{**CLAIM, **DB}]),
+    ("QuorateVolumeFillsUp", "85 %, as ever", 35, disk(150), []),
+    ("QuorateVolumeFillsUp", "a new volume that is being filled", 35, disk("990-9x60"), []),
+    ("QuorateVolumeFillsUp", "97 %, as ever", 35, disk(30), [CLAIM]),
+    ("QuorateVolumeFillsUp", "few inodes", 35, disk(900, inodes_used=99), [CLAIM]),
+    ("QuorateVolumeFillsUp", "full, but only read", 35,
+     [*disk(0), ("kube_persistentvolumeclaim_access_mode", {**CLAIM, "access_mode": "ReadOnlyMany"}, 1)], []),
 ]  # fmt: skip

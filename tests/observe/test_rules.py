@@ -16,6 +16,7 @@ from quorate.cli.main import app
 from quorate.diagnosis.alerts import Alert, playbook_for, target_of, targets_of_alerts
 from quorate.kernel.clock import SECOND
 from quorate.observe.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml
+from quorate.observe.joined import JOINED
 from quorate.observe.metrics import all_metrics, render
 
 from .rule_cases import CASES, JOB, Case
@@ -69,6 +70,13 @@ def promtool_test(case: Case) -> dict[str, Any]:
     }  # fmt: skip
 
 
+def with_two_exporters(case: Case) -> Case:
+    """The same case in a named cluster, and with every series twice."""
+    alert, about, minutes, series, fires = case
+    twice = [(name, {"cluster": "a", **labels, "instance": i}, value) for name, labels, value in series for i in "xy"]
+    return alert, about, minutes, twice, [{"cluster": "a", **labels} for labels in fires]
+
+
 @pytest.mark.parametrize("alert", sorted({case[0] for case in CASES}))
 def test_each_fires_when_it_should(tmp_path: Path, alert: str) -> None:
     bare = rule_groups([rule for rule in rules() if rule.alert == alert])
@@ -76,10 +84,18 @@ def test_each_fires_when_it_should(tmp_path: Path, alert: str) -> None:
         for rule in group["rules"]:
             del rule["annotations"]  # promtool compares them word for word
     (tmp_path / "rules.yaml").write_text(to_yaml(bare))
-    cases = [promtool_test(case) for case in CASES if case[0] == alert]
+    given = [case for case in CASES if case[0] == alert]
+    if alert.startswith("Quorate"):  # those of a day take too long to be played in both ways
+        given = [*(case for case in given if case[2] <= 30), *map(with_two_exporters, given)]
+    cases = [{"name": case[1], **promtool_test(case)} for case in given]
     file = tmp_path / "test.yaml"
     file.write_text(yaml.safe_dump({"rule_files": ["rules.yaml"], "evaluation_interval": "1m", "tests": cases}))
     promtool("test", "rules", str(file))
+
+
+def test_our_rules_never_mix_clusters() -> None:
+    lists = [found for rule in select_rules(["quorate"]) for found in re.findall(r"\b(?:by|on) \((.*?)\)", rule.expr)]
+    assert lists and all(found.startswith("cluster") for found in lists)
 
 
 def test_what_it_says_of_a_rewritten_spec(tmp_path: Path) -> None:
@@ -136,6 +152,7 @@ def test_the_alerts_of_the_playbooks_are_among_them() -> None:
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule.alert)
 def test_what_a_rule_reads_is_served(rule: Rule) -> None:
     served = {family.name for kind in all_metrics() for family in kind.families} | {"quorate_world_time_seconds"}
+    served |= {family.name for family in JOINED}
     read = set(METRIC.findall(rule.expr))
     assert read <= served
     own = {name for name in read if name.startswith("quorate_statefulset")}

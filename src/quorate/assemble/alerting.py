@@ -29,6 +29,8 @@ class AlertJudge:
         except (PromtoolError, RuleFileError) as error:
             raise RehearsalError(f"--alerts: {error}") from None
         self._rules = sort_rules([group for document in documents for group in document.groups])
+        if not paths:  # that no drill has an etcd exporter or Velero is no news about the user's rules
+            self._rules = replace(self._rules, unjudged={})
 
     @property
     def scrape(self) -> Scrape:

@@ -7,10 +7,11 @@ from pathlib import Path
 from quorate.edge.cluster_client import ClusterError
 from quorate.edge.connect import connect
 from quorate.edge.exporter import Exporter
-from quorate.edge.reflector import Reflector
+from quorate.edge.reflector import Reflector, kind_of
 from quorate.edge.serve import ListenError
 from quorate.kernel.dataclass import dataclass
-from quorate.objects import api_resources
+from quorate.objects.indexer import Obj
+from quorate.observe.change_metrics import ChangeMetrics, ends_attaching
 from quorate.observe.metrics import CONTENT_TYPE, Exposition
 from quorate.observe.metrics import all_metrics as shown_kinds
 
@@ -31,10 +32,11 @@ class ClusterMetrics:
     """The metrics of a live cluster. Starts to read on construction. Raises ClusterError."""
 
     def __init__(self, options: ExportOptions, log: Callable[[str], None]) -> None:
-        self._exposition = Exposition()
+        self._exposition, self._changes = Exposition(), ChangeMetrics()
         cluster = connect(options.kubeconfig, options.context)
         self.source = cluster.source
-        self.reflector = Reflector(cluster, [kind.resource for kind in shown_kinds()], log, options.namespace)
+        resources = [kind.resource for kind in shown_kinds()]
+        self.reflector = Reflector(cluster, resources, log, options.namespace, on_change=self._on_change)
         self.reflector.start()
 
     def close(self) -> None:
@@ -42,7 +44,13 @@ class ClusterMetrics:
 
     def metrics(self) -> bytes:
         now = self.reflector.now()
-        return self.reflector.read(lambda objects: self._exposition.render(objects, now)) + self._reader_metrics()
+        text = self.reflector.read(lambda objects: self._exposition.render(objects, now) + self._changes.render())
+        return text + self._reader_metrics()
+
+    def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        # A simulated cluster is asked for its time, which is too slow for every change.
+        now = self.reflector.now() if ends_attaching(resource, old, new) else 0
+        self._changes.on_change(resource, old, new, now)
 
     def readiness(self) -> tuple[bool, str]:
         missing = "".join(f"{resource}: {message}\n" for resource, message in sorted(self.reflector.unread.items()))
@@ -61,7 +69,7 @@ class ClusterMetrics:
                 f"# HELP kube_state_metrics_{name}_total {about}\n# TYPE kube_state_metrics_{name}_total counter\n"
             )
             for (resource, result), count in sorted(counts.copy().items()):
-                kind = api_resources.by_resource(resource)
+                kind = kind_of(resource)
                 assert kind is not None, resource
                 label = f"*{kind.version}.{kind.kind}"
                 out.append(f'kube_state_metrics_{name}_total{{resource="{label}",result="{result}"}} {count}\n')

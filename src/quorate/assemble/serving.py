@@ -7,6 +7,7 @@ from quorate.apiserver.access.authenticate import Authenticator, Authority, Cert
 from quorate.apiserver.access.user import ANONYMOUS, User
 from quorate.apiserver.handler import LogRequest, RequestHandler, Response, WatchRequest
 from quorate.apiserver.http import HttpRequest, HttpResponse, error_response
+from quorate.apiserver.store.store import Change
 from quorate.assemble.snapshots import take_snapshot
 from quorate.assemble.world import World
 from quorate.contract.errors import StatusError
@@ -15,6 +16,7 @@ from quorate.edge.snapshot import WorldSnapshot
 from quorate.edge.webhooks import HttpWebhookClient, WebhookResponses
 from quorate.faults.injection.injector import FaultInjector
 from quorate.kernel.random_streams import RandomStreams
+from quorate.observe.change_metrics import RESOURCES, ChangeMetrics
 from quorate.observe.metrics import Exposition
 
 READS = frozenset({"GET", "HEAD"})
@@ -34,6 +36,7 @@ class WorldApi:
     ) -> None:
         self._world, self._front = world, world.handler
         self._exposition = Exposition()
+        self._changes: ChangeMetrics | None = None
         self.webhooks = HttpWebhookClient(world.server.webhook_functions, world.loop, service_urls)
         world.server.dynamic_admission.webhook_client = self.webhooks
         authenticator = Authenticator(world.reader, world.loop, token, keys or TokenKeys())
@@ -68,7 +71,9 @@ class WorldApi:
         (client.update if present else client.create)("configmaps", config_map)
 
     def metrics(self) -> bytes:
-        return self._exposition.render(self._world.reader, self._world.now)
+        # Counting begins with the first scrape, so a world that is never scraped does not pay for it.
+        self._changes = self._changes or _count_changes(self._world)
+        return self._exposition.render(self._world.reader, self._world.now) + self._changes.render()
 
     def dns(self, question: bytes, tcp: bool) -> bytes | None:
         from quorate.dns.message import respond
@@ -112,3 +117,16 @@ class WorldApi:
             return request.open(self._world.store, send)
         except StatusError as status:
             return error_response(status)
+
+
+def _count_changes(world: World) -> ChangeMetrics:
+    changes = ChangeMetrics()
+    for resource in RESOURCES:
+        for obj in world.reader.list(resource):
+            changes.on_change(resource, None, obj, world.now)
+
+    def on_commit(change: Change) -> None:
+        changes.on_change(change.resource, change.old, None if change.type == "DELETED" else change.new, world.now)
+
+    world.store.subscribe(on_commit)
+    return changes

@@ -4,7 +4,6 @@ plan_drill reads what is needed and lists the objects to create, in order; decid
 written. restore_cleanup.py removes everything again, also after a drill that was killed. docs/drill-restore.md has each request.
 """
 
-import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import field, replace
 from typing import Any
@@ -38,6 +37,7 @@ from quorate.objects.pod import condition, is_terminating
 from quorate.objects.pod import is_ready as is_pod_ready
 from quorate.objects.quantity import compare, value
 from quorate.objects.times import parse_time
+from quorate.observe.restore_drills import drill_namespace
 
 Obj = dict[str, Any]
 
@@ -74,12 +74,6 @@ class DrillView:
 
     objects: Mapping[Ref, Obj]
     now: Instant
-
-
-def drill_namespace(namespace: str, set_name: str) -> str:
-    """Return the namespace for drills of a StatefulSet. It is always the same, so that leftovers are found."""
-    digest = hashlib.sha256(f"{namespace}/{set_name}".encode()).hexdigest()[:8]
-    return f"restore-drill-{set_name.replace('.', '-')[:40].rstrip('-')}-{digest}"
 
 
 def plan_drill(

@@ -9,7 +9,6 @@ from typing import Any
 from quorate.change.backups import content_ref
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.isolation import DRILL
-from quorate.change.restore import drill_namespace
 from quorate.change.velero import OF_RESTORE, RESTORES
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Delete, Patch, Ref
@@ -18,6 +17,7 @@ from quorate.kernel.dataclass import dataclass
 from quorate.nodes.csi.snapshotter.names import CONTENTS
 from quorate.nodes.csi.snapshotter.names import content_ref as content_ref_of
 from quorate.objects.pod import is_terminating
+from quorate.observe.restore_drills import drill_namespace
 
 Obj = dict[str, Any]
 

@@ -99,6 +99,11 @@ aliases:
   quorateerrorbudgetburn: KubeStatefulSetReplicasMismatch
   quoratemetricsmissing:
   quoratemetricsmislabeled:
+  quoratemembermissing: KubeStatefulSetReplicasMismatch
+  quoratevolumenotattached: KubeContainerWaiting
+  quoratevolumefillsup: KubePersistentVolumeErrors
+  quorateleaderchurn: stateful-failure-modes
+  quoratebackupold: stateful-failure-modes
 # Labels that say what an alert is about, the most telling first.
 labels:
   - [statefulset, StatefulSet]

@@ -28,6 +28,11 @@ BACKOFF, FORBIDDEN_DELAY = Backoff(SECOND, 30 * SECOND), 300 * SECOND
 """Until the next attempt: after failures, and for a forbidden resource."""
 BETWEEN_WATCHES = 200 * MILLISECOND
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+_SNAPSHOTS = api_resources.APIResource(
+    "snapshot.storage.k8s.io", "v1", "VolumeSnapshot", "volumesnapshots", "volumesnapshot", True, ""
+)
+ADD_ONS = {_SNAPSHOTS.group_resource: _SNAPSHOTS}
+"""Custom resources that can be read too. A cluster that does not serve one simply has no such objects."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +57,7 @@ class Reflector:
         self.unread: dict[str, str] = {}
         """Resources that cannot be read at present, and the reason."""
         self._source = ListWatch(cluster, namespace)
-        self._resources = [kind for resource in resources if (kind := api_resources.by_resource(resource)) is not None]
+        self._resources = [kind for resource in resources if (kind := kind_of(resource)) is not None]
         self._unsynced = {kind.group_resource for kind in self._resources}
         self._objects = Indexer()
         self._lock = threading.Lock()
@@ -119,6 +124,10 @@ class Reflector:
             except StatusError as error:
                 if error.code == 410 and version:
                     version = ""  # the server has compacted the changes since then: list again
+                elif error.code == 404 and kind.group_resource in ADD_ONS:
+                    version, delay = "", FORBIDDEN_DELAY
+                    self._replace(kind, ())
+                    self._on_success(kind)
                 elif error.code in (403, 404, 405):
                     version, delay = "", FORBIDDEN_DELAY
                     self._on_failure(kind, error.message)
@@ -203,6 +212,11 @@ class Reflector:
             self._unsynced.discard(kind.group_resource)
             if not self._unsynced:
                 self._has_synced.set()
+
+
+def kind_of(resource: str) -> api_resources.APIResource | None:
+    """Return a resource that a reflector can read."""
+    return api_resources.by_resource(resource) or ADD_ONS.get(resource)
 
 
 def _trim(obj: Obj) -> Obj:

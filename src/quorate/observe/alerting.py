@@ -10,6 +10,7 @@ from typing import Any
 
 from quorate.kernel.dataclass import dataclass
 from quorate.objects import go_yaml
+from quorate.observe.set_label import expand
 
 SETS = ("source", "mixin", "quorate")
 """The files in `rules/`, in the order of the output."""
@@ -50,8 +51,8 @@ def rules() -> tuple[Rule, ...]:
         for rule in document["rules"]:
             out.append(
                 Rule(
-                    name, document["group"], rule["alert"], rule["expr"].rstrip(), rule["for"], rule["severity"], rule["summary"],
-                    rule["description"], rule.get("needs") == "quorate",
+                    name, document["group"], rule["alert"], expand(rule["expr"].rstrip()), rule["for"], rule["severity"],
+                    rule["summary"], rule["description"], rule.get("needs") == "quorate",
                 )
             )  # fmt: skip
     return tuple(out)
@@ -76,10 +77,10 @@ def select_rules(
     selected = [rule for rule in candidates if not patterns or any(fnmatchcase(rule.alert, p) for p in patterns)]
     if not selected:
         raise ValueError("no rule remains")
-    return tuple(replace(rule, expr=_with_job(rule.expr, job)) for rule in selected)
+    return tuple(replace(rule, expr=with_job(rule.expr, job)) for rule in selected)
 
 
-def _with_job(expr: str, job: str) -> str:
+def with_job(expr: str, job: str) -> str:
     if job == JOB:
         return expr
     quoted = job.replace("\\", "\\\\").replace('"', '\\"')

@@ -1,5 +1,6 @@
 """Renders all metrics of a world in Prometheus' text format (version 0.0.4)."""
 
+from collections.abc import Iterable
 from functools import lru_cache
 from importlib import import_module, resources
 
@@ -7,7 +8,8 @@ from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import SECOND, Instant
 from quorate.objects.indexer import key_of
-from quorate.observe.family import Family, Labels, ResourceMetrics
+from quorate.observe.family import Labels, ResourceMetrics, Sample
+from quorate.observe.joined import JOINED
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
 FOLDER = "quorate.observe.kinds"
@@ -45,6 +47,7 @@ class Exposition:
             for i, header in enumerate(_headers(metrics)):
                 out.append(header)
                 out += [row[i] for row in rows]
+        out += [family_text(family.name, family.about, family.samples(reader)) for family in JOINED]
         return b"".join(out)
 
     def _rows(self, metrics: ResourceMetrics, reader: Reader) -> list[Row]:
@@ -64,14 +67,13 @@ def render(reader: Reader, now: Instant) -> bytes:
 
 @lru_cache(maxsize=64)
 def _headers(metrics: ResourceMetrics) -> tuple[bytes, ...]:
-    return tuple(
-        f"# HELP {family.name} {family.about}\n# TYPE {family.name} {type_of(family)}\n".encode()
-        for family in metrics.families
-    )
+    return tuple(family_text(family.name, family.about, ()) for family in metrics.families)
 
 
-def type_of(family: Family) -> str:
-    return "counter" if family.name.endswith("_total") else "gauge"
+def family_text(name: str, about: str, samples: Iterable[Sample]) -> bytes:
+    """Return the lines of a family. It is a counter if its name ends in _total, else a gauge."""
+    lines = "".join(f"{name}{{{format_labels(labels)}}} {value}\n" for labels, value in samples)
+    return f"# HELP {name} {about}\n# TYPE {name} {'counter' if name.endswith('_total') else 'gauge'}\n{lines}".encode()
 
 
 def _row(metrics: ResourceMetrics, obj: Obj) -> Row:

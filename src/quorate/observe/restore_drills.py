@@ -1,5 +1,6 @@
 """The newest restore drill of each StatefulSet. It stands in annotations, as of ConfigMaps only the metadata is read."""
 
+import hashlib
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
@@ -12,8 +13,15 @@ HISTORY = "quorate-restore-drills"
 """The ConfigMap with the results of a namespace."""
 NEWEST = "restore-drill.quorate.dev/"
 """Prefix of its annotations, by StatefulSet: the newest result as JSON, with `restoredAt` of the newest that did not fail."""
+DRILL_PREFIX = "restore-drill-"
 VERDICTS = ("restorable", "starts", "failed")
 Values = Callable[[Obj], Iterable[Sample]]
+
+
+def drill_namespace(namespace: str, set_name: str) -> str:
+    """Return the namespace for drills of a StatefulSet. It is always the same, so that leftovers are found."""
+    digest = hashlib.sha256(f"{namespace}/{set_name}".encode()).hexdigest()[:8]
+    return f"{DRILL_PREFIX}{set_name.replace('.', '-')[:40].rstrip('-')}-{digest}"
 
 
 def newest_results(config_map: Obj) -> Iterator[tuple[str, Obj]]:

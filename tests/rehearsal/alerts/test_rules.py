@@ -14,10 +14,11 @@ def group(*exprs: str, **recorded: str) -> dict[str, Any]:
     return {"name": "g", "rules": [*records, *({"alert": f"A{i}", "expr": expr} for i, expr in enumerate(exprs))]}
 
 
-def test_all_our_rules_can_be_judged() -> None:
+def test_our_rules_can_be_judged_unless_they_need_other_exporters() -> None:
     sorted_ = sort_rules(rule_groups(rules())["groups"])
-    assert (sorted_.unjudged, len(sorted_.alerts())) == ({}, len(rules()))
-    assert sorted_.history["KubeContainerWaiting"] == HOUR + SETTLING
+    assert set(sorted_.unjudged) == {"QuorateLeaderChurn", "QuorateBackupOld", "QuorateVolumeFillsUp"}
+    assert len(sorted_.alerts()) == len(rules()) - 3
+    assert sorted_.history["KubeContainerWaiting"] == HOUR + 5 * MINUTE + SETTLING
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,6 @@
 # Alerts of the kubernetes-mixin (github.com/kubernetes-monitoring/kubernetes-mixin, Apache-2.0): expressions, durations and
-# severities are the mixin's, with its default selector; the texts are Quorate's.
+# severities are the mixin's, with its default selector; the texts are Quorate's. `with_set_of_pod` and `with_set_of_budget` only
+# add the label statefulset: see set_label.py.
 group: quorate-mixin
 rules:
   - alert: KubeStatefulSetGenerationMismatch
@@ -104,7 +105,9 @@ rules:
 
   - alert: KubePodCrashLooping
     expr: |
-      max_over_time(kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff", job="kube-state-metrics"}[5m]) >= 1
+      with_set_of_pod(
+        max_over_time(kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff", job="kube-state-metrics"}[5m]) >= 1
+      )
     for: 15m
     severity: warning
     summary: A container crashes again and again.
@@ -113,13 +116,15 @@ rules:
 
   - alert: KubePodNotReady
     expr: |
-      sum by (namespace, pod, cluster) (
-        max by (namespace, pod, cluster) (
-          kube_pod_status_phase{phase=~"Pending|Unknown", job="kube-state-metrics"}
-        ) * on (namespace, pod, cluster) group_left (owner_kind) topk by (namespace, pod, cluster) (
-          1, max by (namespace, pod, owner_kind, cluster) (kube_pod_owner{owner_kind!="Job"})
-        )
-      ) > 0
+      with_set_of_pod(
+        sum by (namespace, pod, cluster) (
+          max by (namespace, pod, cluster) (
+            kube_pod_status_phase{phase=~"Pending|Unknown", job="kube-state-metrics"}
+          ) * on (namespace, pod, cluster) group_left (owner_kind) topk by (namespace, pod, cluster) (
+            1, max by (namespace, pod, owner_kind, cluster) (kube_pod_owner{owner_kind!="Job"})
+          )
+        ) > 0
+      )
     for: 15m
     severity: warning
     summary: A pod has been Pending or Unknown for 15 minutes.
@@ -129,7 +134,9 @@ rules:
 
   - alert: KubeContainerWaiting
     expr: |
-      kube_pod_container_status_waiting_reason{reason!="CrashLoopBackOff", job="kube-state-metrics"} > 0
+      with_set_of_pod(
+        kube_pod_container_status_waiting_reason{reason!="CrashLoopBackOff", job="kube-state-metrics"} > 0
+      )
     for: 1h
     severity: warning
     summary: A container has been waiting for an hour.
@@ -149,12 +156,14 @@ rules:
 
   - alert: KubePdbNotEnoughHealthyPods
     expr: |
-      (
-        kube_poddisruptionbudget_status_desired_healthy{job="kube-state-metrics"}
-          -
-        kube_poddisruptionbudget_status_current_healthy{job="kube-state-metrics"}
+      with_set_of_budget(
+        (
+          kube_poddisruptionbudget_status_desired_healthy{job="kube-state-metrics"}
+            -
+          kube_poddisruptionbudget_status_current_healthy{job="kube-state-metrics"}
+        )
+        > 0
       )
-      > 0
     for: 15m
     severity: warning
     summary: A disruption budget has fewer healthy pods than it requires.

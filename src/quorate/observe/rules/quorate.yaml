@@ -1,21 +1,23 @@
 # Rules for problems that the others miss. Rules with "needs: quorate" use metrics that only `quorate up` and `quorate metrics`
-# export; the others need only kube-state-metrics.
+# export; the others need kube-state-metrics, and the last three an exporter of their own.
+# Each `by` and `on` keeps the cluster, and no join fails while two kube-state-metrics are scraped. `with_set_of_pod` and its like
+# are not PromQL: see set_label.py.
 group: quorate
 rules:
   - alert: QuorateStatefulSetRolloutBlocked
     needs: quorate
     expr: |
-      bottomk by (namespace, statefulset) (1,
-        max by (namespace, statefulset, pod, revision) (
+      bottomk by (cluster, namespace, statefulset) (1,
+        max by (cluster, namespace, statefulset, pod, revision) (
           quorate_statefulset_pod_ordinal{job="kube-state-metrics"}
-            >= on (namespace, statefulset) group_left ()
-          quorate_statefulset_partition{job="kube-state-metrics"}
+            >= on (cluster, namespace, statefulset) group_left ()
+          max by (cluster, namespace, statefulset) (quorate_statefulset_partition{job="kube-state-metrics"})
         )
-        and on (namespace, statefulset)
+        and on (cluster, namespace, statefulset)
           quorate_statefulset_info{pod_management_policy="OrderedReady", update_strategy="RollingUpdate", job="kube-state-metrics"}
-        unless on (namespace, statefulset, revision) kube_statefulset_status_update_revision{job="kube-state-metrics"}
-        unless on (namespace, pod) (min_over_time(kube_pod_status_ready{condition="true", job="kube-state-metrics"}[5m]) == 1)
-        unless on (namespace, pod) kube_pod_deletion_timestamp{job="kube-state-metrics"}
+        unless on (cluster, namespace, statefulset, revision) kube_statefulset_status_update_revision{job="kube-state-metrics"}
+        unless on (cluster, namespace, pod) (min_over_time(kube_pod_status_ready{condition="true", job="kube-state-metrics"}[5m]) == 1)
+        unless on (cluster, namespace, pod) kube_pod_deletion_timestamp{job="kube-state-metrics"}
       )
     for: 10m
     severity: warning
@@ -28,14 +30,14 @@ rules:
   - alert: QuorateStatefulSetPartitionForgotten
     needs: quorate
     expr: |
-      max by (namespace, statefulset) (quorate_statefulset_partition{job="kube-state-metrics"} > 0)
-      and on (namespace, statefulset) (
+      max by (cluster, namespace, statefulset) (quorate_statefulset_partition{job="kube-state-metrics"} > 0)
+      and on (cluster, namespace, statefulset) (
         kube_statefulset_status_current_revision{job="kube-state-metrics"}
-          unless on (namespace, statefulset, revision)
+          unless on (cluster, namespace, statefulset, revision)
         kube_statefulset_status_update_revision{job="kube-state-metrics"}
       )
-      and on (namespace, statefulset) (
-        changes(kube_statefulset_status_replicas_updated{job="kube-state-metrics"}[1h]) == 0
+      and on (cluster, namespace, statefulset) (
+        max by (cluster, namespace, statefulset) (changes(kube_statefulset_status_replicas_updated{job="kube-state-metrics"}[1h])) == 0
       )
     for: 24h
     severity: warning
@@ -47,12 +49,12 @@ rules:
   - alert: QuorateStatefulSetOnDeleteDrift
     needs: quorate
     expr: |
-      count by (namespace, statefulset) (
-        quorate_statefulset_pod_ordinal{job="kube-state-metrics"}
-          unless on (namespace, statefulset, revision)
+      count by (cluster, namespace, statefulset) (
+        max by (cluster, namespace, statefulset, pod, revision) (quorate_statefulset_pod_ordinal{job="kube-state-metrics"})
+          unless on (cluster, namespace, statefulset, revision)
         kube_statefulset_status_update_revision{job="kube-state-metrics"}
       )
-      and on (namespace, statefulset) quorate_statefulset_info{update_strategy="OnDelete", job="kube-state-metrics"}
+      and on (cluster, namespace, statefulset) quorate_statefulset_info{update_strategy="OnDelete", job="kube-state-metrics"}
     for: 24h
     severity: info
     summary: Pods of an OnDelete StatefulSet have had an old revision for a day.
@@ -62,15 +64,15 @@ rules:
 
   - alert: QuorateStatefulSetCreationRefused
     expr: |
-      max by (namespace, statefulset) (
+      max by (cluster, namespace, statefulset) (
         kube_statefulset_replicas{job="kube-state-metrics"} > kube_statefulset_status_replicas{job="kube-state-metrics"}
       )
-      and on (namespace, statefulset) (
+      and on (cluster, namespace, statefulset) (
         kube_statefulset_status_replicas_ready{job="kube-state-metrics"}
           ==
         kube_statefulset_status_replicas{job="kube-state-metrics"}
       )
-      and on (namespace, statefulset) (
+      and on (cluster, namespace, statefulset) (
         kube_statefulset_status_observed_generation{job="kube-state-metrics"}
           ==
         kube_statefulset_metadata_generation{job="kube-state-metrics"}
@@ -84,7 +86,7 @@ rules:
 
   - alert: QuorateDeploymentCreationRefused
     expr: |
-      max by (namespace, deployment) (
+      max by (cluster, namespace, deployment) (
         kube_deployment_status_condition{condition="ReplicaFailure", status="true", job="kube-state-metrics"} == 1
       )
     for: 5m
@@ -96,15 +98,15 @@ rules:
 
   - alert: QuorateQuorumAtRisk
     expr: |
-      max by (namespace, statefulset) (
+      max by (cluster, namespace, statefulset) (
         kube_statefulset_status_replicas_ready{job="kube-state-metrics"}
           ==
         floor(kube_statefulset_replicas{job="kube-state-metrics"} / 2) + 1
       )
-      and on (namespace, statefulset) (
+      and on (cluster, namespace, statefulset) (
         kube_statefulset_replicas{job="kube-state-metrics"} > kube_statefulset_status_replicas_ready{job="kube-state-metrics"}
       )
-      and on (namespace, statefulset) kube_statefulset_replicas{job="kube-state-metrics"} >= 3
+      and on (cluster, namespace, statefulset) kube_statefulset_replicas{job="kube-state-metrics"} >= 3
     for: 10m
     severity: warning
     summary: A StatefulSet loses its majority if one more member fails.
@@ -128,15 +130,35 @@ rules:
       StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has {{ $value }} ready members, less than a majority. If its
       members vote, the group accepts no writes.
 
+  # A start, a growth and a rollout create one member after the other. Each new one restarts the 20 minutes.
+  - alert: QuorateMemberMissing
+    expr: |
+      (
+        max by (cluster, namespace, statefulset) (kube_statefulset_replicas{job="kube-state-metrics"})
+          -
+        max by (cluster, namespace, statefulset) (kube_statefulset_status_replicas_ready{job="kube-state-metrics"})
+      ) > 0
+      unless (
+        max by (cluster, namespace, statefulset) (kube_statefulset_status_replicas_updated{job="kube-state-metrics"})
+          >
+        max by (cluster, namespace, statefulset) (kube_statefulset_status_replicas_updated{job="kube-state-metrics"} offset 2m)
+      )
+    for: 20m
+    severity: warning
+    summary: A StatefulSet has lacked a member for longer than the replacement of a node takes.
+    description: >-
+      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has lacked {{ $value }} of its members for 20 minutes, and no
+      start or update makes progress.
+
   - alert: QuorateMemberOnLostNode
     expr: |
-      max by (namespace, statefulset, pod, node) (
+      max by (cluster, namespace, statefulset, pod, node) (
         label_replace(
           kube_pod_info{created_by_kind="StatefulSet", job="kube-state-metrics"},
           "statefulset", "$1", "created_by_name", "(.*)"
         )
       )
-      and on (node) (kube_node_status_condition{condition="Ready", status="true", job="kube-state-metrics"} == 0)
+      and on (cluster, node) (kube_node_status_condition{condition="Ready", status="true", job="kube-state-metrics"} == 0)
     for: 5m
     severity: critical
     summary: A member of a StatefulSet is on a node that does not respond.
@@ -146,17 +168,19 @@ rules:
 
   - alert: QuoratePodStuckTerminating
     expr: |
-      max by (namespace, pod) (
-        quorate_world_time_seconds{job="kube-state-metrics"}
-          - on (job, instance) group_right ()
-        kube_pod_deletion_timestamp{job="kube-state-metrics"}
-        or
-        time() - (
-          kube_pod_deletion_timestamp{job="kube-state-metrics"}
-            unless on (job, instance)
+      with_set_of_pod(
+        max by (cluster, namespace, pod) (
           quorate_world_time_seconds{job="kube-state-metrics"}
-        )
-      ) > 300
+            - on (cluster, job, instance) group_right ()
+          kube_pod_deletion_timestamp{job="kube-state-metrics"}
+          or
+          time() - (
+            kube_pod_deletion_timestamp{job="kube-state-metrics"}
+              unless on (cluster, job, instance)
+            quorate_world_time_seconds{job="kube-state-metrics"}
+          )
+        ) > 300
+      )
     for: 5m
     severity: warning
     summary: A pod is still Terminating long after its grace period.
@@ -166,15 +190,17 @@ rules:
 
   - alert: QuorateClaimNotBound
     expr: |
-      max by (namespace, persistentvolumeclaim) (
-        kube_persistentvolumeclaim_status_phase{phase="Pending", job="kube-state-metrics"} == 1
-      )
-      unless on (namespace, persistentvolumeclaim) (
-        max by (namespace, persistentvolumeclaim, storageclass) (kube_persistentvolumeclaim_info{job="kube-state-metrics"})
-          * on (storageclass) group_left ()
-        max by (storageclass) (kube_storageclass_info{volume_binding_mode="WaitForFirstConsumer", job="kube-state-metrics"})
-          unless on (namespace, persistentvolumeclaim)
-        kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics"}
+      with_set_of_claim(
+        max by (cluster, namespace, persistentvolumeclaim) (
+          kube_persistentvolumeclaim_status_phase{phase="Pending", job="kube-state-metrics"} == 1
+        )
+        unless on (cluster, namespace, persistentvolumeclaim) (
+          max by (cluster, namespace, persistentvolumeclaim, storageclass) (kube_persistentvolumeclaim_info{job="kube-state-metrics"})
+            * on (cluster, storageclass) group_left ()
+          max by (cluster, storageclass) (kube_storageclass_info{volume_binding_mode="WaitForFirstConsumer", job="kube-state-metrics"})
+            unless on (cluster, namespace, persistentvolumeclaim)
+          kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics"}
+        )
       )
     for: 15m
     severity: warning
@@ -186,8 +212,10 @@ rules:
 
   - alert: QuorateClaimLost
     expr: |
-      max by (namespace, persistentvolumeclaim) (
-        kube_persistentvolumeclaim_status_phase{phase="Lost", job="kube-state-metrics"} == 1
+      with_set_of_claim(
+        max by (cluster, namespace, persistentvolumeclaim) (
+          kube_persistentvolumeclaim_status_phase{phase="Lost", job="kube-state-metrics"} == 1
+        )
       )
     for: 1m
     severity: critical
@@ -196,16 +224,49 @@ rules:
       PersistentVolumeClaim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} was bound to a PersistentVolume that no
       longer exists. Its data may still be in the storage system.
 
+  # The volume has a VolumeAttachment, but no finished one for the pod's node. After a Multi-Attach error it has none for that node.
+  - alert: QuorateVolumeNotAttached
+    expr: |
+      with_set_of_pod(
+        max by (cluster, namespace, pod, persistentvolumeclaim, node) (
+          (
+            kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics"}
+              and on (cluster, namespace, pod)
+            kube_pod_status_phase{phase="Pending", job="kube-state-metrics"} == 1
+          )
+          * on (cluster, namespace, pod) group_left (node) topk by (cluster, namespace, pod) (1,
+            kube_pod_info{node!="", job="kube-state-metrics"}
+          )
+          * on (cluster, namespace, persistentvolumeclaim) group_left (volumename) topk by (cluster, namespace, persistentvolumeclaim) (1,
+            kube_persistentvolumeclaim_info{job="kube-state-metrics"}
+          )
+          and on (cluster, volumename) kube_volumeattachment_spec_source_persistentvolume{job="kube-state-metrics"}
+          unless on (cluster, volumename, node) (
+            kube_volumeattachment_spec_source_persistentvolume{job="kube-state-metrics"}
+            * on (cluster, volumeattachment) group_left (node) topk by (cluster, volumeattachment) (1,
+              kube_volumeattachment_info{job="kube-state-metrics"}
+            )
+            and on (cluster, volumeattachment) kube_volumeattachment_status_attached{job="kube-state-metrics"} == 1
+          )
+        )
+      )
+    for: 10m
+    severity: critical
+    summary: A pod cannot start, as its volume is not attached to its node.
+    description: >-
+      Pod {{ $labels.namespace }}/{{ $labels.pod }} has waited for 10 minutes until the volume of claim
+      {{ $labels.persistentvolumeclaim }} is attached to node {{ $labels.node }}. The driver fails, or another node still has the volume.
+
   - alert: QuorateControllerNotRenewing
     expr: |
-      max by (lease) (
+      max by (cluster, lease) (
         quorate_world_time_seconds{job="kube-state-metrics"}
-          - on (job, instance) group_right ()
+          - on (cluster, job, instance) group_right ()
         kube_lease_renew_time{lease=~"kube-controller-manager|kube-scheduler", job="kube-state-metrics"}
         or
         time() - (
           kube_lease_renew_time{lease=~"kube-controller-manager|kube-scheduler", job="kube-state-metrics"}
-            unless on (job, instance)
+            unless on (cluster, job, instance)
           quorate_world_time_seconds{job="kube-state-metrics"}
         )
       ) > 60
@@ -218,9 +279,9 @@ rules:
 
   - alert: QuorateSpecRewritten
     expr: |
-      max by (namespace, statefulset) (changes(kube_statefulset_metadata_generation{job="kube-state-metrics"}[10m])) > 10
+      max by (cluster, namespace, statefulset) (changes(kube_statefulset_metadata_generation{job="kube-state-metrics"}[10m])) > 10
       or
-      max by (namespace, deployment) (changes(kube_deployment_metadata_generation{job="kube-state-metrics"}[10m])) > 10
+      max by (cluster, namespace, deployment) (changes(kube_deployment_metadata_generation{job="kube-state-metrics"}[10m])) > 10
     for: 10m
     severity: warning
     summary: A spec changes more than once a minute.
@@ -231,8 +292,8 @@ rules:
 
   - alert: QuorateDeploymentPausedForgotten
     expr: |
-      max by (namespace, deployment) (kube_deployment_spec_paused{job="kube-state-metrics"} == 1)
-      and on (namespace, deployment) (
+      max by (cluster, namespace, deployment) (kube_deployment_spec_paused{job="kube-state-metrics"} == 1)
+      and on (cluster, namespace, deployment) (
         kube_deployment_status_replicas_updated{job="kube-state-metrics"} < kube_deployment_spec_replicas{job="kube-state-metrics"}
       )
     for: 24h
@@ -243,14 +304,16 @@ rules:
 
   - alert: QuorateBudgetNeverAllows
     expr: |
-      max by (namespace, poddisruptionbudget) (
-        kube_poddisruptionbudget_status_expected_pods{job="kube-state-metrics"} > 0
-      )
-      and on (namespace, poddisruptionbudget) kube_poddisruptionbudget_status_pod_disruptions_allowed{job="kube-state-metrics"} == 0
-      and on (namespace, poddisruptionbudget) (
-        kube_poddisruptionbudget_status_current_healthy{job="kube-state-metrics"}
-          >=
-        kube_poddisruptionbudget_status_expected_pods{job="kube-state-metrics"}
+      with_set_of_budget(
+        max by (cluster, namespace, poddisruptionbudget) (
+          kube_poddisruptionbudget_status_expected_pods{job="kube-state-metrics"} > 0
+        )
+        and on (cluster, namespace, poddisruptionbudget) kube_poddisruptionbudget_status_pod_disruptions_allowed{job="kube-state-metrics"} == 0
+        and on (cluster, namespace, poddisruptionbudget) (
+          kube_poddisruptionbudget_status_current_healthy{job="kube-state-metrics"}
+            >=
+          kube_poddisruptionbudget_status_expected_pods{job="kube-state-metrics"}
+        )
       )
     for: 1h
     severity: info
@@ -262,10 +325,10 @@ rules:
   - alert: QuorateHeadlessServiceMissing
     needs: quorate
     expr: |
-      max by (namespace, statefulset, service_name) (
+      max by (cluster, namespace, statefulset, service_name) (
         quorate_statefulset_info{service_name!="", job="kube-state-metrics"}
       )
-      unless on (namespace, service_name) label_replace(
+      unless on (cluster, namespace, service_name) label_replace(
         kube_service_info{job="kube-state-metrics"}, "service_name", "$1", "service", "(.*)"
       )
     for: 10m
@@ -274,3 +337,80 @@ rules:
     description: >-
       StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} names Service {{ $labels.service_name }}, which does not
       exist. So its pods have no DNS names, and its members cannot find each other.
+
+  # Every member counts the same election, and its first leader after a restart. The outer sum only subtracts: one election for each
+  # pod that was replaced, as in a rollout or a drain.
+  - alert: QuorateLeaderChurn
+    expr: |
+      sum by (cluster, namespace, statefulset) (
+        max by (cluster, namespace, statefulset) (
+          with_set_of_pod(
+            round(increase(etcd_server_leader_changes_seen_total[15m])) - resets(etcd_server_leader_changes_seen_total[15m])
+          )
+        )
+        or
+        1 - count by (cluster, namespace, statefulset, pod) (
+          max by (cluster, namespace, statefulset, pod, uid) (label_replace(
+            max_over_time(kube_pod_owner{owner_kind="StatefulSet", job="kube-state-metrics"}[15m]),
+            "statefulset", "$1", "owner_name", "(.*)"
+          ))
+        )
+      ) >= 4
+    for: 3m
+    severity: critical
+    summary: The leader of an etcd cluster changes again and again.
+    description: >-
+      The leader of etcd{{ if $labels.statefulset }} {{ $labels.namespace }}/{{ $labels.statefulset }}{{ end }} changed {{ $value }}
+      times in 15 minutes, more than replaced pods explain. Writes stall at each election. Look for slow disks, CPU limits and packet loss.
+
+  # What has never succeeded has no time of its last success, so its failures stand in for it.
+  - alert: QuorateBackupOld
+    expr: |
+      time() - max by (cluster, namespace, schedule) (velero_backup_last_successful_timestamp{schedule!=""}) > 26 * 3600
+      or (
+        max by (cluster, namespace, schedule) (
+          velero_backup_failure_total{schedule!=""} > 0 or velero_backup_partial_failure_total{schedule!=""} > 0
+        )
+        unless on (cluster, namespace, schedule) velero_backup_last_successful_timestamp
+      )
+      or with_set_of_claim(
+        (
+          min by (cluster, namespace, persistentvolumeclaim) (
+            quorate_world_time_seconds{job="kube-state-metrics"}
+              - on (cluster, job, instance) group_right ()
+            quorate_claim_last_volumesnapshot_time_seconds{job="kube-state-metrics"}
+          ) > 26 * 3600
+          or
+          count by (cluster, namespace, persistentvolumeclaim) (quorate_volumesnapshot_ready{job="kube-state-metrics"} == 0)
+            unless on (cluster, namespace, persistentvolumeclaim)
+          quorate_claim_last_volumesnapshot_time_seconds{job="kube-state-metrics"}
+        )
+        and on (cluster, namespace, persistentvolumeclaim) kube_persistentvolumeclaim_info{job="kube-state-metrics"}
+      )
+    for: 1h
+    severity: warning
+    summary: No backup has succeeded for more than a day.
+    description: >-
+      {{ if $labels.schedule }}Velero's schedule {{ $labels.schedule }} has no successful backup{{ else }}Claim
+      {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} has no ready VolumeSnapshot{{ end }} of the last 26 hours.
+
+  - alert: QuorateVolumeFillsUp
+    expr: |
+      with_set_of_claim(
+        max by (cluster, namespace, persistentvolumeclaim) (
+          1 - kubelet_volume_stats_available_bytes / (kubelet_volume_stats_capacity_bytes > 0) > 0.95
+          or
+          1 - kubelet_volume_stats_available_bytes / (kubelet_volume_stats_capacity_bytes > 0) > 0.8
+            and predict_linear(kubelet_volume_stats_available_bytes[6h], 4 * 86400) < 0
+          or
+          kubelet_volume_stats_inodes_used / (kubelet_volume_stats_inodes > 0) > 0.95
+        )
+        unless on (cluster, namespace, persistentvolumeclaim)
+          kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany", job="kube-state-metrics"}
+      )
+    for: 30m
+    severity: warning
+    summary: A volume is nearly full, or will be full within four days.
+    description: >-
+      The volume of claim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} has used {{ $value | humanizePercentage }} of its
+      bytes or inodes. Enlarge it before writes fail.
