@@ -5,6 +5,7 @@ import json
 import os
 import shutil
 import subprocess
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -48,13 +49,17 @@ class Tab:
         message, _, self._rest = self._rest.partition(b"\0")
         return json.loads(message)
 
-    def open(self, url: str, width: int = 1200, dark: bool = False) -> None:
-        """Open a page and wait until it has loaded."""
+    def emulate(self, width: int = 1200, dark: bool = False, height: int = 800) -> None:
+        """Set the size and the colour scheme of the screen. A narrow one is a phone's."""
         self.call(
-            "Emulation.setDeviceMetricsOverride", width=width, height=800, deviceScaleFactor=1, mobile=width < 600
+            "Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 600
         )
         scheme = {"name": "prefers-color-scheme", "value": "dark" if dark else "light"}
         self.call("Emulation.setEmulatedMedia", features=[scheme])
+
+    def open(self, url: str, width: int = 1200, dark: bool = False) -> None:
+        """Open a page and wait until it has loaded."""
+        self.emulate(width, dark)
         self.events.clear()
         self.call("Page.navigate", url=url)
         while not any(e["method"] == "Page.loadEventFired" for e in self.events):
@@ -68,6 +73,14 @@ class Tab:
         assert "exceptionDetails" not in result, result["exceptionDetails"]
         return result["result"].get("value")
 
+    def wait_for(self, script: str, timeout: float = 120) -> Any:
+        """Return the value of a JavaScript expression as soon as it is true. `timeout` is in seconds."""
+        deadline = time.monotonic() + timeout
+        while not (value := self.evaluate(script)):
+            assert time.monotonic() < deadline, f"never true: {script}\n{self.evaluate('document.body.innerText')}"
+            time.sleep(0.05)
+        return value
+
     def press(self, key: str, code: int) -> None:
         text = "\r" if key == "Enter" else ""
         for kind in ("keyDown", "keyUp"):
@@ -80,9 +93,15 @@ class Tab:
         """The addresses that the page has requested, its own included."""
         return [e["params"]["request"]["url"] for e in self.events if e["method"] == "Network.requestWillBeSent"]
 
-    def screenshot(self, path: Path) -> None:
-        """Save the whole page as a PNG."""
-        data = self.call("Page.captureScreenshot", captureBeyondViewport=True)["data"]
+    def errors(self) -> list[Json]:
+        """What the console shows as errors: exceptions, failed requests, violations of the page's policy."""
+        thrown = [e["params"] for e in self.events if e["method"] == "Runtime.exceptionThrown"]
+        logged = [e["params"]["entry"] for e in self.events if e["method"] == "Log.entryAdded"]
+        return thrown + [entry for entry in logged if entry["level"] == "error"]
+
+    def screenshot(self, path: Path, whole: bool = True) -> None:
+        """Save the whole page, or what the screen shows of it, as a PNG."""
+        data = self.call("Page.captureScreenshot", captureBeyondViewport=whole)["data"]
         path.write_bytes(base64.b64decode(data))
 
 

@@ -1,0 +1,125 @@
+// The token, requests, and the stream of updates.
+
+import { change, state, worstFirst } from "./state.js";
+
+const STORED = "quorate-watch-token";
+const [RETRY_MS, POLL_MS, SILENCE_MS] = [1000, 10_000, 10_000];
+
+let offered = ""; // a token from the address or the form
+let request = new AbortController();
+let lastSign = Date.now();
+let wake = () => {};
+const workloads = new Map();
+
+// localStorage belongs to one port, unlike a cookie, and is there for a link that opens in a new tab, unlike sessionStorage.
+function storage() {
+  try {
+    return window.localStorage;
+  } catch {
+    return null; // the browser forbids it: the token lasts as long as this page
+  }
+}
+
+const token = () => offered || storage()?.getItem(STORED) || "";
+export const hasToken = () => token() !== "";
+
+export function offerToken(text) {
+  offered = text.replace(/[^ -~]/g, "").trim();
+  reconnect();
+}
+
+function reconnect() {
+  request.abort("again");
+  wake();
+}
+
+class Refusal extends Error {
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+}
+
+async function send(path, options = {}) {
+  const response = await fetch(path, { ...options, headers: { Authorization: `Bearer ${token()}` } });
+  if (response.ok) return response;
+  const ours = response.headers.get("Content-Type")?.startsWith("text/plain");
+  throw new Refusal(response.status, ours ? (await response.text()).trim() : `The answer was HTTP ${response.status}.`);
+}
+
+export const get = async (path, query = {}) => (await send(`api/${path}?${new URLSearchParams(query)}`)).json();
+export const post = async (path, body) => (await send(`api/${path}`, { method: "POST", body: JSON.stringify(body) })).json();
+export const reasonOf = (error) => (error instanceof Refusal ? error.message : "quorate watch does not respond.");
+
+function apply(update) {
+  // Only a token that was accepted is kept, so that an old link does not lock out the other tabs.
+  if (update.complete && offered) storage()?.setItem(STORED, offered);
+  if (update.complete) workloads.clear();
+  for (const id of update.removed) workloads.delete(id);
+  for (const workload of update.workloads) workloads.set(workload.id, workload);
+  const differs = update.complete || update.workloads.length || update.removed.length;
+  change({
+    connection: "live",
+    cluster: update.cluster,
+    nodes: update.nodes ?? state.nodes,
+    workloads: differs ? worstFirst(workloads.values()) : state.workloads,
+  });
+}
+
+/** Read server-sent events until the stream ends. EventSource cannot send a token. */
+async function stream() {
+  const response = await send("api/events", { signal: request.signal });
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  for (let rest = ""; ; ) {
+    const { value, done } = await reader.read();
+    if (done) throw new Error("the stream has ended");
+    lastSign = Date.now();
+    const events = (rest + value).split("\n\n");
+    rest = events.pop();
+    for (const event of events) apply(JSON.parse(event.slice("data: ".length)));
+  }
+}
+
+async function poll() {
+  apply(await (await send("api/workloads", { signal: request.signal })).json());
+  await pause(POLL_MS);
+}
+
+function pause(milliseconds) {
+  return new Promise((resolve) => {
+    wake = resolve;
+    setTimeout(resolve, milliseconds);
+  });
+}
+
+/** A browser opens six connections to a server at most. So only one of the tabs in the background keeps a stream. */
+function follow() {
+  if (!document.hidden) return stream();
+  return navigator.locks?.request("stream", { ifAvailable: true }, (lock) => (lock ? stream() : poll())) ?? poll();
+}
+
+/** Keep the state up to date for as long as the page is open. */
+export async function connect() {
+  document.addEventListener("visibilitychange", reconnect);
+  addEventListener("storage", () => state.connection === "refused" && offerToken(""));
+  // A connection can die without an error, as when a laptop sleeps. The server sends something every second.
+  setInterval(() => Date.now() - lastSign > SILENCE_MS && request.abort("silence"), 1000);
+  for (;;) {
+    request = new AbortController();
+    lastSign = Date.now();
+    try {
+      if (!hasToken()) throw new Refusal(401, "");
+      await follow();
+    } catch (error) {
+      if (request.signal.reason === "again") continue;
+      request.abort();
+      const stored = storage()?.getItem(STORED);
+      if (error.status === 401 && offered && stored && stored !== offered) {
+        offered = "";
+        continue;
+      }
+      change({ connection: error.status === 401 ? "refused" : "lost", failure: error.status ? error.message : "" });
+      await pause(error.status === 401 ? POLL_MS : RETRY_MS);
+    }
+  }
+}

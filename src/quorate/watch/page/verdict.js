@@ -1,0 +1,120 @@
+// The whole cluster in one sentence: on the page, in the tab, and for screen readers.
+
+import { hasToken, offerToken } from "./connection.js";
+import { h } from "./dom.js";
+import { SIGNS, count, field, list, sign } from "./signs.js";
+import { STATES, shownTime, staleSince, state } from "./state.js";
+import { clock, clockText, since } from "./time.js";
+
+const COLOURS = { down: "#c62828", problem: "#b26a00", degraded: "#b26a00", healthy: "#1f883d", changing: "#0b5cad" };
+
+export const troubled = (workload) => STATES.indexOf(workload.state) <= STATES.indexOf("degraded");
+const serves = (workload) => workload.wanted > 0 && workload.ready >= workload.needed;
+
+/** For an outage its start counts; a diagnosis may know that it was earlier than the watching began. */
+export function troubledSince({ state, since, problem, alerts }) {
+  return (state === "down" ? since ?? problem?.since : problem?.since ?? since) ?? alerts[0]?.since ?? null;
+}
+
+export function reasonFor({ problem, alerts, planned }) {
+  return problem?.title || problem?.headline || planned || alerts[0]?.summary || "";
+}
+
+/** Return {level, text, at, reason} for workloads that are sorted with the worst first. */
+function verdictOf(workloads) {
+  const [worst] = workloads;
+  if (!worst) return { level: "stopped", text: "No stateful workloads were found" };
+  if (troubled(worst)) {
+    const more = workloads.filter((workload) => workload.state === worst.state).length - 1;
+    const [one, many] = {
+      down: ["is down", "are down"],
+      problem: serves(worst) && !more ? ["serves, but has a problem"] : ["has a problem", "have problems"],
+      degraded: [`serves with ${worst.ready} of ${worst.wanted} members`, "lack members"],
+    }[worst.state];
+    const text = more ? `${worst.id} and ${more} more ${many}` : `${worst.id} ${one}`;
+    const alike = workloads.slice(0, more + 1);
+    const times = alike.map(troubledSince).filter((at) => at != null);
+    const shared = alike.every((workload) => reasonFor(workload) === reasonFor(worst));
+    return { level: worst.state, text, at: times.length ? Math.min(...times) : null, reason: shared ? reasonFor(worst) : "" };
+  }
+  const running = workloads.filter((workload) => workload.state !== "stopped");
+  const waiting = running.filter((workload) => !serves(workload));
+  if (!running.length) return { level: "stopped", text: "No workload wants any members" };
+  if (waiting.length) {
+    const who = waiting.length > 1 ? `${waiting[0].id} and ${waiting.length - 1} more do` : `${waiting[0].id} does`;
+    return { level: "changing", text: `${who} not serve yet`, reason: waiting[0].planned };
+  }
+  const all = running.length < workloads.length ? "running workloads" : "workloads";
+  const text = running.length > 1 ? `All ${running.length.toLocaleString("en")} ${all} serve` : `${running[0].id} serves`;
+  return { level: "healthy", text };
+}
+
+/** The verdict on the present. Without fresh data there is none, whatever was known last. */
+export function liveVerdict() {
+  const reason = {
+    connecting: "",
+    live: state.cluster?.stale_since == null ? null : "the cluster does not respond",
+    lost: state.failure || "quorate watch does not respond",
+    refused: hasToken() ? "the token is refused" : "this page needs its token",
+  }[state.connection];
+  if (reason === null) return verdictOf(state.workloads);
+  return { level: "unknown", text: state.connection === "connecting" ? "Connecting" : "No live data", at: staleSince(), reason };
+}
+
+/** The sentence without its age, so that it changes only when the verdict does. */
+export const sentence = ({ text, at, reason }) => text + (at == null ? "" : ` since ${clockText(at)}`) + (reason ? `: ${reason}` : "");
+
+export function showInTab() {
+  const verdict = liveVerdict();
+  const title = `${SIGNS[verdict.level]} ${sentence(verdict)} · ${state.cluster?.name || "quorate watch"}`;
+  const icon = `data:image/svg+xml,${encodeURIComponent(
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><rect width="16" height="16" rx="4" fill="${
+      COLOURS[verdict.level] ?? "#57606a"
+    }"/><text x="8" y="12.5" font-size="13" font-weight="bold" text-anchor="middle" fill="#fff">${SIGNS[verdict.level]}</text></svg>`,
+  )}`;
+  const link = document.getElementById("icon");
+  if (document.title !== title) document.title = title;
+  if (link.href !== icon) link.href = icon;
+}
+
+export const announcer = () => h("p", { class: "spoken", role: "status" }, sentence(liveVerdict()));
+
+function tally(workloads) {
+  const counts = STATES.map((name) => [name, workloads.filter((workload) => workload.state === name).length]);
+  const parts = counts.filter(([, number]) => number).map(([name, number]) => `${number.toLocaleString("en")} ${name === "problem" ? "with a problem" : name}`);
+  return `${count(workloads.length, "workload")}: ${parts.join(", ")}`;
+}
+
+function tokenForm() {
+  const submit = (event) => {
+    event.preventDefault();
+    const text = event.target.elements.token.value;
+    offerToken(new URLSearchParams(text.split("#")[1]).get("token") ?? text);
+    event.target.reset();
+  };
+  return [
+    h("p", null, "Open the link that ", h("code", null, "quorate watch"), " printed at its start, or paste it here. ",
+      "Each start makes a new token, unless one is given."),
+    h("form", { class: "controls", onsubmit: submit },
+      field("Link or token", h("input", { name: "token", type: "password", autocomplete: "off", required: true })),
+      h("button", { class: "primary" }, "Connect")),
+  ];
+}
+
+export function verdictView() {
+  const verdict = state.past ? verdictOf(state.past.workloads) : liveVerdict();
+  const workloads = state.past?.workloads ?? state.workloads;
+  const unknown = verdict.level === "unknown";
+  // While the connection is lost the cluster's clock is unknown, and so is the age.
+  const time = unknown && state.connection !== "live" ? verdict.at != null && [" since ", clock(verdict.at)] : state.cluster && since(verdict.at, shownTime());
+  return h("div", { class: `verdict ${verdict.level}` },
+    sign(SIGNS[verdict.level]),
+    h("div", null,
+      h("h1", { id: "verdict", tabindex: -1 },
+        state.past && ["At ", clock(state.past.at, true), ": "], verdict.text, time,
+        verdict.reason && [": ", h("span", { class: "reason" }, verdict.reason)]),
+      workloads.length > 0 && h("p", { class: "soft" }, unknown && "Last known: ", tally(workloads)),
+      state.connection === "lost" && h("p", null, "This page reconnects by itself. Does ", h("code", null, "quorate watch"), " still run?"),
+      state.connection === "refused" && tokenForm(),
+      !state.past && list(state.cluster?.warnings ?? [], "warnings")));
+}
