@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Put Debian 13's Prometheus, promtool and Alertmanager into .tools/bin, where the tests look first. Debian 12's Prometheus is
 # built without kubernetes_sd. Needs apt, but not root: apt fetches and checks the packages, and installs nothing.
-# Alertmanager is the exception: Debian's build reads its templates from /usr/share. Without the right to write there, it is left out.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 templates=/usr/share/prometheus/alertmanager
-[ -x .tools/bin/prometheus ] && [ -x .tools/bin/promtool ] && [ -e $templates ] && exit 0
+if [ -x .tools/bin/prometheus ] && [ -x .tools/bin/promtool ] && [ -x .tools/bin/prometheus-alertmanager ]; then
+  if [ -e .tools/bin/alertmanager.d ] || [ -e $templates/default.tmpl ]; then exit 0; fi
+fi
 
 # The mirror that this machine uses for Debian's main packages, and Debian's own keys.
 mirror=$(apt-get indextargets --format '$(CREATED_BY) $(COMPONENT) $(REPO_URI)' |
@@ -24,10 +25,20 @@ apt update
 (cd "$work" && apt download prometheus/trixie promtool/trixie prometheus-alertmanager/trixie)
 for package in "$work"/*.deb; do dpkg -x "$package" "$work/unpacked"; done
 "$work/unpacked/usr/bin/prometheus" --version > /dev/null 2>&1 # built for a libc that this machine may not have
+
+# Debian's Alertmanager does not start without its templates, and no flag says where they are. So their path in the program is
+# replaced by one of the same length through file descriptor 9, and a script opens the folder there before it starts the program.
+bin=$work/unpacked/usr/bin
+cp -r "$work/unpacked$templates" "$bin/alertmanager.d"
+by_descriptor=$(printf '%-*s' ${#templates} /dev/fd/9 | tr ' ' /)
+LC_ALL=C sed "s|$templates|$by_descriptor|g" "$bin/prometheus-alertmanager" > "$bin/alertmanager.d/program"
+chmod +x "$bin/alertmanager.d/program"
+cat > "$bin/prometheus-alertmanager" << 'END'
+#!/bin/sh
+folder=$(dirname "$(readlink -f "$0")")/alertmanager.d
+exec "$folder/program" "$@" 9< "$folder"
+END
+
 mkdir -p .tools
 rm -rf .tools/bin
-mv "$work/unpacked/usr/bin" .tools/bin
-if [ ! -e $templates ] && ! { mkdir -p ${templates%/*} && cp -r "$work/unpacked$templates" $templates; }; then
-  rm .tools/bin/prometheus-alertmanager
-  echo "tools/prometheus.sh: the tests with Alertmanager skip: cannot write to $templates" >&2
-fi
+mv "$bin" .tools/bin

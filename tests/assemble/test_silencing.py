@@ -6,11 +6,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, needs_alertmanager
+from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, minutes_left, needs_alertmanager
 from tests.e2e.prometheus import free_port, until
 
 from quorate.assemble import silencing
-from quorate.assemble.silencing import Silencer
+from quorate.assemble.silencing import Silencer, silenced
 from quorate.edge.alertmanager import Alertmanager
 from quorate.kernel.clock import MINUTE, SECOND
 from quorate.objects.times import parse_time
@@ -39,10 +39,6 @@ def silencer(url: str, **options: Any) -> Silencer:
 
 def states(server: RunningAlertmanager, namespace: str) -> list[str]:
     return sorted(silence["status"]["state"] for silence in server.silences(namespace))
-
-
-def minutes_left(silence: dict[str, Any]) -> int:
-    return round((parse_time(silence["endsAt"][:19] + "Z") - parse_time(silence["updatedAt"][:19] + "Z")) / MINUTE)
 
 
 def test_a_silence_covers_its_own_set_but_not_what_no_plan_includes(server: RunningAlertmanager) -> None:
@@ -122,3 +118,21 @@ def test_another_server_is_reported(server: RunningAlertmanager) -> None:
     lines: list[str] = []
     Silencer(Alertmanager(f"{server.url}/wrong"), lines.append).keep({("wrong", "db"): "a rollout"})
     assert "is a path missing?" in lines[0]
+
+
+def test_a_block_is_silenced_until_its_limit(
+    server: RunningAlertmanager, clock: list[int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(silencing, "TICK", SECOND // 100)
+    lines: list[str] = []
+    with silenced(
+        Silencer(Alertmanager(server.url), lines.append), {("limit", "db"): "a drain"}, 60 * MINUTE
+    ) as ending:
+        [first] = server.silences("limit")
+        clock[0] += RENEWAL
+        until(lambda: server.silences("limit") != [first], "a renewal")
+        assert states(server, "limit") == ["active"]
+        clock[0] += 60 * MINUTE
+        until(lambda: states(server, "limit") == ["expired"], "the limit")
+        ending.tail = MINUTE
+    assert (states(server, "limit"), lines) == (["expired"], ["not done after 60m: alerts are no longer silenced"])

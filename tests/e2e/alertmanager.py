@@ -4,6 +4,7 @@ import json
 import urllib.request
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -40,6 +41,13 @@ class RunningAlertmanager:
         """Return the silences in a namespace, also the expired ones."""
         found: list[dict[str, Any]] = self.call(f"silences?filter=namespace%3D{namespace}")
         return found
+
+
+def minutes_left(silence: Mapping[str, Any]) -> int:
+    """Return how long a silence was to last when it was last written; 0 if that has expired it."""
+    return round(
+        (datetime.fromisoformat(silence["endsAt"]) - datetime.fromisoformat(silence["updatedAt"])).total_seconds() / 60
+    )
 
 
 @contextmanager

@@ -1,15 +1,20 @@
 """Keeps silences in an Alertmanager for the StatefulSets that are being changed."""
 
 import os
-from collections.abc import Callable, Mapping
+import threading
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 
 from quorate.edge.alertmanager import Alertmanager
 from quorate.edge.alerts import InputError
 from quorate.edge.monitoring_server import NoResponseError
-from quorate.kernel.clock import Duration, Instant, wall_microseconds
+from quorate.kernel.clock import SECOND, Duration, Instant, wall_microseconds
+from quorate.kernel.dataclass import dataclass
+from quorate.objects.ages import human_duration
 from quorate.watch.silences import LENGTH, RENEWAL, RETRY, SetKey, matchers, own_silences
 
 CLUSTER_VARIABLE = "QUORATE_CLUSTER_LABEL"
+TICK = SECOND
 
 
 class Silencer:
@@ -40,6 +45,13 @@ class Silencer:
         is_due = not 0 < self._due - wall_microseconds() <= RENEWAL  # The clock may have been set back.
         if (wanted or self._held) and (is_due or (wanted != self._held and not self.failure)):
             self._send(wanted, LENGTH)
+
+    def give_up(self, why: str) -> None:
+        """End all silences before their change has ended."""
+        if self._held:
+            self._log(f"{why}: alerts are no longer silenced")
+        self.close()
+        self.failure = why
 
     def close(self, tail: Duration = 0) -> None:
         """End all silences: at once, or after `tail`."""
@@ -73,3 +85,34 @@ class Silencer:
                 self._alertmanager.expire_silence(silence["id"])
             if key not in wanted:
                 del self._held[key]
+
+
+@dataclass(slots=True)
+class Ending:
+    """`tail` is how long the silences outlast the block."""
+
+    tail: Duration = 0
+
+
+@contextmanager
+def silenced(silencer: Silencer, wanted: Mapping[SetKey, str], limit: Duration | None = None) -> Iterator[Ending]:
+    """Silence these sets while the block runs, but not for longer than `limit`. A thread renews the silences."""
+    ending, ended, began = Ending(), threading.Event(), wall_microseconds()
+
+    def renew() -> None:
+        while not ended.wait(TICK / SECOND):
+            if limit is not None and wall_microseconds() - began >= limit:
+                silencer.give_up(f"not done after {human_duration(limit)}")
+                return
+            silencer.keep(wanted)
+
+    thread = threading.Thread(target=renew, name="silences", daemon=True)
+    try:
+        silencer.keep(wanted)
+        thread.start()
+        yield ending
+    finally:
+        ended.set()
+        if thread.is_alive():
+            thread.join()
+        silencer.close(ending.tail)

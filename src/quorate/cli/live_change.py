@@ -2,9 +2,10 @@
 
 import signal
 import sys
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from typing import Any
+from functools import partial
+from typing import TYPE_CHECKING, Any
 
 from quorate.assemble.changing import Rehearsal, begin_and_run, copy_of, rehearse_change
 from quorate.assemble.cluster_copy import CopyError
@@ -15,7 +16,7 @@ from quorate.change.leadership import Leaders, Leads
 from quorate.change.machine import Begin, Machine
 from quorate.change.record import DamagedRecordError, kind_of
 from quorate.change.run import MANAGER, Judge
-from quorate.change.view import SetView, listed_if_allowed, read_view
+from quorate.change.view import SetView, listed_if_allowed, ordinals, read_view
 from quorate.cli.change_output import FORMATS, ChangePrinter
 from quorate.cli.errors import UsageError
 from quorate.cli.progress import shown_progress
@@ -24,7 +25,11 @@ from quorate.diagnosis.target import TargetError, parse_target
 from quorate.edge.api_writer import live_writer
 from quorate.edge.cluster_client import ClusterClient, ClusterError
 from quorate.kernel.clock import SECOND
+from quorate.objects.ages import human_duration
 from quorate.objects.times import parse_duration
+
+if TYPE_CHECKING:
+    from quorate.assemble.silencing import Silencer
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
 Obj = dict[str, Any]
@@ -93,9 +98,18 @@ def _identity(view: SetView) -> tuple[Any, ...]:
 
 
 class LiveChange:
-    """A change of one StatefulSet. `view` is what was seen at the start."""
+    """A change of one StatefulSet. `view` is what was seen at the start. `silencer` silences its alerts while it is changed."""
 
-    def __init__(self, cluster: ClusterClient, namespace: str | None, name: str, machine: Machine, output: str) -> None:
+    def __init__(
+        self,
+        cluster: ClusterClient,
+        namespace: str | None,
+        name: str,
+        machine: Machine,
+        output: str,
+        silencer: "Silencer | None" = None,
+    ) -> None:
+        self.silencer = silencer
         self.cluster, self.machine, self.printer = cluster, machine, ChangePrinter(output)
         self.writer = live_writer(cluster, MANAGER)
         with shown_progress() as tell:
@@ -182,7 +196,8 @@ class LiveChange:
             return self.end("unneeded", f"the {self.machine.kind} of {view.ref.label} has ended meanwhile")
         try:
             with interrupted_by_signals():
-                result = begin_and_run(self.writer, now, begin, self.machine, printer.step, judge, planned, leads)
+                act = partial(begin_and_run, self.writer, now, begin, self.machine, printer.step, judge, planned, leads)
+                result = self._run_quietly(act, now, may_restart=restarts != ())
         except KeyboardInterrupt as interrupt:
             result = Stop(f"interrupted\n{interrupt}".rstrip())
         if isinstance(result, Done):
@@ -193,6 +208,25 @@ class LiveChange:
             state = "paused" if result.wanted else "stopped"
             return self.end(state, f"{result.reason}\n{self.next_commands}", notes)
         return self.end("done", result.summary, tuple(dict.fromkeys((*result.notes, *notes))))
+
+    def _run_quietly(self, act: Callable[[], Done | Stop], view: SetView, *, may_restart: bool) -> Done | Stop:
+        if self.silencer is None:
+            return act()
+        from quorate.assemble.silencing import silenced
+        from quorate.watch.silences import tail_after_restarts
+
+        wanted = {(view.namespace, view.name): f"A {self.machine.kind} of {self._target} is under way."}
+        with silenced(self.silencer, wanted) as ending:
+            if not self.silencer.failure:
+                self.printer.say(f"  The alerts of {view.ref.label} are silenced meanwhile, but not a lost quorum.")
+            result = act()
+            if isinstance(result, Done) and may_restart and view.obj is not None:
+                ending.tail = tail_after_restarts(len(ordinals(view.obj)))
+        if ending.tail and not self.silencer.failure:
+            self.printer.say(
+                f"  The silence ends in {human_duration(ending.tail)}: the restart has burnt error budget."
+            )
+        return result
 
     def _surprises(self, before: SetView, planned: Collection[str]) -> Iterator[str]:
         """Yield a note about the pods that were restarted although they were not in the copy of the cluster."""

@@ -9,6 +9,7 @@ from typing import Annotated
 import typer
 
 from quorate.cli import diagnose_complete
+from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 
@@ -66,6 +67,8 @@ def resize(
     abort: Annotated[
         bool, typer.Option("--abort", help="Go back: the old fields again. Claims that have grown stay so.")
     ] = False,
+    alertmanager: AlertmanagerOption = "",
+    cluster_label: ClusterLabelOption = None,
     namespace: Annotated[
         str | None,
         typer.Option(
@@ -111,8 +114,9 @@ def resize(
     volumes = _volumes(add_claim or ())
     if volumes and claims_only:
         raise UsageError("--add-claim changes the StatefulSet: leave out --claims-only")
+    silencer = silencer_for(alertmanager, cluster_label, "quorate resize") if alertmanager else None
     with usage_errors():
-        change = LiveChange(connect(kubeconfig, context), namespace, name, resize_machine.MACHINE, output)
+        change = LiveChange(connect(kubeconfig, context), namespace, name, resize_machine.MACHINE, output, silencer)
         view = change.view
         if view.record is not None:
             if new_sizes or fields or volumes:

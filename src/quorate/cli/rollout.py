@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from quorate.cli import diagnose_complete
+from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 
@@ -92,6 +93,8 @@ def rollout(
     committed: Annotated[
         bool, typer.Option("--committed", help="Argo CD, Flux or another tool applies the template: wait for its sync.")
     ] = False,
+    alertmanager: AlertmanagerOption = "",
+    cluster_label: ClusterLabelOption = None,
     namespace: Annotated[
         str | None,
         typer.Option(
@@ -155,8 +158,9 @@ def rollout(
     if ignore_budgets:
         fields["budgets"] = False
     name = name_of(target[1:] if verb else target)
+    silencer = silencer_for(alertmanager, cluster_label, "quorate rollout") if alertmanager else None
     with usage_errors():
-        change = LiveChange(connect(kubeconfig, context), namespace, name, machine.MACHINE, output)
+        change = LiveChange(connect(kubeconfig, context), namespace, name, machine.MACHINE, output, silencer)
         view = change.view
         server = Prometheus(prometheus) if prometheus else None
         judge = UserChecks(change.cluster, view.namespace, check or (), server, check_command)

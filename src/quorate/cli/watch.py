@@ -20,6 +20,7 @@ SUBCOMMANDS: tuple[str, ...] = (
     # tests
 
     # routing
+    "routes", "silence",
 
     # dashboards
 

@@ -1,19 +1,36 @@
 """The silence of a planned change: which alerts it covers, and for how long."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE
+from quorate.kernel.clock import MINUTE, Duration
+from quorate.observe.routing.routes import NEVER_SILENCED as NEVER_SILENCED
 
 SetKey = tuple[str, str]
 """The namespace and the name of a StatefulSet."""
 
-NEVER_SILENCED = ("QuorateQuorumLost", "QuorateClaimLost", "QuorateMemberOnLostNode", "QuorateVolumeNotAttached")
-"""No change that goes as planned raises them."""
 LENGTH = 10 * MINUTE
 """How long a silence lasts from its last renewal, and so how long it outlives a process that is killed."""
 RENEWAL = 2 * MINUTE
 RETRY = MINUTE // 2
+TAIL = 6 * MINUTE
+"""The short window of the fast burn alert, and a scrape and an evaluation: so long it fires after an outage."""
+
+
+def tail_after_restarts(members: int) -> Duration:
+    """Return how long a silence outlasts a change that went well. With one or two members, a restart can be an outage."""
+    return TAIL if members < 3 else 0
+
+
+def sets_on(nodes: Collection[str], pods: Iterable[Obj]) -> set[SetKey]:
+    """Return the StatefulSets that have a member on one of the nodes."""
+    return {
+        (pod["metadata"]["namespace"], owner["name"])
+        for pod in pods
+        if pod["spec"].get("nodeName") in nodes
+        for owner in pod["metadata"].get("ownerReferences") or ()
+        if owner["kind"] == "StatefulSet"
+    }
 
 
 def matchers(key: SetKey, cluster: str) -> list[Obj]:

@@ -1,0 +1,158 @@
+"""Planned changes silence their set in a real Alertmanager: quorate rollout, resize and watch silence against a served cluster."""
+
+import os
+import shutil
+import signal
+import threading
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from tests.change.cluster import NAMESPACE, statefulset
+from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, minutes_left, needs_alertmanager
+from tests.e2e.prometheus import free_port, until
+
+from quorate.cli.change_output import ChangePrinter
+from quorate.cli.main import main
+from quorate.testing import Cluster
+
+pytestmark = needs_alertmanager
+Run = Callable[..., tuple[int, str]]
+BURN = {"alertname": "QuorateErrorBudgetBurn", "cluster": "eu", "namespace": NAMESPACE, "statefulset": "db"}
+PODS = ("db-0", "db-1", "db-2", "single-0")
+
+
+@pytest.fixture(scope="module")
+def cluster() -> Iterator[Cluster]:
+    single = statefulset()
+    single["metadata"]["name"], single["spec"]["replicas"] = "single", 1
+    single["spec"]["selector"]["matchLabels"] = single["spec"]["template"]["metadata"]["labels"] = {"app": "single"}
+    with Cluster(nodes=3, speed=120) as made:
+        made.apply([{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}, statefulset(), single])
+        for name in ("db", "single"):
+            made.wait_for(f"statefulset/{name}", "rollout", within="5m", namespace=NAMESPACE)
+        yield made
+
+
+@pytest.fixture
+def server(tmp_path: Path) -> Iterator[RunningAlertmanager]:
+    with alertmanager_with(tmp_path) as running:
+        yield running
+
+
+@pytest.fixture
+def run(
+    cluster: Cluster, server: RunningAlertmanager, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> Run:
+    monkeypatch.setenv("ALERTMANAGER_URL", server.url)
+    monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
+
+    def run(*words: str) -> tuple[int, str]:
+        with pytest.raises(SystemExit) as ended:
+            main(list(words))
+        return int(ended.value.code or 0), "".join(capsys.readouterr())
+
+    return run
+
+
+def silences(server: RunningAlertmanager) -> list[tuple[str, int]]:
+    """Return (set, minutes left) for each silence, also the expired ones."""
+    return sorted(
+        (next(m["value"] for m in s["matchers"] if m["name"] == "statefulset"), minutes_left(s))
+        for s in server.silences(NAMESPACE)
+    )
+
+
+def test_a_rollout_is_silent_only_while_it_runs(
+    run: Run, server: RunningAlertmanager, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    words = ("rollout", "sts/db", "-n", NAMESPACE, "--image", "db:2", "--dwell", "1s", "--cluster-label", "eu")
+    server.fire([BURN, other := {**BURN, "cluster": "us"}])
+    seen = set()
+
+    def step(*_: Any) -> None:
+        seen.add((server.status(BURN)["state"], server.status(other)["state"]))
+
+    monkeypatch.setattr(ChangePrinter, "step", step)
+    assert run(*words, "--dry-run")[0] == 0
+    assert silences(server) == []
+    code, out = run(*words, "--canary", "--yes")
+    assert (code, seen, silences(server)) == (0, {("suppressed", "active")}, [("db", 0)]), out
+    assert "are silenced meanwhile" in out
+
+    def interrupt(*_: Any) -> None:
+        raise KeyboardInterrupt
+
+    with monkeypatch.context() as patch:
+        patch.setattr(ChangePrinter, "step", interrupt)
+        code, out = run("rollout", "promote", "sts/db", "-n", NAMESPACE, "--yes")
+    assert (code, silences(server)) == (1, [("db", 0)] * 2), out
+    code, out = run("rollout", "promote", "sts/db", "-n", NAMESPACE, "--yes")
+    assert (code, silences(server)) == (0, [("db", 0)] * 3), out
+
+
+def test_only_a_good_restart_of_a_single_member_leaves_a_tail(run: Run, server: RunningAlertmanager) -> None:
+    single = ("sts/single", "-n", NAMESPACE, "--yes")
+    code, out = run("resize", *single, "--storage", "2Gi", "--claims-only")
+    assert (code, silences(server)) == (0, [("single", 0)]), out
+    code, out = run("rollout", *single, "--image", "db:2", "--dwell", "1s")
+    assert (code, silences(server)) == (0, [("single", 0), ("single", 6)]), out
+    assert "The silence ends in 6m" in out
+    # It takes the tail over.
+    code, out = run(
+        "rollout", *single, "--image", "db:3", "--dwell", "1s", "--deadline", "1m", "--check-command", "false"
+    )
+    assert (code, silences(server)) == (1, [("single", 0)] * 2), out
+
+
+def test_a_change_goes_on_without_its_alertmanager(run: Run) -> None:
+    down = ("--alertmanager", f"http://127.0.0.1:{free_port()}", "-n", NAMESPACE)
+    code, out = run("resize", "sts/db", "--set", "serviceName=other", "--yes", *down)
+    assert (code, out.count("no response"), "silenced meanwhile" in out) == (0, 1, False), out
+    code, out = run("watch", "silence", "sts/db", *down, "--", "sh", "-c", "exit 7")
+    assert (code, out.count("\n")) == (7, 1) and "alerts are not silenced" in out
+
+
+@pytest.mark.skipif(shutil.which("kubectl") is None, reason="no kubectl here")
+def test_a_drain_silences_the_sets_on_its_node(run: Run, cluster: Cluster, server: RunningAlertmanager) -> None:
+    nodes = {name: cluster.get(f"pod/{name}", namespace=NAMESPACE)["spec"]["nodeName"] for name in PODS}
+    node = next(node for node in nodes.values() if node != nodes["single-0"])
+    code, out = run("watch", "silence", "--node", node, "--", "kubectl", "drain", node, "--ignore-daemonsets")
+    assert (code, silences(server)) == (0, [("db", 10)]), out
+    assert out == "quorate: silenced shop/db\nquorate: the silence ends in 10m\n"
+    assert cluster.get(f"node/{node}")["spec"]["unschedulable"]
+
+
+def test_a_signal_goes_to_the_command_and_its_failure_ends_the_silence(
+    run: Run, server: RunningAlertmanager, tmp_path: Path
+) -> None:
+    started, during = tmp_path / "started", []
+    before = signal.getsignal(signal.SIGUSR2)
+
+    def send() -> None:
+        until(lambda: started.exists() and signal.getsignal(signal.SIGUSR2) != before, "the command")
+        during.extend(silences(server))
+        os.kill(os.getpid(), signal.SIGTERM)
+
+    thread = threading.Thread(target=send)
+    thread.start()
+    script = f"trap 'exit 9' TERM; touch {started}; while :; do sleep 0.05; done"
+    code, out = run("watch", "silence", "sts/db", "sts/single", "-n", NAMESPACE, "--", "sh", "-c", script)
+    thread.join()
+    assert (code, during, silences(server)) == (9, [("db", 10), ("single", 10)], [("db", 0), ("single", 0)]), out
+
+
+def test_nothing_is_silenced_or_run_on_bad_input(run: Run, server: RunningAlertmanager) -> None:
+    for words, message in (
+        ("-- true", "say what to silence"),
+        ("sts/db", "name the command after --"),
+        ("sts/db -- no-such-program", "no such command"),
+        ("sts/db -- true", "there is no statefulset/db in default"),
+        ("--node node-99 -- true", "there is no node node-99"),
+        ("--node node-0 --tail long -- true", "--tail: "),
+        ("--node node-0 --alertmanager localhost:9093 -- true", "write the address with http://"),
+    ):
+        code, out = run("watch", "silence", *words.split())
+        assert (code, out.count("\n")) == (2, 1) and message in out, out
+    assert silences(server) == []

@@ -1,0 +1,79 @@
+"""Play drills on etcd without its spread, and write the alerts that fire, with their labels, for the tests of the routes.
+
+    python tools/record_drill_alerts.py
+
+Run it when the rules have changed. It needs promtool.
+"""
+
+import json
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+import yaml
+
+from quorate.assemble.rehearsing import rehearse_manifests
+from quorate.contract.plan import Obj
+from quorate.edge.manifests import Manifest
+from quorate.edge.promtool import Promtool
+from quorate.kernel.clock import SECOND
+from quorate.observe.rule_engine import EngineResult, EngineTask
+from quorate.observe.slo.rules import all_groups
+from quorate.rehearsal.alerts.judge_alerts import FIRED, STEP, judge_alerts
+from quorate.rehearsal.alerts.report import DrillKey
+from quorate.rehearsal.alerts.rules import AlertRules, sort_rules
+from quorate.rehearsal.alerts.sampling import Samples
+from quorate.rehearsal.drill import drill_named
+from quorate.rehearsal.trial import Recording
+
+ROOT = Path(__file__).parents[1]
+FILE = ROOT / "tests" / "observe" / "routing" / "drill_alerts.json"
+DRILLS = ("node-crash", "crash-during-drain", "disk-full")
+WITH_LABELS = f'min_over_time(timestamp(ALERTS{{alertstate="firing"}})[2d:{STEP}s])'
+
+
+def fired(rules: AlertRules, key: DrillKey, samples: Samples) -> list[Obj]:
+    """Return the alerts of a drill, each with the seconds after which it first fires."""
+    found: list[tuple[dict[str, str], float]] = []
+
+    def engine(tasks: Sequence[EngineTask]) -> list[EngineResult]:
+        if tasks[0].queries != (FIRED,):
+            return Promtool()(tasks)
+        [result] = Promtool()([replace(tasks[0], queries=(FIRED, WITH_LABELS))])
+        assert not isinstance(result.answers[1], str), result.answers[1]
+        found[:] = result.answers[1]
+        return [replace(result, answers=result.answers[:1])]
+
+    report = judge_alerts(rules, {key: samples}, engine)
+    assert not report.always, report.always
+    if not found:
+        return []
+    start = min(at for _, at in found) - report.firing[key][0].after / SECOND
+    return [
+        {"after": round(at - start), "labels": {name: value for name, value in labels.items() if name != "alertstate"}}
+        for labels, at in sorted(found, key=lambda sample: (sample[1], sorted(sample[0].items())))
+    ]
+
+
+def main() -> None:
+    objects = list(yaml.safe_load_all((ROOT / "examples" / "etcd.yaml").read_text()))
+    pod = objects[-1]["spec"]["template"]["spec"]
+    del pod["affinity"], pod["topologySpreadConstraints"]
+    # A rehearsal has six hours of past at most. The long windows add up outages, and before the drill there were none.
+    rules = sort_rules(json.loads(re.sub(r"\[(6h|1d|3d)\]", "[2h]", json.dumps(all_groups()))))
+    drills = [drill for name in DRILLS if (drill := drill_named(name)) is not None]
+    manifests = [Manifest("etcd.yaml", obj) for obj in objects]
+    report = rehearse_manifests(
+        manifests, drills, seed=0, prove=False, jobs=1, recording=Recording(scrape=rules.scrape)
+    )
+    recorded = {key[1]: fired(rules, key, samples) for key, samples in report.samples.items()}
+    parts = [
+        f"{json.dumps(drill)}: [" + ",".join(f"\n  {json.dumps(alert)}" for alert in alerts) + "\n]"
+        for drill, alerts in recorded.items()
+    ]
+    FILE.write_text("{" + ",\n".join(parts) + "}\n")
+
+
+if __name__ == "__main__":
+    main()
