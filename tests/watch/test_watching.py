@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from quorate.assemble import watching
+from quorate.assemble import watch_diagnoser, watching
 from quorate.assemble.watching import Watcher, WatchOptions
 from quorate.cli.main import main
 from quorate.edge.connect import connect
@@ -77,6 +77,22 @@ def test_a_cluster_that_does_not_respond_is_not_shown_as_well(
         )
         shown = found.overview.update(0, 0).cluster
         assert shown.stale_since is not None and shown.warnings
+
+
+def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
+    cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(watch_diagnoser, "CROWDED", 0)
+    notes = {"sim.quorate.dev/calls": "etcd:2379", "sim.quorate.dev/on-failed-call": "crash"}
+    container = {"name": "app", "image": "app:1", "env": [{"name": "ETCD", "value": "etcd:2379"}]}
+    template = {"metadata": {"labels": {"app": "app"}, "annotations": notes}, "spec": {"containers": [container]}}
+    spec = {"selector": {"matchLabels": {"app": "app"}}, "template": template}
+    cluster.apply([{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "app"}, "spec": spec}])
+    cluster.faults.inject("pod-crashing", pod="etcd-*", exit_code=137)
+    cluster.advance("10m")
+    with watcher(cluster, tmp_path) as found:
+        problems = {workload.name: workload.problem for workload in found.first_step(300).changed}
+    assert problems["app"].cause == problems["etcd"].cause == "crash-out-of-memory"
 
 
 def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:

@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from quorate.assemble.world import World  # other diagnoses need not load the control plane
 
 Obj = dict[str, Any]
+AT_ONCE = 2
+"""After so many requests it is decided again which are the most useful."""
 
 
 def evidence_of_world(world: "World") -> Evidence:
@@ -52,7 +54,7 @@ def diagnose_world(world: "World", request: DiagnosisRequest) -> DiagnosisResult
 
 
 def diagnose_cluster(
-    cluster: ClusterClient, request: DiagnosisRequest, tell: ShowProgress = lambda _: None
+    cluster: ClusterClient, request: DiagnosisRequest, tell: ShowProgress = lambda _: None, at_once: int = AT_ONCE
 ) -> DiagnosisResult:
     """Diagnose a live cluster, by default in its context's namespace. Raises ClusterError, TargetError."""
     cluster.begin()
@@ -63,15 +65,11 @@ def diagnose_cluster(
         tell(f"reading {cluster.source}")  # not before: the first request may ask the user to log in
     subjects = subjects_of([case for case, _ in cases_of(reader.evidence(), request)], cluster.max_requests)
     while (wanted := reader.next_requests(subjects)) and cluster.requests_left > 0:
-        reader.read(wanted[: min(AT_ONCE, cluster.requests_left)])
+        reader.read(wanted[: min(at_once, cluster.requests_left)])
     evidence = reader.evidence()
     if wanted:
         evidence.remarks = (_limit_reached(wanted, cluster.max_requests),)
     return diagnose_evidence(evidence, request, cluster.requests, tell)
-
-
-AT_ONCE = 2
-"""After so many requests it is decided again which are the most useful."""
 
 
 def _name_of_list(request: ListRequest) -> str:

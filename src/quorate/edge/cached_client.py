@@ -1,6 +1,7 @@
 """A client for diagnoses that repeat: it takes lists from a reflector, and keeps the others for a few seconds."""
 
 import time
+from collections.abc import Callable
 
 from quorate.edge.cluster_client import ClusterClient, Lines, Obj, StatusError
 from quorate.edge.reflector import Reflector
@@ -16,6 +17,8 @@ class CachedClient(ClusterClient):
     def __init__(self, cluster: ClusterClient, reflector: Reflector) -> None:
         super().__init__(cluster.connection, cluster.source, cluster.namespace, cluster.context)
         self.reads_logs, self.fresh = True, FRESH
+        self.narrow: Callable[[str, list[Obj]], list[Obj]] | None = None
+        """Filters the reflector's lists of single namespaces."""
         self._reflector = reflector
         self._lists: dict[tuple[str, str], tuple[float, list[Obj] | StatusError]] = {}
 
@@ -37,7 +40,7 @@ class CachedClient(ClusterClient):
 
     def list(self, resource: str, namespace: str = "") -> list[Obj]:
         if (mirrored := self._reflector.listed(resource, namespace)) is not None:
-            return mirrored
+            return self.narrow(resource, mirrored) if self.narrow is not None and namespace else mirrored
         if (resource, namespace) not in self._lists:
             try:
                 self._lists[resource, namespace] = time.monotonic(), super().list(resource, namespace)
