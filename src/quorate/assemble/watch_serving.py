@@ -11,6 +11,7 @@ from quorate.assemble.watch_page import PageServer
 from quorate.assemble.watching import INTERVAL, Watcher
 from quorate.assemble.what_if import WhatIf
 from quorate.edge.alertmanager import Alertmanager
+from quorate.edge.watch_history import HistoryError
 from quorate.kernel.dataclass import dataclass
 from quorate.watch.monitor import Step
 from quorate.watch.overview import Entry
@@ -30,6 +31,7 @@ class ServingOptions:
     page_url: str = ""
     destinations: Sequence[Destination] = ()
     alertmanager: Alertmanager | None = None
+    cluster_label: str = ""
 
 
 class WatchService:
@@ -48,10 +50,13 @@ class WatchService:
             )  # fmt: skip
             stack.callback(self.page.stop)
             if options.destinations:
-                self._notifier = Notifier(
-                    options.destinations, watcher.diagnoser.diagnose, watcher.data_dir / "notifications.db", watcher.name,
-                    options.page_url or self.page.url, log,
-                )  # fmt: skip
+                try:
+                    self._notifier = Notifier(
+                        options.destinations, watcher.diagnoser.diagnose, watcher.data_dir / "notifications.db", watcher.name,
+                        options.page_url or self.page.url, log, options.cluster_label,
+                    )  # fmt: skip
+                except OSError as error:
+                    raise HistoryError(f"{error}; move the file away, or give another --data-dir") from None
                 self._notifier.start()
                 stack.callback(self._notifier.close)
                 watcher.more_warnings.append(self._notifier.warnings)

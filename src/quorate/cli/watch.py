@@ -24,6 +24,9 @@ SUBCOMMANDS: tuple[str, ...] = (
 
     # dashboards
 
+    # notifications
+    "notify",
+
     # questions
     "what-if",
 )  # fmt: skip
@@ -74,6 +77,13 @@ def watch(
             metavar="DESTINATION",
         ),
     ] = None,
+    cluster_label: Annotated[
+        str,
+        typer.Option(
+            help="The label cluster of this cluster in Alertmanager's alerts; by default the context's name.",
+            metavar="NAME",
+        ),
+    ] = "",
     alertmanager: Annotated[
         str, typer.Option(help="Silence sets in this Alertmanager while they are drained or changed.", metavar="URL")
     ] = "",
@@ -119,6 +129,8 @@ def watch(
         raise UsageError(f"-o takes {', '.join(FORMATS)}, and is for --once")
     if once and (notify or alertmanager):
         raise UsageError("--once only prints: leave out --notify and --alertmanager")
+    if cluster_label and not notify:
+        raise UsageError("--cluster-label is for the alerts that --notify receives: give a destination, too")
     if namespace and all_namespaces:
         raise UsageError("give either -n or -A")
     if page_url and not page_url.startswith(("http://", "https://")):
@@ -140,7 +152,7 @@ def watch(
     if once:
         raise typer.Exit(watch_run.print_once(kubeconfig, context, options, output))
     token, is_new = watch_input.token_of(token_file)
-    serving = watch_run.serving_options(token, listen, port, page_url, notify or [], alertmanager)
+    serving = watch_run.serving_options(token, listen, port, page_url, notify or [], alertmanager, cluster_label)
     watch_run.serve(kubeconfig, context, options, serving, shows_token=is_new)
 
 

@@ -26,13 +26,19 @@ DIAGNOSES_OF_ONCE = 60.0
 
 
 def serving_options(
-    token: str, listen: str, port: int, page_url: str, notify: Sequence[str], alertmanager: str
+    token: str, listen: str, port: int, page_url: str, notify: Sequence[str], alertmanager: str, cluster_label: str
 ) -> ServingOptions:
     """Raises UsageError."""
     try:
         destinations = [parse_destination(text) for text in notify]
         return ServingOptions(
-            token, listen, port, page_url, destinations, Alertmanager(alertmanager) if alertmanager else None
+            token,
+            listen,
+            port,
+            page_url,
+            destinations,
+            Alertmanager(alertmanager) if alertmanager else None,
+            cluster_label,
         )
     except InputError as error:
         raise UsageError(str(error)) from None

@@ -1,0 +1,130 @@
+"""The subject that a received alert belongs to, and how a subject is diagnosed."""
+
+import contextlib
+import re
+from collections.abc import Iterable, Mapping, Sequence
+
+from quorate.diagnosis.alerts import Alert, playbook_for, target_of, targets_of_alerts
+from quorate.diagnosis.playbook import Playbook
+from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
+from quorate.diagnosis.target import Target, TargetError
+from quorate.diagnosis.telemetry import signs_of_alerts
+from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.watch.problem import problem_of
+from quorate.watch.workload import Problem, Workload, workload_id
+
+FOREIGN = "::"
+"""Ends the name of another cluster at the start of a subject: "staging::prod/db"."""
+CLUSTER_SCOPED = ("Node", "PersistentVolume")
+_RANDOM = "[bcdfghjklmnpqrstvwxz2456789]"
+"""The letters of generated names."""
+_OWNER_BY_NAME = {
+    "Pod": ((rf"(.+)-{_RANDOM}{{6,10}}-{_RANDOM}{{5}}", "Deployment"), (r"(.+)-\d{1,4}", "StatefulSet")),
+    "ReplicaSet": ((rf"(.+)-{_RANDOM}{{6,10}}", "Deployment"),),
+    "Job": ((r"(.+)-\d{8,}", "CronJob"),),
+}
+
+Owners = Mapping[tuple[str, str, str], str]
+"""(kind, namespace, name) of a pod, claim, budget or objective -> the id of its workload."""
+
+
+def owners_of(workloads: Iterable[Workload]) -> Owners:
+    owners = {}
+    for w in workloads:
+        for member in w.members:
+            owners["Pod", w.namespace, member.pod] = w.id
+            owners |= {("PersistentVolumeClaim", w.namespace, volume.claim): w.id for volume in member.volumes}
+        if w.budget:
+            owners["PodDisruptionBudget", w.namespace, w.budget.name] = w.id
+        if w.error_budget and w.error_budget.slo:
+            owners["SLO", "", w.error_budget.slo] = w.id
+    return owners
+
+
+def objective_of(labels: Mapping[str, str]) -> str:
+    return labels.get("slo") or labels.get("sloth_id") or ""
+
+
+def other_cluster(labels: Mapping[str, str], cluster: str) -> str:
+    """Return the label `cluster`, or "" if it means ours. Tools put prefixes before the names of contexts, e.g. "kind-"."""
+    label = labels.get("cluster", "")
+    return "" if re.fullmatch(rf"(kind-|k3d-|.*[/_@:])?{re.escape(label)}", cluster) else label
+
+
+def subject_of(labels: Mapping[str, str], owners: Owners, cluster: str) -> str:
+    """Return the id of the alert's workload, else a name for its object or objective, else for the alert itself."""
+    if other := other_cluster(labels, cluster):
+        return f"{other}{FOREIGN}{_subject(labels, {})}"
+    return _subject(labels, owners)
+
+
+def _subject(labels: Mapping[str, str], owners: Owners) -> str:
+    alert = Alert(labels["alertname"], labels, None)
+    namespace, target = alert.namespace or "", _target(alert)
+    if (objective := objective_of(labels)) and (target is None or target.kind != "StatefulSet"):
+        return owners.get(("SLO", "", objective), f"SLO/{objective}")
+    if target is None:
+        return f"{namespace}/{alert.name}" if namespace else alert.name
+    if owner := owners.get((target.kind, namespace, target.name)):
+        return owner
+    if target.kind in CLUSTER_SCOPED or not namespace:
+        return f"{target.kind}/{target.name}"
+    for pattern, kind in _OWNER_BY_NAME.get(target.kind, ()):
+        if match := re.fullmatch(pattern, target.name):
+            return workload_id(kind, namespace, match[1])
+    return workload_id(target.kind, namespace, target.name)
+
+
+def _target(alert: Alert) -> Target | None:
+    """Return the object of an alert. The pod and the Service of an exporter are on each of its series, and are none."""
+    own = ("kube-state-metrics", "node-exporter", "kubelet")
+    labels = {
+        name: value
+        for name, value in alert.labels.items()
+        if name not in ("pod", "service") or "Pod" in alert.name or not any(word in value for word in own)
+    }
+    return target_of(Alert(alert.name, labels, None), None)
+
+
+@dataclass(frozen=True, slots=True)
+class Inquiry:
+    """A diagnosis that is wanted. `state` stands for what the subject was like, so that an outdated finding is recognised."""
+
+    subject: str
+    state: tuple[object, ...]
+    alerts: tuple[Alert, ...]
+    workload: Workload | None
+    since: Instant
+    is_page: bool
+
+
+def request_of(inquiry: Inquiry) -> DiagnosisRequest | None:
+    """Return what `quorate diagnose --alert` would do; without a playbook the symptoms choose one. None if nothing can be done."""
+    alerts, w = inquiry.alerts, inquiry.workload
+    signs = tuple(signs_of_alerts(alerts))
+    target = Target(w.kind, w.name, w.namespace) if w else next(filter(None, map(_target, alerts)), None)
+    if target is not None:
+        if target.kind in CLUSTER_SCOPED:
+            target = Target(target.kind, target.name)
+        return DiagnosisRequest(((target, _playbook(alerts)),), target.namespace, signs=signs)
+    try:
+        found = targets_of_alerts(alerts)
+    except TargetError:
+        return None
+    return DiagnosisRequest(found.targets, found.namespace, signs=signs, everywhere=found.everywhere)
+
+
+def _playbook(alerts: Sequence[Alert]) -> Playbook | None:
+    for alert in alerts:
+        with contextlib.suppress(TargetError):
+            if book := playbook_for(alert):
+                return book
+    return None
+
+
+def finding_of(result: DiagnosisResult, inquiry: Inquiry) -> Problem | None:
+    """Return the problem of the workload itself, or for any other subject the most important one."""
+    w = inquiry.workload
+    own = [d for d in result.diagnoses if w and (d.kind, d.name) == (w.kind, w.name)]
+    return next(filter(None, (problem_of(d, inquiry.since) for d in own or result.diagnoses)), None)

@@ -1,0 +1,179 @@
+"""The state of all subjects: it feeds the policy, and says which diagnoses are wanted."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+
+from quorate.contract.plan import Obj
+from quorate.diagnosis import alerts as labelled
+from quorate.kernel.clock import MINUTE, SECOND, Instant
+from quorate.kernel.dataclass import dataclass
+from quorate.watch.notify.incident import Incident, has_lasted, is_open
+from quorate.watch.notify.notification import notification_of
+from quorate.watch.notify.policy import decide
+from quorate.watch.notify.received import ReceivedAlert
+from quorate.watch.notify.situation import Situation, firing_of, merged
+from quorate.watch.notify.subjects import FOREIGN, Inquiry, objective_of
+from quorate.watch.workload import Alert, Problem, Workload
+
+SWEEP = 20 * SECOND
+"""How often subjects without a page are decided if nothing changes."""
+WARM_UP = 20 * MINUTE
+"""After a start the watcher's own alerts need their `for` durations to fire again."""
+RETRY, MAX_RETRIES = MINUTE, 3
+"""A diagnosis that has found no cause is repeated: events and logs take a while to appear."""
+MIN_INTERVAL = 20 * SECOND
+"""Between two diagnoses of one subject."""
+NOT_SENT = "Alertmanager no longer sends it, but has not resolved it: it may be silenced or inhibited."
+DELETED = "The workload was deleted."
+
+
+@dataclass(frozen=True, slots=True)
+class _Diagnosed:
+    state: tuple[object, ...]
+    at: Instant
+    finding: Problem | None
+    retries: int
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """`incidents` are those that have changed, None for one to forget."""
+
+    incidents: Mapping[str, Incident | None]
+    notifications: tuple[Obj, ...]
+
+
+def alert_of(received: ReceivedAlert) -> Alert:
+    return Alert(received.name, received.severity, received.since, received.summary, "alertmanager")
+
+
+def _can_be_diagnosed(subject: str, workload: Workload | None) -> bool:
+    """Neither another cluster can, nor this one as a whole, which is a subject only while it does not respond."""
+    return FOREIGN not in subject and (workload is None or bool(workload.namespace))
+
+
+class Tracker:
+    """Not thread-safe."""
+
+    def __init__(self, incidents: Mapping[str, Incident], cluster: str, page_url: str) -> None:
+        self._incidents = dict(incidents)
+        self._cluster, self._page_url = cluster, page_url
+        self._workloads: dict[str, Workload] = {}
+        self._received: Mapping[str, Sequence[ReceivedAlert]] = {}
+        self._diagnosed: dict[str, _Diagnosed] = {}
+        self._wanted: dict[str, Inquiry] = {}
+        self._running: set[str] = set()
+        self._endings: dict[str, str] = {}
+        self._changed: set[str] = set()
+        self._restored = set(incidents)
+        self._watching_since: Instant | None = None
+        self._swept_at: Instant = 0
+
+    def update(self, changed: Iterable[Workload], removed: Iterable[str], now: Instant) -> None:
+        self._watching_since = self._watching_since or now
+        for subject in removed:
+            if self._workloads.pop(subject, None) and subject in self._incidents:
+                self._endings[subject] = DELETED
+                self._changed.add(subject)
+        for workload in changed:
+            self._workloads[workload.id] = workload
+            if workload.alerts or workload.id in self._incidents:
+                self._changed.add(workload.id)
+            if self._endings.get(workload.id) == DELETED:
+                del self._endings[workload.id]
+
+    def set_received(self, received: Mapping[str, Sequence[ReceivedAlert]], unsent: Iterable[str] = ()) -> None:
+        """Replace the received alerts, by subject. `unsent` are the subjects that have lost one which did not resolve."""
+        self._changed |= {s for s in {*received, *self._received} if received.get(s) != self._received.get(s)}
+        self._endings |= {subject: NOT_SENT for subject in unsent if subject in self._incidents}
+        self._received = received
+
+    def next_inquiry(self, pages_only: bool = False) -> Inquiry | None:
+        """Return a diagnosis to run, those for pages first. `set_finding` must follow."""
+        first = None if pages_only else next(iter(self._wanted.values()), None)
+        inquiry = next((inquiry for inquiry in self._wanted.values() if inquiry.is_page), first)
+        if inquiry is not None:
+            self._running.add(self._wanted.pop(inquiry.subject).subject)
+        return inquiry
+
+    def set_finding(self, inquiry: Inquiry, finding: Problem | None, now: Instant) -> None:
+        """`finding` is None if nothing is wrong, or if the diagnosis has failed."""
+        self._running.discard(inquiry.subject)
+        last = self._diagnosed.get(inquiry.subject)
+        retries = last.retries + 1 if last and last.state == inquiry.state else 0
+        self._diagnosed[inquiry.subject] = _Diagnosed(inquiry.state, now, finding, retries)
+        self._changed.add(inquiry.subject)
+
+    def step(self, now: Instant) -> Outcome:
+        subjects, self._changed = self._changed, set()
+        is_sweep = has_lasted(self._swept_at, SWEEP, now)
+        self._swept_at = now if is_sweep else self._swept_at
+        subjects |= {subject for subject, incident in self._incidents.items() if is_sweep or is_open(incident.page)}
+        incidents: dict[str, Incident | None] = {}
+        notifications: list[Obj] = []
+        for subject in sorted(subjects):
+            situation, state = self._situation(subject, now)
+            before = self._incidents.get(subject, Incident())
+            after, messages = decide(before, situation, now)
+            cluster = subject.rpartition(FOREIGN)[0] or self._cluster
+            notifications += (notification_of(m, situation, now, cluster, self._page_url) for m in messages)
+            if after == Incident():
+                self._incidents.pop(subject, None)
+            else:
+                self._incidents[subject] = after
+            if after != before:
+                incidents[subject] = self._incidents.get(subject)
+            if after.is_open:
+                self._inquire(situation, state, after, now)
+            else:
+                self._forget(subject)
+        return Outcome(incidents, tuple(notifications))
+
+    def _situation(self, subject: str, now: Instant) -> tuple[Situation, tuple[object, ...]]:
+        workload = self._workloads.get(subject)
+        own = (firing_of(alert) for alert in (workload.alerts if workload else ()) if alert.source == "quorate")
+        received = (firing_of(alert_of(a), bool(objective_of(a.labels))) for a in self._received.get(subject, ()))
+        alerts = merged((*own, *received))
+        problem = workload.problem if workload else None
+        state = (tuple(a.name for a in alerts), workload and workload.ready, problem and problem.cause)
+        last = self._diagnosed.get(subject)
+        is_current = last is not None and last.state == state
+        found = last.finding if last and alerts and (is_current or workload is None) else None
+        finding = found if found and (found.cause or problem is None) else problem
+        is_diagnosing = not is_current and _can_be_diagnosed(subject, workload)
+        situation = Situation(subject, alerts, workload, finding, is_diagnosing, ending=self._endings.get(subject, ""))
+        return replace(situation, is_uncertain=self._is_uncertain(situation, now)), state
+
+    def _is_uncertain(self, situation: Situation, now: Instant) -> bool:
+        if situation.subject not in self._restored:
+            return False
+        if self._watching_since is None:
+            return True
+        incident = self._incidents.get(situation.subject, Incident())
+        earlier = {a.name for t in (incident.page, incident.ticket) if t and is_open(t) for a in t.alerts}
+        is_unwell = situation.workload is not None and situation.workload.state not in ("healthy", "stopped")
+        is_missing = bool(earlier - {alert.name for alert in situation.alerts})
+        return is_unwell and is_missing and not has_lasted(self._watching_since, WARM_UP, now)
+
+    def _inquire(self, situation: Situation, state: tuple[object, ...], incident: Incident, now: Instant) -> None:
+        subject, last = situation.subject, self._diagnosed.get(situation.subject)
+        audible = [alert for alert in situation.alerts if not alert.silenced]
+        if not audible or subject in self._running or not _can_be_diagnosed(subject, situation.workload):
+            self._wanted.pop(subject, None)
+            return
+        is_waited_for = incident.page is not None and incident.page.report is None
+        if last is not None and last.state == state:
+            if situation.cause or last.retries >= MAX_RETRIES or not has_lasted(last.at, RETRY, now):
+                return
+        elif last is not None and not is_waited_for and not has_lasted(last.at, MIN_INTERVAL, now):
+            return
+        labels = {alert.name: alert.labels for alert in self._received.get(subject, ())}
+        alerts = tuple(labelled.Alert(a.name, labels.get(a.name, {}), a.since) for a in audible)
+        since = min(alert.since for alert in audible)
+        self._wanted[subject] = Inquiry(subject, state, alerts, situation.workload, since, is_open(incident.page))
+
+    def _forget(self, subject: str) -> None:
+        self._diagnosed.pop(subject, None)
+        self._wanted.pop(subject, None)
+        self._endings.pop(subject, None)
+        self._restored.discard(subject)
