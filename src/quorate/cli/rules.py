@@ -86,14 +86,14 @@ class RuleFile:
             raise UsageError("--name, --namespace and --label are for -o operator")
         if self.runbooks and not self.runbooks.startswith(("https://", "http://")):
             raise UsageError(f"--runbooks: write a URL, https://..., not {self.runbooks!r}")
-        _labels(self.labels)
+        parse_labels(self.labels)
 
     def text(self, groups: list[dict[str, Any]]) -> str:
         from quorate.observe import alerting
 
         document: dict[str, Any] = {"groups": groups}
         if self.output == "operator":
-            document = alerting.prometheus_rule((), self.name, self.namespace, _labels(self.labels)) | {
+            document = alerting.prometheus_rule((), self.name, self.namespace, parse_labels(self.labels)) | {
                 "spec": document
             }
         return alerting.to_yaml(document)
@@ -131,7 +131,7 @@ def selected_rules(select: list[str] | None, only: list[str] | None, plain: bool
         raise UsageError(f"{error}: see quorate rules | grep alert:") from None
 
 
-def _labels(given: list[str]) -> dict[str, str]:
+def parse_labels(given: list[str]) -> dict[str, str]:
     labels = {}
     for pair in given:
         key, sign, value = pair.partition("=")

@@ -23,6 +23,7 @@ SUBCOMMANDS: tuple[str, ...] = (
     "routes", "silence",
 
     # dashboards
+    "dashboards",
 
     # notifications
     "notify",

@@ -1,0 +1,213 @@
+"""The debug dashboard: the pods of one StatefulSet, and the storage, scheduler, controller and nodes that they depend on."""
+
+from grafana_foundation_sdk.models import dashboard as model
+from tools.dashboards.frame import framed, variable
+from tools.dashboards.panels import Panel, counts, graph, histogram, markdown, states
+from tools.dashboards.queries import (
+    CLAIMS,
+    CLUSTER,
+    KSM,
+    MEMBERS,
+    NAMESPACE,
+    NODES,
+    QUORATE,
+    line_at,
+    of_members,
+    of_set,
+)
+
+CONTROLLER = "Needs the metrics of kube-controller-manager, which many managed clusters hide"
+SIDECARS = "Needs the metrics of the CSI sidecars (--http-endpoint)"
+NODE_EXPORTER = "Needs node-exporter"
+ETCD = "For etcd; other software has its own metrics"
+SOURCES = {
+    "kube-state-metrics": "kube_statefulset_replicas",
+    "quorate metrics": "quorate_statefulset_info",
+    "quorate watch rules": "quorate:members_wanted:min15m",
+    "kubelet volume stats": "kubelet_volume_stats_capacity_bytes",
+    "kube-controller-manager": "workqueue_retries_total",
+    "kube-scheduler": "scheduler_pending_pods",
+    "CSI sidecars": "csi_sidecar_operations_seconds_count",
+    "node-exporter": "node_uname_info",
+}
+"""Exporter -> a metric by which it is known."""
+LOGS = """\
+Prometheus has no logs. Those of the pod that is chosen above:
+
+```
+kubectl logs -n $namespace $pod --all-containers --tail 100
+```
+
+Before its last restart, and its events:
+
+```
+kubectl logs -n $namespace $pod --previous
+kubectl events -n $namespace --for pod/$pod
+```
+"""
+
+
+def build() -> model.Dashboard:
+    sections = {
+        "Pods": _pods(), "Attaching and mounting": _attaching(), "CSI driver": _driver(), "Disks and commits": _disks(),
+        "Scheduler and controller": _control_plane(), "Nodes": _nodes(), "Why a panel is empty": [_sources()],
+    }  # fmt: skip
+    about = "The pods of one StatefulSet, and the storage, scheduler, controller and nodes that they depend on."
+    pod = variable("pod", "Logs of", f"kube_pod_info{{{MEMBERS}}}").sort(model.VariableSort.NUMERICAL_ASC)
+    return framed("debug", about, sections, since="3h", refresh="1m", more_variables=[pod])
+
+
+def _rate(metric: str, by: str, more: str = "") -> str:
+    """For components of the cluster, whose processes each count their own work."""
+    return f"sum by ({by}) (rate({metric}{{{CLUSTER}{more and ', ' + more}}}[$__rate_interval]))"
+
+
+def _p95(metric: str, by: str, more: str = "") -> str:
+    """Without `> 0` a time without operations is NaN."""
+    return f"histogram_quantile(0.95, {_rate(f'{metric}_bucket', f'le, {by}', more)}) > 0"
+
+
+def _on_nodes(expr: str) -> str:
+    """Name series of node-exporter by their node, and keep the members' nodes. Its instance may be an address."""
+    names = (
+        f'label_replace(max by (instance, nodename) (node_uname_info{{{CLUSTER}}}), "node", "$1", "nodename", "(.*)")'
+    )
+    same = f'label_replace(max by (instance) (node_uname_info{{{CLUSTER}}}), "node", "$1", "instance", "(.*)")'
+    ours = f"({names} or {same}) and on (node) {NODES}"
+    return f"{expr}\n* on (instance) group_left (node) topk by (instance) (1, {ours})"
+
+
+def _pods() -> list[Panel]:
+    status = "kube_pod_container_status"
+    codes = of_members(f"{status}_last_terminated_exitcode", by="pod, container")
+    restarts = f"round(max by (pod, container) (increase({status}_restarts_total{{{MEMBERS}}}[10m])))"
+    by_code = f'sum by (pod, container, code) (count_values by (pod, container) ("code", {codes})\n* on (pod, container) group_left () {restarts})'
+    waiting = " or ".join(
+        of_members(f"kube_pod_{kind}_status_waiting_reason", by="pod, container, reason")
+        for kind in ("container", "init_container")
+    )
+    return [
+        counts("Restarts by exit code", "Restarts in the 10 minutes before, by the code of the last exit. 137: killed, for memory or "
+               "by a probe; 143: it ended on SIGTERM.", {"{{pod}} {{container}}: exit {{code}}": by_code},
+               f"No container has restarted. {KSM}").span(8),
+        states("Why containers wait", f"Empty: none had to wait. {KSM}.", "{{pod}} {{container}}: {{reason}}",
+               f"0 * ({waiting})", f"No container has waited. {KSM}", [("waiting", "orange")]).span(8),
+        markdown("Logs", "Commands for what Prometheus does not have.", LOGS).span(8),
+    ]  # fmt: skip
+
+
+def _attaching() -> list[Panel]:
+    metric, by = "storage_operation_duration_seconds", "volume_plugin, operation_name"
+    attach, mount = (
+        'operation_name=~"volume_attach|volume_detach"',
+        'operation_name=~"volume_mount|volume_unmount|unmount_device"',
+    )
+    legend, whole = "{{volume_plugin}} {{operation_name}}", "In the whole cluster."
+    claim = "persistentvolumeclaim"
+    own = f"max by ({claim}) (quorate_volume_attach_seconds{{{NAMESPACE}}}) and on ({claim}) {CLAIMS}"
+    return [
+        graph("Attach and detach, p95 by driver", f"{whole} {CONTROLLER}.", {legend: _p95(metric, by, f'{attach}, status="success"')},
+              f"None in this time. {CONTROLLER}", unit="s", steps=line_at("M9")),
+        graph("Mount and unmount, p95 by driver", f"{whole} Needs the kubelets' metrics.",
+              {legend: _p95(metric, by, f'{mount}, status="success"')}, "None in this time. Needs the kubelets' metrics", unit="s"),
+        graph("Failed volume operations", f"{whole} Attempts, not volumes; the first failure of a kind is not counted.",
+              {legend: _rate(f"{metric}_count", by, 'status!="success"')},
+              "None has failed. Needs the metrics of the kubelets and of kube-controller-manager", unit="ops"),
+        graph("Time to attach, by claim", f"Of the newest attachment of each claim. {QUORATE}.", {f"{{{{{claim}}}}}": own},
+              f"No attachment was seen. {QUORATE}", unit="s", steps=line_at("M9")),
+    ]  # fmt: skip
+
+
+def _driver() -> list[Panel]:
+    metric, by, legend = "csi_sidecar_operations_seconds", "driver_name, method_name", "{{driver_name}} {{method_name}}"
+    with_code, about = f"{by}, grpc_status_code", f"In the whole cluster. {SIDECARS}."
+    return [
+        graph("CSI calls by method and code", about, {legend + " {{grpc_status_code}}": _rate(f"{metric}_count", with_code)},
+              SIDECARS, unit="ops").span(8),
+        graph("CSI errors", about, {legend + " {{grpc_status_code}}": _rate(f"{metric}_count", with_code, 'grpc_status_code!="OK"')},
+              f"No call has failed. {SIDECARS}", unit="ops").span(8),
+        graph("CSI calls, p95 by method", about, {legend: _p95(metric, by)}, f"None in this time. {SIDECARS}", unit="s").span(8),
+    ]  # fmt: skip
+
+
+def _disks() -> list[Panel]:
+    iops = {
+        f"{{{{node}}}} {{{{device}}}} {kind}": _on_nodes(
+            f"max by (instance, device) (rate(node_disk_{kind}_completed_total{{{CLUSTER}}}[$__rate_interval]))"
+        )
+        for kind in ("reads", "writes")
+    }
+    fsync = f"sum by (le, pod) (rate(etcd_disk_wal_fsync_duration_seconds_bucket{{{MEMBERS}}}[$__rate_interval]))"
+    elections = f"round(max(increase(etcd_server_leader_changes_seen_total{{{MEMBERS}}}[1h])))"
+    return [
+        graph("Disk IOPS", f"Of all devices of the members' nodes: no metric says which is a claim's. {NODE_EXPORTER}.", iops,
+              NODE_EXPORTER, unit="iops").span(8),
+        graph("Log fsync, p99", f"A part of the time that a commit takes. {ETCD}.", {"{{pod}}": f"histogram_quantile(0.99, {fsync}) > 0"},
+              "Needs etcd's metrics", unit="s", steps=line_at("M4")).span(8),
+        counts("Leader changes", f"In the hour before. A rollout causes some. {ETCD}.", {"changes": elections},
+               "Needs etcd's metrics").span(8),
+    ]  # fmt: skip
+
+
+def _control_plane() -> list[Panel]:
+    created, unscheduled = of_members("kube_pod_created"), of_members("kube_pod_status_scheduled", 'condition="false"')
+    pending = {
+        "{{pod}} waits": f"time() - {created} and ({unscheduled} == 1)",
+        "{{pod}} had waited": f"{of_members('kube_pod_status_scheduled_time')} - {created} >= 0",
+    }
+    errors = _rate("rest_client_requests_total", "code", 'job=~".*controller-manager.*", code!~"[1-4].."')
+    behind = (
+        f"{of_set('kube_statefulset_metadata_generation')} - {of_set('kube_statefulset_status_observed_generation')}"
+    )
+    return [
+        graph("Time pending", "From the creation of each pod until it has a node.", pending, KSM, unit="s",
+              steps=line_at("M11")),
+        histogram("Time to schedule, all pods", "In the whole cluster, and only pods that got a node in the end.",
+                  _rate("scheduler_pod_scheduling_sli_duration_seconds_bucket", "le"),
+                  "Needs the metrics of kube-scheduler, which many managed clusters hide"),
+        graph("Retries of the StatefulSet controller", f"For all sets of the cluster. {CONTROLLER}.",
+              {"retries": _rate("workqueue_retries_total", "name", 'name="statefulset"')}, CONTROLLER, unit="ops").span(8),
+        graph("API errors of the controllers", f"5xx, and requests without an answer. {CONTROLLER}.", {"{{code}}": errors},
+              f"No error. {CONTROLLER}", unit="reqps").span(8),
+        counts("Generations not observed", "Above 0 for long: the controller does not process this set. Failing pods do not "
+               "cause that.", {"generations": behind}, KSM).span(8),
+    ]  # fmt: skip
+
+
+def _nodes() -> list[Panel]:
+    def holds(matchers: str) -> str:
+        return f"(max by (node) (kube_node_status_condition{{{CLUSTER}, {matchers}}}) == 1)"
+
+    worst_first = (
+        ("no answer", "dark-red", holds('condition="Ready", status="unknown"')),
+        ("not ready", "red", holds('condition="Ready", status="false"')),
+        ("memory pressure", "orange", holds('condition="MemoryPressure", status="true"')),
+        ("disk pressure", "yellow", holds('condition="DiskPressure", status="true"')),
+        ("other condition", "purple", holds('condition!="Ready", status="true"')),
+        ("cordoned", "blue", f"(max by (node) (kube_node_spec_unschedulable{{{CLUSTER}}}) == 1)"),
+        ("ready", "green", holds('condition="Ready", status="true"')),
+    )
+    state = "\nor ".join(f"{value} * {expr}" for value, (_, _, expr) in enumerate(worst_first))
+    pressure = {
+        f"{{{{node}}}} {what}": _on_nodes(
+            f"max by (instance) (rate(node_pressure_{what}_waiting_seconds_total{{{CLUSTER}}}[$__rate_interval]))"
+        )
+        for what in ("cpu", "memory", "io")
+    }
+    return [
+        states("Node conditions", f"The worst condition of each node that has had a member in the hour before. {KSM}.", "{{node}}",
+               f"(\n{state}\n) and on (node) {NODES}", KSM, [(name, color) for name, color, _ in worst_first]),
+        graph("Node pressure", "The share of time in which some process of the node waited for the resource.", pressure,
+              f"{NODE_EXPORTER}, and a kernel with pressure stall information", unit="percentunit"),
+    ]  # fmt: skip
+
+
+def _sources() -> Panel:
+    found = "\nor ".join(
+        f'label_replace(group({metric}{{{CLUSTER}}}) or vector(0), "source", "{name}", "", "")'
+        for name, metric in SOURCES.items()
+    )
+    about = "Which exporters this Prometheus has for the cluster. A panel is also empty while what it shows does not happen."
+    return states(
+        "Exporters", about, "{{source}}", found, "Needs Prometheus", [("missing", "red"), ("there", "green")]
+    ).span(24)
