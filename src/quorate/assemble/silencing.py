@@ -81,8 +81,8 @@ class Silencer:
                 self._held[key] = wanted[key]  # Before the request: its response may get lost.
                 silence = own.pop() if own else {"matchers": matchers(key, self._cluster), "createdBy": self._author}
                 self._alertmanager.write_silence({**silence, "comment": wanted[key]}, now, now + length)
-            for silence in own:
-                self._alertmanager.expire_silence(silence["id"])
+            for needless in own:
+                self._alertmanager.expire_silence(needless["id"])
             if key not in wanted:
                 del self._held[key]
 

@@ -126,7 +126,8 @@ def test_an_incident_is_one_group_of_pages_and_no_ticket(by_day: Routed, drill: 
         by_day.server.fire([labels])
         if labels in pages:
             by_day.wait_for("page", [labels])
-    assert names(by_day.received("page", drill)) == paging, "the two sources do not inhibit each other"
+    assert names(by_day.received("page", drill)) == paging
+    assert not any(by_day.server.status(labels)["inhibitedBy"] for labels in pages), "not even by each other"
     assert by_day.groups("page", drill) == [{"namespace": drill, "statefulset": "etcd"}]
     tickets = [labels for labels in alerts if labels not in pages and "statefulset" in labels]
     assert tickets and all(by_day.server.status(labels)["inhibitedBy"] for labels in tickets)

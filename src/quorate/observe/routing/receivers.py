@@ -83,7 +83,9 @@ def _integration(text: str, name: str, mail: MailServer) -> tuple[str, Obj]:
                 "severity": "critical" if name == "page" else "warning", "details": {"diagnose": DIAGNOSE},
             }  # fmt: skip
         case "mailto" if all(_ADDRESS.fullmatch(address.strip()) for address in rest.split(",")):
-            return "email_configs", {"to": rest, **_mail(mail), "headers": {"Subject": TITLE}, "text": TEXT}
+            # Mail programs would show the default HTML, which lacks the command, instead of the text.
+            content = {"headers": {"Subject": TITLE}, "text": TEXT, "html": ""}
+            return "email_configs", {"to": rest, **_mail(mail), **content}
     raise ValueError(f"write a destination as {FORMS}")
 
 
