@@ -99,9 +99,10 @@ class Tab:
         logged = [e["params"]["entry"] for e in self.events if e["method"] == "Log.entryAdded"]
         return thrown + [entry for entry in logged if entry["level"] == "error"]
 
-    def screenshot(self, path: Path, whole: bool = True) -> None:
-        """Save the whole page, or what the screen shows of it, as a PNG."""
-        data = self.call("Page.captureScreenshot", captureBeyondViewport=whole)["data"]
+    def screenshot(self, path: Path, part: tuple[float, float, float, float] | None = None) -> None:
+        """Save the whole page, or a part (x, y, width, height), as a PNG."""
+        clip = {"clip": dict(zip(("x", "y", "width", "height"), part, strict=True), scale=1)} if part else {}
+        data = self.call("Page.captureScreenshot", captureBeyondViewport=True, **clip)["data"]
         path.write_bytes(base64.b64decode(data))
 
 
@@ -114,7 +115,7 @@ def browser(profile: Path) -> Iterator[Tab]:
     # The browser reads from descriptor 3 and writes to 4.
     command = (
         'exec 3<&"$1" 4>&"$2"; shift 2; exec "$@" --headless=new --no-sandbox --disable-gpu --disable-dev-shm-usage '
-        "--no-first-run --disable-background-networking --hide-scrollbars --remote-debugging-pipe"
+        "--no-first-run --disable-background-networking --hide-scrollbars --disable-lcd-text --remote-debugging-pipe"
     )
     process = subprocess.Popen(
         ["bash", "-c", command, "bash", str(read_commands), str(write_answers), CHROMIUM, f"--user-data-dir={profile}"],

@@ -2,11 +2,13 @@
 
 import { h } from "./dom.js";
 import { cell, count, headings, percent } from "./signs.js";
+import { change } from "./state.js";
 import { SECOND, clock, clockText, dayOf, exactDuration, hourOf } from "./time.js";
 
 const HEIGHT = 150;
 const MAX_LINES = 50;
 const dark = matchMedia("(prefers-color-scheme: dark)");
+dark.onchange = () => change();
 const plots = new Map(); // id of the element -> {plot, element, dark}
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 

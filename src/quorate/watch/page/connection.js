@@ -7,20 +7,21 @@ const [RETRY_MS, POLL_MS, SILENCE_MS] = [1000, 10_000, 10_000];
 
 let offered = ""; // a token from the address or the form
 let request = new AbortController();
-let lastSign = Date.now();
+let [lastSign, lastUpdate] = [Date.now(), Date.now()]; // when the present request began or brought bytes; when an update came
 let wake = () => {};
 const workloads = new Map();
 
 // localStorage belongs to one port, unlike a cookie, and is there for a link that opens in a new tab, unlike sessionStorage.
-function storage() {
+function storedToken(replacement) {
   try {
-    return window.localStorage;
+    if (replacement) localStorage.setItem(STORED, replacement);
+    return localStorage.getItem(STORED) ?? "";
   } catch {
-    return null; // the browser forbids it: the token lasts as long as this page
+    return ""; // the browser forbids it: the token lasts as long as this page
   }
 }
 
-const token = () => offered || storage()?.getItem(STORED) || "";
+const token = () => offered || storedToken();
 export const hasToken = () => token() !== "";
 
 export function offerToken(text) {
@@ -53,7 +54,8 @@ export const reasonOf = (error) => (error instanceof Refusal ? error.message : "
 
 function apply(update) {
   // Only a token that was accepted is kept, so that an old link does not lock out the other tabs.
-  if (update.complete && offered) storage()?.setItem(STORED, offered);
+  if (update.complete) storedToken(offered);
+  lastUpdate = Date.now();
   if (update.complete) workloads.clear();
   for (const id of update.removed) workloads.delete(id);
   for (const workload of update.workloads) workloads.set(workload.id, workload);
@@ -100,7 +102,11 @@ function follow() {
 
 /** Keep the state up to date for as long as the page is open. */
 export async function connect() {
-  document.addEventListener("visibilitychange", reconnect);
+  document.addEventListener("visibilitychange", () => {
+    // A phone freezes a tab in the background, for hours maybe.
+    if (state.connection === "live" && Date.now() - lastUpdate > 2 * POLL_MS) change({ connection: "connecting" });
+    reconnect();
+  });
   addEventListener("storage", () => state.connection === "refused" && offerToken(""));
   // A connection can die without an error, as when a laptop sleeps. The server sends something every second.
   setInterval(() => Date.now() - lastSign > SILENCE_MS && request.abort("silence"), 1000);
@@ -113,7 +119,7 @@ export async function connect() {
     } catch (error) {
       if (request.signal.reason === "again") continue;
       request.abort();
-      const stored = storage()?.getItem(STORED);
+      const stored = storedToken();
       if (error.status === 401 && offered && stored && stored !== offered) {
         offered = "";
         continue;

@@ -32,7 +32,9 @@ async function copy(text, code) {
 function command(text) {
   const onclick = (event) => copy(text, event.currentTarget.previousSibling);
   const button = h("button", { type: "button", onclick }, copied.text === text ? copied.result : "Copy", spoken(`: ${text}`));
-  return h("div", { key: text, class: "command" }, h("code", null, text), button);
+  // Each word is a box, so that a line does not break after the dashes of an option.
+  const words = text.split(/(\s+)/).map((word) => (word.trim() ? h("span", null, word) : word));
+  return h("div", { key: text, class: "command" }, h("code", null, words), button);
 }
 
 function alertLine(alert) {

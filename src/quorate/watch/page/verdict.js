@@ -52,13 +52,14 @@ function verdictOf(workloads) {
 /** The verdict on the present. Without fresh data there is none, whatever was known last. */
 export function liveVerdict() {
   const reason = {
-    connecting: "",
-    live: state.cluster?.stale_since == null ? null : "the cluster does not respond",
+    connecting: "connecting",
+    live: state.cluster?.stale_since == null ? null : "the cluster cannot be read",
     lost: state.failure || "quorate watch does not respond",
     refused: hasToken() ? "the token is refused" : "this page needs its token",
   }[state.connection];
   if (reason === null) return verdictOf(state.workloads);
-  return { level: "unknown", text: state.connection === "connecting" ? "Connecting" : "No live data", at: staleSince(), reason };
+  if (!state.cluster && state.connection === "connecting") return { level: "unknown", text: "Connecting" };
+  return { level: "unknown", text: "No live data", at: staleSince(), reason };
 }
 
 /** The sentence without its age, so that it changes only when the verdict does. */

@@ -47,17 +47,10 @@ function targetControl(kind) {
 }
 
 function effectView(effect) {
-  const facts = [
-    `at worst ${effect.lowest} of ${effect.wanted} ready`,
-    effect.outage ? `no service for ${exactDuration(effect.outage)}` : "no outage",
-    effect.recovers == null ? "not whole again by the end" : `whole again after ${exactDuration(effect.recovers)}`,
-  ];
   const story = effect.story.map(([after, text]) => h("li", null, h("span", { class: "soft" }, `+${exactDuration(after)}`), h("span", null, text)));
   return h("li", { key: effect.workload },
     h("p", null, h("b", null, linkTo(effect.workload)), " ", badge(effect.verdict), " ", effect.summary),
-    story.length > 0
-      ? h("details", null, h("summary", { class: "soft" }, facts.join(" · ")), h("ol", { class: "story" }, story))
-      : h("p", { class: "soft" }, facts.join(" · ")));
+    story.length > 0 && h("details", null, h("summary", { class: "soft" }, "Step by step"), h("ol", { class: "story" }, story)));
 }
 
 function answerView({ event, target, at, answer, failure }) {
@@ -69,7 +62,7 @@ function answerView({ event, target, at, answer, failure }) {
     answer && [
       effects(answer.effects.slice(0, FIRST_EFFECTS)),
       rest.length > 0 && h("details", null, h("summary", null, count(rest.length, "more workload")), effects(rest)),
-      h("p", { class: "soft" }, `Played for ${exactDuration(answer.played)} in a copy of `, clock(at, true), ". ",
+      h("p", { class: "soft" }, `Played for ${exactDuration(answer.played)} in a copy that was made at `, clock(at, true), ". ",
         answer.unaffected > 0 && `Not affected: ${count(answer.unaffected, "workload")}.`),
       answer.assumed.length > 0 && h("details", null, h("summary", null, "What the copy assumes"), list(answer.assumed)),
     ]);

@@ -36,7 +36,7 @@ export const evictions = ({ budget }) => (budget ? `allows ${budget.allowed}` : 
 function row(workload) {
   if (!rows.has(workload)) {
     rows.set(workload, h("tr", { key: workload.id, ...whenUsed(() => void (inUse = workload.id)) },
-      h("th", { scope: "row" }, linkTo(workload.id), workload.software && h("span", { class: "note" }, ` ${workload.software}`)),
+      h("th", { scope: "row" }, linkTo(workload.id), " ", h("span", { class: "note" }, workload.software)),
       cell(null, badge(workload.state)),
       cell(null, members(workload)),
       cell("Ready", h("b", null, `${workload.ready} of ${workload.wanted}`), h("span", { class: "soft" }, `, needs ${workload.needed}`)),

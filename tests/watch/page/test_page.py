@@ -1,0 +1,216 @@
+"""The live page in Chromium: with a real watcher, and with states that a test sets."""
+
+import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from tests.browser import CHROMIUM, Tab, browser
+from tests.watch.page.scripted import NOW, ScriptedOverview, workload
+from tests.watch.page.watched import VERDICT, watched
+
+from quorate.assemble.watch_page import PageServer
+from quorate.kernel.clock import HOUR, MINUTE, SECOND
+from quorate.testing.cluster import Cluster
+from quorate.watch.overview import Entry
+from quorate.watch.what_if import Answer, Effect, Question, QuestionError
+from quorate.watch.workload import Alert, Problem
+
+pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
+ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"
+FOCUSED = "document.activeElement.textContent"
+HOSTILE = "<img/src=x/onerror=alert(1)></script>" + "W" * 120
+
+
+@pytest.fixture(scope="module")
+def tab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tab]:
+    with browser(tmp_path_factory.mktemp("profile")) as tab:
+        tab.call("Emulation.setTimezoneOverride", timezoneId="Europe/Berlin")
+        tab.call("Emulation.setFocusEmulationEnabled", enabled=True)
+        tab.call("Browser.grantPermissions", permissions=["clipboardReadWrite", "clipboardSanitizedWrite"])
+        yield tab
+
+
+def answer(question: Question) -> Answer:
+    if question.event == "node-dies":
+        raise QuestionError("the copy is too large")
+    return Answer(question, f"Without {question.target}", MINUTE, (Effect("prod/db", "down", HOSTILE, 3, 1, 0, None),), 0)
+
+
+@contextmanager
+def served(overview: ScriptedOverview, port: int = 0, token: str = "a+b") -> Iterator[PageServer]:
+    server = PageServer(overview, "127.0.0.1", port, token, what_if=answer)
+    server.start()
+    try:
+        yield server
+    finally:
+        server.stop()
+
+
+def visit(tab: Tab, url: str, width: int = 1200) -> None:
+    tab.open("about:blank")
+    tab.open(url, width)
+    tab.wait_for("!!document.getElementById('workloads')")
+
+
+def texts(tab: Tab, selector: str) -> list[str]:
+    return tab.evaluate(f"[...document.querySelectorAll({json.dumps(selector)})].map(e => e.textContent)")
+
+
+def until(tab: Tab, selector: str, text: str) -> None:
+    found = f"[...document.querySelectorAll({json.dumps(selector)})]"
+    tab.wait_for(f"{found}.some(e => e.textContent.replaceAll('\u00a0', ' ').includes({json.dumps(text)}))")
+
+
+def click(tab: Tab, selector: str, text: str) -> None:
+    until(tab, selector, text)
+    found = f"[...document.querySelectorAll({json.dumps(selector)})]"
+    tab.evaluate(f"{found}.find(e => e.textContent.includes({json.dumps(text)})).click()")
+
+
+def tab_to(tab: Tab, text: str) -> None:
+    for _ in range(12):
+        tab.press("Tab", 9)
+        if text in tab.evaluate(FOCUSED):
+            return
+    pytest.fail(f"the keyboard does not reach {text}")
+
+
+def test_a_fault_is_shown_and_its_remedy_is_copied_by_keyboard(tab: Tab, tmp_path: Path) -> None:
+    with Cluster(tls=False) as cluster:
+        cluster.apply(ETCD)
+        cluster.wait_for("statefulset/etcd", "rollout", within="10m")
+        with watched(cluster, tmp_path) as url:
+            visit(tab, url)
+            until(tab, "h1", "default/etcd serves")
+            icon = tab.evaluate("document.getElementById('icon').href")
+            cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137)
+            cluster.advance("4m")
+            tab.wait_for(f"/^default.etcd is down since .*out of memory/.test({VERDICT})")
+            assert tab.evaluate("document.title").startswith("✗ default/etcd is down since")
+            assert tab.evaluate("document.getElementById('icon').href") != icon
+            tab_to(tab, "set resources")
+            tab.press("Enter", 13)
+            tab.wait_for(f"{FOCUSED}.startsWith('Copied')")
+            assert "set resources statefulset/etcd -n default -c etcd --limits=memory=2Gi" in tab.evaluate(
+                "navigator.clipboard.readText()"
+            )
+            click(tab, "#timeline li:last-child button", "Show as it was")
+            until(tab, "h1", ": default/etcd serves")
+            assert tab.errors() == []
+            assert all(r.startswith((url.partition("#")[0], "data:")) for r in tab.requests())
+
+
+def test_the_token_leaves_the_address_and_links_work_without_it(tab: Tab) -> None:
+    with served(ScriptedOverview([workload("db", 1)])) as server:
+        tab.open(server.url)
+        until(tab, "h1", "this page needs its token")
+        visit(tab, f"{server.login_url}&workload=prod/db")
+        assert tab.evaluate("location.hash + document.cookie") == "#workload=prod/db"
+        visit(tab, f"{server.url}/#token=old&workload=prod%2Fdb")
+        until(tab, "dialog[open]", "too few were ready 2 times, for 10 min in all")
+        assert tab.evaluate("document.querySelectorAll('dialog canvas').length") == 2
+        tab.press("Escape", 27)
+        tab.wait_for("!location.hash")
+        assert texts(tab, "h1") == ["prod/db is down since 04:12 (4\u00a0min): A container crashes"]
+        assert tab.evaluate("document.querySelector('h1 time').title") == "2026-01-01 03:12:00 UTC"
+
+
+def test_old_data_never_looks_well_and_the_page_reconnects(tab: Tab) -> None:
+    overview = ScriptedOverview([workload("a"), workload("b")])
+
+    def assert_stale(reason: str) -> None:
+        until(tab, "h1", reason)
+        assert tab.evaluate("document.title").startswith("? No live data since") and texts(tab, ".notice.stale")
+        assert tab.evaluate("getComputedStyle(document.querySelector('.data')).filter") == "grayscale(1)"
+
+    with served(overview) as first:
+        visit(tab, first.login_url)
+        overview.change(stale_since=NOW - MINUTE)
+        assert_stale("the cluster cannot be read")
+        overview.change(stale_since=None)
+        until(tab, "h1", "All 2 workloads serve")
+        port = int(first.url.rpartition(":")[2])
+    assert_stale("quorate watch does not respond")
+    with served(ScriptedOverview([workload("b")]), port, "new") as second:
+        assert_stale("the token is refused")
+        tab.evaluate(f"document.forms[0].token.value = '{second.login_url}'; document.forms[0].requestSubmit()")
+        until(tab, "h1", "prod/b serves")
+        assert not texts(tab, ".notice")
+
+
+def test_updates_leave_focus_selection_and_details_alone(tab: Tab) -> None:
+    overview = ScriptedOverview([workload("x", 2), workload("y", 2), *(workload(f"ok{i}") for i in range(1000))])
+    with served(overview) as server:
+        visit(tab, server.login_url)
+        tab.evaluate("document.querySelector('.card').open = false")
+        tab_to(tab, "Copy: kubectl rollout undo statefulset/y")
+        tab.evaluate("getSelection().selectAllChildren(document.querySelectorAll('.card .remedy')[1])")
+        # The card in use passes the other one, and then becomes one of many with its cause.
+        overview.change(workload("y", 1))
+        until(tab, "h1", "prod/y is down")
+        assert tab.evaluate("[...document.querySelectorAll('.card')].map(card => card.open)") == [True, False]
+        overview.change(*(workload(f"ok{i}", 1) for i in range(300)), removed=["prod/x"])
+        until(tab, "h1", "prod/ok0 and 300 more are down")
+        assert texts(tab, ".card h3") == ["prod/ok0 and 300 more", "prod/y"]
+        assert "statefulset/y" in tab.evaluate(FOCUSED) and tab.evaluate("document.activeElement.tagName") == "BUTTON"
+        assert tab.evaluate("String(getSelection())") == "Go back to the last revision."
+        announced = texts(tab, "[role=status]")
+        overview.change(now=NOW + HOUR)
+        until(tab, "h1", "(1 h 4 min)")
+        assert texts(tab, "[role=status]") == announced and "are down" in announced[0]
+        tab.press("/", 191)
+        tab.call("Input.insertText", text="OK99 node-2")
+        until(tab, "#workloads", "11 of 1,001 workloads")
+        assert texts(tab, "#workloads tbody a")[:2] == ["prod/ok99", "prod/ok990"]
+        assert tab.errors() == []
+
+
+def test_the_past_is_marked_and_the_tab_keeps_the_present(tab: Tab) -> None:
+    overview = ScriptedOverview([workload("db", 1)])
+    overview.past = [workload("db")]
+    overview.entries = [Entry(NOW - (i + 1) * MINUTE, "prod/db", "member", f"entry {i}.") for i in range(30)]
+    with served(overview) as server:
+        visit(tab, server.login_url)
+        click(tab, "button", "Load older")
+        until(tab, "#timeline", "entry 29.")
+        overview.entries += [Entry(NOW - i * SECOND, "", "watch", f"new {i}.") for i in range(25)]
+        overview.change(workload("db", 0))
+        until(tab, "#timeline", "new 0.")
+        assert len(texts(tab, "#timeline li")) == 55
+        click(tab, "#timeline button", "04:06:00")
+        until(tab, "h1", "At 04:06:00: prod/db serves")
+        tab.press("Home", 36)
+        until(tab, ".notice.past", "The past: 01:16:00, 3 h ago")
+        assert "prod/db is down" in tab.evaluate("document.title") and "prod/db is down" in texts(tab, ".notice")[0]
+        tab_to(tab, "Back to live")
+        tab.press("Enter", 13)
+        until(tab, "h1", "prod/db is down")
+
+
+def test_hostile_text_stays_text_and_fits_a_phone(tab: Tab) -> None:
+    plain = workload("db", 1)
+    member = replace(plain.members[2], reason=HOSTILE, node=HOSTILE, zone=HOSTILE)
+    problem = Problem(NOW, HOSTILE, "x", HOSTILE, (HOSTILE,), HOSTILE, (HOSTILE,), HOSTILE, (HOSTILE,), HOSTILE)
+    alert = Alert(HOSTILE, "critical", NOW, HOSTILE, silenced=True)
+    hostile = replace(plain, members=(member,), problem=problem, alerts=(alert,), planned=HOSTILE, software=HOSTILE)
+    overview = ScriptedOverview([hostile, workload("w" * 63)])
+    overview.change(name=HOSTILE, warnings=(HOSTILE,), tested=HOSTILE)
+    overview.entries = [Entry(NOW, "prod/db", "down", HOSTILE)]
+    with served(overview) as server:
+        visit(tab, f"{server.login_url}&workload=prod/db", width=360)
+        until(tab, "dialog", "Ready members")
+        assert tab.evaluate("(d => d.scrollWidth - d.clientWidth)(document.querySelector('dialog'))") == 0
+        click(tab, "dialog button", "pod is deleted")
+        until(tab, ".answer", "Without prod/db-2")
+        assert tab.evaluate(FOCUSED) == "What if prod/db-2 is deleted?"
+        assert HOSTILE in texts(tab, "h1")[0] and "silenced" in texts(tab, ".card")[0] and not texts(tab, "img")
+        for width in (360, 1060):
+            tab.emulate(width)
+            assert tab.evaluate("document.documentElement.scrollWidth") == width
+        assert tab.errors() == []
+        click(tab, "#workloads a", "prod/db")
+        click(tab, "dialog button", "node dies")
+        until(tab, ".answer", "the copy is too large")
