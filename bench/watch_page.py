@@ -23,6 +23,11 @@ def seconds_until(tab: Tab, script: str, start: float) -> float:
     return time.perf_counter() - start
 
 
+def processor_time(tab: Tab) -> float:
+    """Return the seconds that the page's thread has computed. Unlike the elapsed time it hardly depends on other work."""
+    return next(m["value"] for m in tab.call("Performance.getMetrics")["metrics"] if m["name"] == "ThreadTime")
+
+
 def summary(seconds: list[float]) -> str:
     return f"{statistics.median(seconds):.2f} s (at most {max(seconds):.2f})"
 
@@ -40,11 +45,13 @@ def faults(tab: Tab, folder: Path) -> None:
                 cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137)
                 down.append(seconds_until(tab, f"{VERDICT}.includes('is down')", start))
                 remedy.append(seconds_until(tab, "!!document.querySelector('#problems .remedy')", start))
-    print(f"two of three members crash, at real speed: shown as down after {summary(down)}, with a remedy after {summary(remedy)}")
+    print(
+        f"two of three members crash, at real speed: shown as down after {summary(down)}, with a remedy after {summary(remedy)}"
+    )
 
 
 def updates(tab: Tab, overview: ScriptedOverview, number: int) -> str:
-    elapsed = []
+    elapsed, before = [], processor_time(tab)
     for _ in range(RUNS):
         for ready, word in ((1, "down"), (3, "All")):
             changed = [workload(f"db{i}", ready) for i in range(number)]
@@ -52,7 +59,7 @@ def updates(tab: Tab, overview: ScriptedOverview, number: int) -> str:
             start = time.perf_counter()
             overview.change(*changed)
             elapsed.append(seconds_until(tab, f"{VERDICT}.includes('{word}')", start))
-    return summary(elapsed)
+    return f"{summary(elapsed)}, {(processor_time(tab) - before) / len(elapsed) * 1000:.0f} ms of the page's thread"
 
 
 def many_workloads(tab: Tab) -> None:
@@ -60,10 +67,13 @@ def many_workloads(tab: Tab) -> None:
     server = PageServer(overview, "127.0.0.1", 0, "token")
     server.start()
     try:
+        tab.call("Performance.enable")
         start = time.perf_counter()
         tab.open(server.login_url)
         first = seconds_until(tab, f"{VERDICT}.startsWith('All')", start)
-        print(f"{WORKLOADS:,} workloads: first paint {first:.2f} s; one changes {updates(tab, overview, 1)}; all change {updates(tab, overview, WORKLOADS)}")
+        print(f"{WORKLOADS:,} workloads: first paint {first:.2f} s")
+        print(f"one changes {updates(tab, overview, 1)}")
+        print(f"all change {updates(tab, overview, WORKLOADS)}")
         start = time.perf_counter()
         tab.evaluate("document.querySelector('#workloads p button').click()")
         listed = seconds_until(tab, f"document.querySelectorAll('#workloads tbody tr').length == {WORKLOADS}", start)

@@ -10,6 +10,7 @@ from tests.watch.page.watched import VERDICT, watched
 from quorate.testing.cluster import Cluster
 
 ROOT = Path(__file__).parent.parent
+START = "2026-03-03T00:12:00Z"
 EXAMPLES = {"etcd": "prod", "kafka": "prod", "zookeeper": "staging", "cassandra": "staging"}
 
 
@@ -43,7 +44,7 @@ def what_if(tab: Tab) -> None:
 
 
 def main() -> None:
-    with TemporaryDirectory(ignore_cleanup_errors=True) as name, Cluster(tls=False, nodes=6, start="2026-03-03T00:12:00Z") as cluster:
+    with TemporaryDirectory(ignore_cleanup_errors=True) as name, Cluster(tls=False, nodes=6, start=START) as cluster:
         deploy(cluster)
         with watched(cluster, Path(name)) as url, browser(Path(name) / "profile") as tab:
             tab.open(url, 1100)

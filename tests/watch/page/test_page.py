@@ -36,7 +36,9 @@ def tab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tab]:
 def answer(question: Question) -> Answer:
     if question.event == "node-dies":
         raise QuestionError("the copy is too large")
-    return Answer(question, f"Without {question.target}", MINUTE, (Effect("prod/db", "down", HOSTILE, 3, 1, 0, None),), 0)
+    return Answer(
+        question, f"Without {question.target}", MINUTE, (Effect("prod/db", "down", HOSTILE, 3, 1, 0, None),), 0
+    )
 
 
 @contextmanager
@@ -166,6 +168,16 @@ def test_updates_leave_focus_selection_and_details_alone(tab: Tab) -> None:
         until(tab, "#workloads", "11 of 1,001 workloads")
         assert texts(tab, "#workloads tbody a")[:2] == ["prod/ok99", "prod/ok990"]
         assert tab.errors() == []
+
+
+def test_the_worst_card_opens_when_it_becomes_the_worst(tab: Tab) -> None:
+    overview = ScriptedOverview(workload(name, 2) for name in "abc")
+    with served(overview) as server:
+        visit(tab, server.login_url)
+        assert texts(tab, ".card[open] h3") == ["prod/a", "prod/b"]
+        overview.change(workload("c", 1))
+        until(tab, "h1", "prod/c is down")
+        assert texts(tab, ".card[open] h3") == ["prod/c", "prod/a", "prod/b"]
 
 
 def test_the_past_is_marked_and_the_tab_keeps_the_present(tab: Tab) -> None:

@@ -42,11 +42,12 @@ function memberRow(workload, member, index) {
 }
 
 function errorBudget({ slo, objective, period, outage, allowed, left, burn_1h, burn_6h }) {
+  const rate = (burn) => `${Number(burn.toFixed(burn < 100 ? 1 : 0))}×`;
   return [
     h("b", { class: left < 0 ? "down" : null }, left < 0 ? `overspent by ${exactDuration(outage - allowed)}` : `${percent(left)} left`),
     h("span", { class: "note" }, ` ${exactDuration(outage)} down of ${exactDuration(allowed)} allowed`),
     h("span", { class: "note" }, ` ${objective}\u00a0% over ${duration(period)} (${slo || "default"})`),
-    h("span", { class: "note" }, ` burn rate ${burn_1h.toFixed(1)} in 1\u00a0h, ${burn_6h.toFixed(1)} in 6\u00a0h`),
+    h("span", { class: "note" }, ` burn rate ${rate(burn_1h)} (1\u00a0h), ${rate(burn_6h)} (6\u00a0h)`),
   ];
 }
 

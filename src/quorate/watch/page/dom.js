@@ -4,7 +4,7 @@
 /**
  * Describe an element. Children may be strings, numbers, descriptions, arrays of them, or null and false for nothing.
  * Properties are attributes, except: `key` (its identity among its siblings), `on…` (a handler), `value`, and
- * `startsOpen` (for details, which only the reader opens and closes from then on).
+ * `opens` (details open when it becomes true; only the reader closes them).
  */
 export const h = (tag, properties, ...children) => ({ tag, properties: properties ?? {}, children });
 
@@ -12,7 +12,7 @@ export const h = (tag, properties, ...children) => ({ tag, properties: propertie
 export const spoken = (text) => h("span", { class: "spoken" }, text);
 
 /** Return properties that call `handler` when the reader points at an element, or reaches it with the keyboard. */
-export const whenUsed = (handler) => ({ onpointerdown: handler, onkeyup: handler });
+export const whenUsed = (handler) => ({ onpointerdown: handler, onclick: handler, onkeyup: handler });
 
 const drawn = new WeakMap(); // element -> Map(key -> {description, node})
 
@@ -40,12 +40,8 @@ function* flatten(children, path) {
   }
 }
 
-function create(description) {
-  if (typeof description === "string") return document.createTextNode("");
-  const element = document.createElement(description.tag);
-  if (description.properties.startsOpen) element.open = true;
-  return element;
-}
+const create = (description) =>
+  typeof description === "string" ? document.createTextNode("") : document.createElement(description.tag);
 
 function update(node, old, description) {
   if (typeof description === "string") {
@@ -55,8 +51,9 @@ function update(node, old, description) {
   const [before, after] = [old?.properties ?? {}, description.properties];
   for (const name of Object.keys({ ...before, ...after })) {
     const value = after[name];
-    if (value === before[name] || ["key", "value", "startsOpen"].includes(name)) continue;
-    if (name.startsWith("on")) node[name] = value;
+    if (value === before[name] || name === "key" || name === "value") continue;
+    if (name === "opens") node.open ||= value;
+    else if (name.startsWith("on")) node[name] = value;
     else if (value == null || value === false) node.removeAttribute(name);
     else node.setAttribute(name, value === true ? "" : value);
   }

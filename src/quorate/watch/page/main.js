@@ -12,7 +12,7 @@ import { announcer, showInTab, verdictView } from "./verdict.js";
 import { whatIfView } from "./what-if.js";
 import { workloadsView } from "./workloads.js";
 
-const SECTIONS = { workloads: "Workloads", timeline: "Timeline", "what-if": "What if" };
+const SECTIONS = { workloads: "Workloads", "what-if": "What if", timeline: "Timeline" };
 
 function header({ name, namespace, now, tested }) {
   return [
@@ -37,7 +37,8 @@ function draw() {
       announcer(),
       cluster && [
         h("div", { class: "data" }, problemsView(), workloadsView()),
-        h("div", { class: "columns" }, timelineView(), whatIfView()),
+        whatIfView(),
+        timelineView(),
       ]),
   ]);
   drawDetails();

@@ -91,7 +91,8 @@ function limited(workloads, line) {
 function card([workload, ...others], index) {
   const alike = workload.problem?.cause ? "the same kind of cause" : "no known cause either";
   const used = whenUsed(() => void inUse.add(workload.id));
-  return h("details", { key: workload.id, class: `card ${workload.state}`, startsOpen: index < OPEN_CARDS, ...used },
+  const opens = index < OPEN_CARDS && !inUse.has(workload.id);
+  return h("details", { key: workload.id, class: `card ${workload.state}`, opens, ...used },
     h("summary", null,
       h("h3", null, workload.id, others.length > 0 && ` and ${others.length} more`), " ", badge(workload.state), " ",
       h("span", { class: "soft" }, since(troubledSince(workload), shownTime())), " ",

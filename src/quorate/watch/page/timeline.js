@@ -4,13 +4,14 @@ import { get, reasonOf } from "./connection.js";
 import { h, spoken, whenUsed } from "./dom.js";
 import { history } from "./history.js";
 import { showPast } from "./past.js";
-import { badge, choice, field, linkTo, section } from "./signs.js";
+import { badge, field, linkTo, section } from "./signs.js";
 import { change, sortedNames, state } from "./state.js";
 import { clock } from "./time.js";
 
 const [PAGE, MAX_ENTRIES] = [20, 2000];
 const LOOKS = { down: "down", problem: "problem", member: "degraded", alert: "problem", planned: "changing", recovered: "healthy", watch: "stopped" };
 let chosen = "";
+let options = [];
 let older = { entries: [], complete: false }; // what the reader has asked for or touched; it does not slide away
 
 const newest = history(async (workload) => {
@@ -60,17 +61,22 @@ function line(entry) {
     h("span", null, entry.workload && [linkTo(entry.workload), " "], entry.text));
 }
 
-let names = { of: null, sorted: [] };
+/** The options are made again only when a workload comes or goes: there may be a thousand. */
+function workloadChoice() {
+  const ids = new Set([chosen, ...state.workloads.map((workload) => workload.id), ""]);
+  if (options.length !== ids.size || options.some((option) => !ids.has(option.properties.value))) {
+    options = ["", ...sortedNames(ids)].map((id) => h("option", { key: id, value: id }, id || "All"));
+  }
+  return h("select", { value: chosen, onchange: (event) => filterTimeline(event.target.value) }, options);
+}
 
 export function timelineView() {
   newest.refresh(chosen, state.workloads);
-  if (names.of !== state.workloads) names = { of: state.workloads, sorted: sortedNames(state.workloads.map((w) => w.id)) };
-  const ids = chosen && !names.sorted.includes(chosen) ? [chosen, ...names.sorted] : names.sorted;
   const shown = entries();
   const keep = () => void (older.entries = shown);
   return section("timeline", "Timeline",
     h("div", { class: "controls" },
-      field("Workload", choice(chosen, (event) => filterTimeline(event.target.value), [["", "All"], ...ids.map((id) => [id, id])])),
+      field("Workload", workloadChoice()),
       h("button", { type: "button", onclick: () => showPast(state.past?.at ?? state.cluster.now) }, "Go back in time")),
     h("p", { class: "soft" }, "Kept since ", clock(state.cluster.kept_since), ". Choose a time to see the page as it was then."),
     newest.failure && h("p", { class: "risk" }, newest.failure),

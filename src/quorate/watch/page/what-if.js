@@ -42,7 +42,7 @@ function targetControl(kind) {
   const remarks = new Map(state.nodes.map((node) => [node.name, !node.ready ? " (not ready)" : node.cordoned ? " (cordoned)" : ""]));
   const names = sortedNames(state.nodes.map((node) => (kind === "Node" ? node.name : node.zone)));
   if (!names.length) return h("input", { value: form[kind], oninput: keepIn(form, kind), required: true });
-  if (!names.includes(form[kind])) form[kind] = names[0];
+  if (!names.includes(form[kind])) form[kind] = names.find((name) => !remarks.get(name)) ?? names[0];
   return choice(form[kind], keepIn(form, kind), names.map((name) => [name, name + ((kind === "Node" && remarks.get(name)) || "")]));
 }
 
