@@ -18,6 +18,7 @@ from quorate.kernel.clock import SECOND
 from quorate.observe.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml
 from quorate.observe.joined import JOINED
 from quorate.observe.metrics import all_metrics, render
+from quorate.observe.slo.alerts import ALERTS
 
 from .rule_cases import CASES, JOB, Case
 
@@ -177,7 +178,7 @@ def test_an_alert_of_the_control_plane_is_about_no_object() -> None:
 
 
 def test_no_page_is_left_over() -> None:
-    assert {page.stem for page in PAGES.glob("*.md")} == {rule.alert for rule in rules()}
+    assert {page.stem for page in PAGES.glob("*.md")} == {rule.alert for rule in rules()} | set(ALERTS)
 
 
 # -- the command

@@ -1,14 +1,17 @@
-"""Read files of service level objectives."""
+"""Read files of service level objectives, and let Prometheus' own parser check their queries."""
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.edge.text_files import TextFileError, read_texts
 from quorate.kernel.clock import Duration
 from quorate.observe.slo.files import objectives_in
 from quorate.observe.slo.objective import Objective, ObjectiveError
+from quorate.observe.slo.rules import slo_groups
 
-__all__ = ["ObjectiveError", "read_objectives"]
+__all__ = ["ObjectiveError", "check_queries", "read_objectives"]
 
 
 def read_objectives(paths: Iterable[Path | str], period: Duration | None = None) -> tuple[Objective, ...]:
@@ -21,3 +24,23 @@ def read_objectives(paths: Iterable[Path | str], period: Duration | None = None)
     except TextFileError as error:
         raise ObjectiveError(str(error)) from None
     return objectives_in(texts.values(), period)
+
+
+def check_queries(objectives: Sequence[Objective]) -> list[str]:
+    """Raise ObjectiveError if promtool refuses the queries or templates that a file has brought. Return warnings."""
+    own = [o for o in objectives if o.indicator or o.page.annotations or o.ticket.annotations]
+    if not own:
+        return []
+    try:
+        promtool = Promtool()
+    except PromtoolError:
+        return [
+            "there is no promtool here to check your queries: run `promtool check rules` before Prometheus loads them"
+        ]
+    try:
+        promtool.check([(f"objective {o.name}", slo_groups([o], default=None)) for o in own])
+    except PromtoolError as error:
+        # A query is part of a dozen rules, and promtool reports each.
+        first = re.split(r" (?=objective \S+:)", str(error))[0]
+        raise ObjectiveError(re.sub(r' group ".*?", rule \d+, ".*?":', "", first)) from None
+    return []

@@ -13,6 +13,7 @@ from quorate.cli.help import Command, Group
 
 SUBCOMMANDS: tuple[str, ...] = (
     # objectives
+    "init",
     "rules",
 
     # indicators

@@ -33,6 +33,9 @@ Interval = Annotated[
 ]
 ObjectivesOnly = Annotated[bool, typer.Option("--objectives-only", help="Omit the alerts of `quorate rules`.")]
 NoDefault = Annotated[bool, typer.Option("--no-default", help="Give no objective to StatefulSets that no file names.")]
+NoCheck = Annotated[
+    bool, typer.Option("--no-check", help="Do not let promtool check your queries, e.g. for MetricsQL.")
+]
 
 
 def rules(
@@ -50,8 +53,10 @@ def rules(
     name: options.Name = "quorate",
     namespace: options.Namespace = "",
     label: options.Labels = None,
+    no_check: NoCheck = False,
 ) -> None:
     """Print the rules for Prometheus: recordings, error budgets, burn-rate alerts, and the alerts of `quorate rules`."""
+    from quorate.assemble.objectives import ObjectiveError, check_queries
     from quorate.observe.slo.limits import warnings_about
     from quorate.observe.slo.objective import DEFAULT
     from quorate.observe.slo.rules import all_groups
@@ -67,6 +72,10 @@ def rules(
     default = None if no_default else replace(DEFAULT, period=slo_options.period_of(period))
     text = file.text(all_groups(objectives, job, interval=every, runbooks=runbooks, alerts=alerts, default=default))
     warnings = warnings_about((*objectives, *([default] if default else [])), every)
+    try:
+        warnings += [] if no_check else check_queries(objectives)
+    except ObjectiveError as error:
+        raise UsageError(f"{error} (says promtool; --no-check leaves it out)") from None
     if objectives_only and any(o.availability and o.availability.needs == "one" for o in objectives):
         warnings.append(
             "QuorateQuorumLost of `quorate rules` pages sets that need only one member: replace those rules with these, "

@@ -56,7 +56,7 @@ def burn_alerts(objective: Objective, runbooks: str) -> list[Obj]:
 
 def absence_alerts(objective: Objective, measure: ByTime | ByQuery, runbooks: str) -> list[Obj]:
     """Return the ticket for an objective of a file whose indicator has no series."""
-    if not objective.name or not (objective.pages or objective.tickets):
+    if not (objective.availability or objective.indicator) or not (objective.pages or objective.tickets):
         return []
     if isinstance(measure, ByQuery):
         expr, why = f"absent{measure.source()}", "Its query returns nothing"

@@ -71,7 +71,7 @@ class Field:
         return self.text()
 
     def number(self) -> float:
-        if isinstance(self.value, bool) or not isinstance(self.value, int | float):
+        if isinstance(self.value, bool) or not isinstance(self.value, int | float) or not abs(self.value) < 1e100:
             raise self._expected("a number")
         return float(self.value)
 
@@ -99,7 +99,7 @@ class Field:
     def _expected(self, what: str) -> ObjectiveError:
         if not self.is_set:
             return self.error(f"is missing: write {what}")
-        found = {dict: "a map", list: "a list" if self.value else "an empty one"}.get(type(self.value))
+        found = {"dict": "a map", "list": "a list" if self.value else "an empty list"}.get(type(self.value).__name__)
         return self.error(f"write {what}, not {found or repr(self.value)[:60]}")
 
 

@@ -8,6 +8,7 @@ from quorate.objects.yaml_documents import documents
 from quorate.observe.slo.fields import Field
 from quorate.observe.slo.limits import period_problem
 from quorate.observe.slo.objective import DEFAULT_PERIOD, Objective, ObjectiveError
+from quorate.observe.slo.openslo import read_openslo
 from quorate.observe.slo.sloth import read_sloth
 
 
@@ -26,6 +27,8 @@ def objectives_in(files: Iterable[tuple[str, str]], period: Duration | None = No
             _check_labels(place, objective)
             places[objective.name] = place
             out.append(objective)
+    if every and not out:
+        raise ObjectiveError(f"{every[0].file}: there is no document of kind SLO: also give the file that has it")
     return tuple(out)
 
 
@@ -51,6 +54,8 @@ def _read(document: Field, every: list[Field], period: Duration) -> Iterator[tup
     api_version = str(keys.get("apiVersion", ""))
     if api_version.startswith("sloth.") or (not api_version and ("slos" in keys or "service" in keys)):
         return read_sloth(document, period)
+    if api_version.startswith("openslo"):
+        return read_openslo(document, every, period)
     raise document.error("is neither Sloth's prometheus/v1 nor OpenSLO; `quorate watch init` writes such a file")
 
 

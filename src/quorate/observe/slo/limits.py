@@ -24,6 +24,8 @@ def target_problem(objective: Objective, no_page: str, no_ticket: str) -> str:
     target = objective.target
     if not 0 < target < 100 or objective.budget <= 0:
         return f"{target:g} % leaves no budget to spend: write more than 0 and less than 100 %, such as 99.9 %"
+    if target < 1:
+        return f"{target:g} % is hardly meant: this is in percent, so write {target * 100:g}"
     for severity, is_on, kind, how in (
         ("critical", objective.pages, "page", no_page), ("warning", objective.tickets, "ticket", no_ticket),
     ):  # fmt: skip

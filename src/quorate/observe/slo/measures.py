@@ -6,18 +6,18 @@ spent         the errors as a share of the whole window. Time before a series be
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import assert_never
 
-from quorate.kernel.clock import SECOND, Duration
+from quorate.kernel.clock import MINUTE, SECOND, Duration
 from quorate.kernel.dataclass import dataclass
 from quorate.observe.promql import duration_text, selectors
 from quorate.observe.recording import WITHOUT_QUORUM, quoted
-from quorate.observe.slo.objective import Events, Needs, Objective, Ratio
-from quorate.observe.slo.queries import METRIC_OF, enclosed, over, selector_of
+from quorate.observe.slo.objective import Events, Indicator, Needs, Objective, Ratio, Sampled
+from quorate.observe.slo.queries import METRIC_OF, WINDOW, enclosed, over, selector_of
 
-AGE_STEPS = 60
-"""At so many points of a window a query is tried, to learn when its series began."""
+MAX_STEPS = 1440
+"""Of the subquery that finds the beginning of a series. The tests of promtool allow a query only 10,000 samples."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +44,10 @@ class ByTime:
 
 @dataclass(frozen=True, slots=True)
 class ByQuery:
+    """Measures the queries of a file. What is spent is the error ratio times the observed share of the window."""
+
     indicator: Events | Ratio
+    sampled_from: str = ""
 
     def error_ratio(self, window: Duration) -> str:
         """An idle window has no value rather than NaN, and one without a series of errors has 0."""
@@ -58,14 +61,17 @@ class ByQuery:
                 assert_never(self.indicator)
         return over(f"clamp({ratio}, 0, 1) >= 0", duration_text(window))
 
-    def spent(self, window: Duration) -> str:
-        # The age is that of the source, which may be older than these rules.
-        step = window // AGE_STEPS // SECOND * SECOND
-        first = f"min_over_time(timestamp(0 * {self.source()})[{duration_text(window)}:{duration_text(step)}])"
-        return f"({self.error_ratio(window)})\n* clamp_max((time() - {first}) / {(window - step) // SECOND}, 1)"
+    def observed(self, window: Duration) -> str:
+        """Return the share of the window since the source began, which may be long before these rules."""
+        step = max(min(window // 60, 10 * MINUTE), window // MAX_STEPS // SECOND * SECOND)
+        first = f"min_over_time(timestamp{self._present()}[{duration_text(window)}:{duration_text(step)}])"
+        return f"clamp_max((time() - {first}) / {(window - step) // SECOND}, 1)"
 
     def source(self) -> str:
         """Return an expression that has a value while the metrics exist, also without traffic."""
+        return enclosed(self.sampled_from) if self.sampled_from else self._present()
+
+    def _present(self) -> str:
         query = self.indicator.query if isinstance(self.indicator, Ratio) else self.indicator.total
         return enclosed(over(query, "5m"))
 
@@ -73,10 +79,31 @@ class ByQuery:
 def measure_of(objective: Objective, every: Sequence[Objective], interval: Duration) -> ByTime | ByQuery:
     if objective.availability:
         return ByTime(selector_of(objective.availability), interval)
-    if objective.indicator:
+    if isinstance(sampled := objective.indicator, Sampled):
+        own = f"{{slo={quoted(objective.name)}}}[{WINDOW}]"
+        return ByQuery(summed(sampled.sample, lambda name, _: f"quorate:slo_sample:{name}{own}"), sampled.source)
+    if isinstance(objective.indicator, Events | Ratio):
         return ByQuery(objective.indicator)
     covered = (f"{metric}{sets}" for needs, metric in METRIC_OF.items() for sets in sets_of(every, needs))
     return ByTime(WITHOUT_QUORUM, interval, tuple(covered))
+
+
+def samples_of(indicator: Indicator | None) -> dict[str, str]:
+    """Return the queries that are recorded as quorate:slo_sample:NAME, by their names."""
+    match indicator:
+        case Sampled(Events(counted, total)):
+            return {"counted": counted, "total": total}
+        case Sampled(Ratio(query)):
+            return {"ratio": query}
+    return {}
+
+
+def summed(sample: Events | Ratio, samples_in_window: Callable[[str, str], str]) -> Events | Ratio:
+    """Return the queries over a window. `samples_in_window` gives a range vector for a name and query of `samples_of`."""
+    if isinstance(sample, Ratio):
+        return Ratio(f"avg_over_time({samples_in_window('ratio', sample.query)})")
+    counted, total = samples_in_window("counted", sample.counted), samples_in_window("total", sample.total)
+    return Events(f"sum_over_time({counted})", f"sum_over_time({total})", sample.counts_good)
 
 
 def sets_of(objectives: Sequence[Objective], needs: Needs) -> list[str]:
@@ -89,7 +116,8 @@ def sets_of(objectives: Sequence[Objective], needs: Needs) -> list[str]:
     for objective in objectives:
         if (availability := objective.availability) and availability.needs == needs:
             names.setdefault(availability.namespace, {})[re.escape(availability.statefulset).replace("\\-", "-")] = None
-        elif indicator := objective.indicator:
+        elif objective.indicator:
+            indicator = objective.indicator.sample if isinstance(objective.indicator, Sampled) else objective.indicator
             query = indicator.query if isinstance(indicator, Ratio) else indicator.counted
             own += [s.matchers for s in selectors(over(query, "5m")) if s.metric == METRIC_OF[needs]]
     named = [

@@ -45,6 +45,20 @@ class Ratio:
 
 
 @dataclass(frozen=True, slots=True)
+class Sampled:
+    """An indicator whose queries have no window. They are recorded at each evaluation, and the windows read those series.
+
+    source   a query that has a value while the metrics exist, also without traffic
+    """
+
+    sample: Events | Ratio
+    source: str
+
+
+Indicator = Events | Ratio | Sampled
+
+
+@dataclass(frozen=True, slots=True)
 class AlertText:
     """What a file adds to an alert. It takes precedence over Quorate's labels and annotations."""
 
@@ -69,7 +83,7 @@ class Objective:
     availability: Availability | None = None
     pages: bool = True
     tickets: bool = True
-    indicator: Events | Ratio | None = None
+    indicator: Indicator | None = None
     labels: Pairs = ()
     alert: str = BURN_ALERT
     page: AlertText = AlertText()

@@ -10,7 +10,7 @@ from quorate.observe.alerting import JOB, Rule
 from quorate.observe.promql import duration_text
 from quorate.observe.recording import INTERVAL, WITHOUT_MEMBER, WITHOUT_QUORUM, group, recording_groups
 from quorate.observe.slo.alerts import absence_alerts, burn_alerts, exporter_alerts, recorded, rule_labels
-from quorate.observe.slo.measures import ByQuery, ByTime, measure_of, sets_of
+from quorate.observe.slo.measures import ByQuery, ByTime, measure_of, samples_of, sets_of
 from quorate.observe.slo.objective import DEFAULT, Objective
 from quorate.observe.slo.windows import windows
 
@@ -52,7 +52,8 @@ def slo_groups(
 ) -> list[Obj]:
     """Return two groups for each objective: its windows and alerts, and its period. They need `recording_groups`."""
     out = []
-    for objective in (*objectives, *([default] if default and all(o.name for o in objectives) else [])):
+    needs_default = all(objective.availability or objective.indicator for objective in objectives)
+    for objective in (*objectives, *([default] if default and needs_default else [])):
         measure = measure_of(objective, objectives, interval)
         name = f"quorate-slo:{objective.name}" if objective.name else "quorate-slo"
         alerts = [*burn_alerts(objective, runbooks), *absence_alerts(objective, measure, runbooks)]
@@ -82,6 +83,7 @@ def _window_rules(objective: Objective, measure: ByTime | ByQuery) -> list[Obj]:
     longs = [window.long for window in windows(objective.period)]
     lengths = sorted({*longs, *(window.short for window in windows(objective.period))})
     return [
+        *(_record(objective, f"sample:{name}", query) for name, query in samples_of(objective.indicator).items()),
         *(_record(objective, f"error:ratio_{duration_text(w)}", measure.error_ratio(w)) for w in lengths),
         *(_record(objective, f"burn:rate_{duration_text(w)}", _in_budgets(objective, measure, w)) for w in longs),
     ]
@@ -97,7 +99,12 @@ def _period_rules(objective: Objective, measure: ByTime | ByQuery) -> list[Obj]:
 
 
 def _in_budgets(objective: Objective, measure: ByTime | ByQuery, window: Duration) -> str:
-    return f"({measure.spent(window)}) / {objective.budget!r}"
+    if isinstance(measure, ByTime):
+        return f"({measure.spent(window)}) / {objective.budget!r}"
+    ratio = recorded(f"error:ratio_{'period' if window == objective.period else duration_text(window)}", objective)
+    return (
+        f"{ratio} / {objective.budget!r}\n* ignoring ({', '.join(rule_labels(objective))}) {measure.observed(window)}"
+    )
 
 
 def _record(objective: Objective, name: str, expr: str) -> Obj:

@@ -41,18 +41,16 @@ def _refuse_plugins(plugins: Field) -> None:
 def _objective(spec: Field, slo: Field, period: Duration, spelled: Spelling) -> Objective:
     slo.only("name", "description", "objective", "plugins", "labels", "sli", "alerting")
     _refuse_plugins(slo["plugins"])
+    indicator = _indicator(slo["sli"], spelled)
     page_key, ticket_key = spelled("page_alert"), spelled("ticket_alert")
     alerting = slo["alerting"].only("name", "labels", "annotations", page_key, ticket_key)
     page, ticket = (alerting[key].only("disable", "labels", "annotations") for key in (page_key, ticket_key))
-    indicator = _indicator(slo["sli"], spelled)
     objective = Objective(
         f"{spec['service'].name()}-{slo['name'].name()}", slo["objective"].number(), period,
         pages=not page["disable"].flag(), tickets=not ticket["disable"].flag(), indicator=indicator,
         labels=tuple((spec["labels"].pairs() | slo["labels"].pairs()).items()), alert=alerting["name"].text(BURN_ALERT),
         page=_alert_text(alerting, page), ticket=_alert_text(alerting, ticket),
     )  # fmt: skip
-    if 0 < objective.target < 1:
-        raise slo["objective"].error(f"is in percent: write {objective.target * 100:g}, not {objective.target:g}")
     if problem := target_problem(objective, *(f"set alerting.{key}.disable: true" for key in (page_key, ticket_key))):
         raise slo["objective"].error(problem)
     if isinstance(indicator, Ratio) and (availability := availability_of(indicator.query)):

@@ -1,0 +1,28 @@
+# Objectives in Sloth's format: quorate watch rules --slo examples/slos/sloth.yaml
+version: prometheus/v1
+service: default
+labels: {team: storage}
+slos:
+  # A majority of the members is ready. `quorate watch` evaluates this one without Prometheus, too.
+  - name: etcd-availability
+    objective: 99.9
+    sli:
+      raw:
+        error_ratio_query: avg_over_time(quorate:without_quorum:bool{namespace="default", statefulset="etcd"}[{{.window}}])
+    alerting:
+      name: QuorateErrorBudgetBurn
+      page_alert: {labels: {severity: critical}}
+      ticket_alert: {labels: {severity: warning}}
+  # Ready is not serving: this one counts what the clients get, from etcd's own metrics.
+  - name: etcd-requests
+    objective: 99.5
+    sli:
+      events:
+        error_query: sum(rate(grpc_server_handled_total{job="etcd", grpc_code=~"Unavailable|Internal|DataLoss"}[{{.window}}]))
+        total_query: sum(rate(grpc_server_handled_total{job="etcd"}[{{.window}}]))
+    alerting:
+      name: QuorateErrorBudgetBurn
+      # With these labels it is grouped with the other alerts of the set, and `quorate diagnose --alert` finds the set.
+      labels: {namespace: default, statefulset: etcd}
+      page_alert: {labels: {severity: critical}}
+      ticket_alert: {labels: {severity: warning}}

@@ -1,0 +1,163 @@
+"""quorate watch init and quorate watch rules, up to a real Prometheus that loads what they write."""
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from tests.e2e.prometheus import PROMETHEUS, prometheus, until
+from tests.programs import program
+
+from quorate.assemble.objectives import read_objectives
+from quorate.cli.main import main
+from quorate.diagnosis.alerts import Alert, targets_of_alerts
+from quorate.diagnosis.target import Target
+from quorate.edge.promtool import Promtool
+from quorate.observe.alerting import rules
+from quorate.observe.slo.alerts import ALERTS
+from quorate.observe.slo.objective import BURN_ALERT, DAY
+
+ROOT = Path(__file__).parents[2]
+EXAMPLES = str(ROOT / "examples" / "slos")
+Run = Callable[..., tuple[int, str, str]]
+needs_promtool = pytest.mark.skipif(program("promtool") is None, reason="no promtool here")
+SETS = [  # namespace, name, image, replicas; what it needs, its target
+    ("a", "b-c", "etcd:3", 3, "majority", 99.9), ("a-b", "c", "app:1", 2, "majority", 99.5),
+    ("no", "pg", "postgres:16", 2, "one", 99.9), ("no", "x" * 52, "postgres:16", 1, "one", 99.5),
+    ("no", "z", "app:1", 0, "majority", 99.9),
+]  # fmt: skip
+
+
+@pytest.fixture
+def run(capsys: pytest.CaptureFixture[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
+    """Run `quorate watch` in a folder that has sets.json and service.yaml."""
+    monkeypatch.chdir(tmp_path)
+    Path("sets.json").write_text("\n".join(json.dumps(stateful_set(*row[:4])) for row in reversed(SETS)))
+    Path("service.yaml").write_text("{apiVersion: v1, kind: Service, metadata: {name: a}}\n")
+
+    def run(*words: str) -> tuple[int, str, str]:
+        with pytest.raises(SystemExit) as ended:
+            main(["watch", *words])
+        out, err = capsys.readouterr()
+        return int(ended.value.code or 0), out, err
+
+    return run
+
+
+def stateful_set(namespace: str, name: str, image: str, replicas: int) -> dict[str, Any]:
+    template = {"spec": {"containers": [{"name": "main", "image": image}]}}
+    return {
+        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": namespace},
+        "spec": {"replicas": replicas, "template": template},
+    }  # fmt: skip
+
+
+@pytest.mark.parametrize("form", ["sloth", "openslo"])
+def test_what_init_writes_is_read_back(run: Run, form: str) -> None:
+    code, text, _ = run("init", "sets.json", "--format", form, "--period", "14d")
+    assert code == 0 and text.count("# Each restart is an outage.") == 2
+    Path("slos.yaml").write_text(text)
+    Path("rewritten.json").write_text(json.dumps(list(yaml.safe_load_all(text))))
+    objectives = read_objectives(["slos.yaml"], 14 * DAY if form == "sloth" else None)
+    found = [(a.namespace, a.statefulset, a.needs, o.target) for o in objectives if (a := o.availability)]
+    assert found == [(*row[:2], *row[4:]) for row in SETS]
+    assert {(o.period, o.warnings) for o in objectives} == {(14 * DAY, ())}
+    assert read_objectives(["rewritten.json"], 14 * DAY) == objectives
+    assert form == "sloth" or max(len(o.name) for o in objectives) <= 63
+
+
+def test_init_overwrites_only_if_asked(run: Run) -> None:
+    assert run("init", "sets.json", "--output-file", "slos.yaml") == (0, "", "Wrote 5 objectives to slos.yaml.\n")
+    again = ("init", "sets.json", "--output-file", "slos.yaml", "--objective", "99.99")
+    assert run(*again)[::2] == (2, "quorate: slos.yaml exists: name another file, or add --overwrite\n")
+    assert run("init", "service.yaml", "--output-file", "slos.yaml", "--overwrite")[0] == 2
+    assert {o.target for o in read_objectives(["slos.yaml"])} == {99.5, 99.9}
+    assert "a single sample" in run(*again, "--overwrite")[2]
+    assert {o.target for o in read_objectives(["slos.yaml"])} == {99.99}
+
+
+def test_init_says_when_it_guesses_the_namespace(run: Run) -> None:
+    etcd = str(ROOT / "examples" / "etcd.yaml")
+    assert "default is assumed: give the real one with -n" in run("init", etcd)[2]
+    _, text, warnings = run("init", etcd, "-n", "prod")
+    assert 'namespace="prod"' in text and not warnings
+
+
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [
+        ("init service.yaml", "there is no StatefulSet in service.yaml"),
+        ("init sets.json --objective 90", "can never fire: write 93.1 % or more"),
+        ("init sets.json --format nobl9", "no such format"),
+        ("rules --slo none.yaml", "none.yaml: no such file"),
+        ("rules --slo sets.json", "is neither Sloth's"),
+        ("rules --period 30", "write days or weeks"),
+        ("rules --period 6d", "write 7d to 90d"),
+        ("rules --interval 5m", "write 5s to 2m"),
+        ("rules --interval 30", "write 5s to 2m"),
+        ("rules --no-default", "leaves no objective"),
+        ("rules --objectives-only --plain", "that --objectives-only omits"),
+        ("rules -n monitoring", "are for -o operator"),
+    ],
+)
+def test_unusable_input(run: Run, words: str, message: str) -> None:
+    code, out, err = run(*words.split())
+    assert (code, out, err.count("\n")) == (2, "", 1) and message in err
+
+
+@needs_promtool
+def test_promtool_checks_the_queries_of_a_file(run: Run) -> None:
+    Path("slos.yaml").write_text(Path(EXAMPLES, "sloth.yaml").read_text().replace("sum(rate(", "sum(rat("))
+    code, out, err = run("rules", "--slo", "slos.yaml")
+    assert (code, out) == (2, "") and err.startswith("quorate: objective default-etcd-requests: could not parse")
+    assert err.count('unknown function with name "rat"') == 1
+    assert run("rules", "--slo", "slos.yaml", "--no-check")[0] == 0
+
+
+@needs_promtool
+def test_the_options_reach_every_rule(run: Run) -> None:
+    run("init", "sets.json", "--output-file", "slos.yaml")
+    options = "--period 7d --interval 1m --runbooks https://wiki -o operator -n monitoring --objectives-only"
+    code, text, warnings = run("rules", "--slo", "slos.yaml", "--job", 'odd"one', *options.split())
+    groups = yaml.safe_load(text)["spec"]["groups"]
+    Promtool().check([("rules", groups)])
+    alerts = [rule for group in groups for rule in group["rules"] if "alert" in rule]
+    assert code == 0 and {rule["alert"] for rule in alerts} == set(ALERTS)
+    assert all(rule["annotations"]["runbook_url"] == f"https://wiki/{rule['alert']}.md" for rule in alerts)
+    assert {group["interval"] for group in groups} == {"1m", "2m"}
+    assert "* 60 / 3600" in text and "30d" not in text and 'job="kube-state-metrics"' not in text
+    assert "a single sample" in warnings and "pages sets that need only one member" in warnings
+
+
+@pytest.mark.skipif(PROMETHEUS is None, reason="no Prometheus here")
+def test_prometheus_loads_and_evaluates_the_rules(run: Run, tmp_path: Path) -> None:
+    run("init", "sets.json", "--output-file", "slos.yaml")
+    code, text, _ = run("rules", "--slo", "slos.yaml", "--slo", EXAMPLES)
+    groups = yaml.safe_load(text)["groups"]
+    assert code == 0 and {r.alert for r in rules()} < {r.get("alert") for group in groups for r in group["rules"]}
+    with prometheus(
+        tmp_path, [], text.replace("interval: 30s", "interval: 1s").replace("interval: 2m", "interval: 1s")
+    ) as server:
+
+        def evaluated() -> list[dict[str, Any]]:
+            loaded = [rule for group in server.get("rules")["groups"] for rule in group["rules"]]
+            return [] if any(rule["health"] == "unknown" for rule in loaded) else loaded
+
+        loaded = until(evaluated, "each rule is evaluated")
+    assert len(loaded) == sum(len(group["rules"]) for group in groups)
+    assert not [(rule["name"], rule["lastError"]) for rule in loaded if rule["health"] != "ok"]
+
+
+@pytest.mark.parametrize("alert", ALERTS)
+def test_each_alert_has_a_page_and_is_diagnosed(alert: str) -> None:
+    page = (ROOT / "docs" / "alerts" / f"{alert}.md").read_text()
+    assert page.startswith(f"# {alert}\n") and "quorate diagnose" in page and len(page.splitlines()) <= 60
+    assert targets_of_alerts([Alert(alert, {}, None)]).everywhere
+
+
+def test_a_burning_budget_leads_to_its_set() -> None:
+    alert = Alert(BURN_ALERT, {"namespace": "prod", "statefulset": "db", "slo": "prod-db"}, None)
+    ((target, playbook),) = targets_of_alerts([alert]).targets
+    assert target == Target("StatefulSet", "db", "prod") and playbook is not None
