@@ -14,7 +14,8 @@ from quorate.kernel.clock import HOUR, MINUTE, SECOND
 from quorate.observe.alerting import rules
 from quorate.observe.promql import duration
 from quorate.observe.slo.objective import DAY, Availability, Objective
-from quorate.watch.own_alerts import BURN, RULES, reason_to_silence
+from quorate.watch.own_alerts import BURN, RULES
+from quorate.watch.planned_silences import AFTERWARDS, PlannedSilences
 
 SETS, DB = "statefulsets.apps", f"{NAMESPACE}/db"
 READY = "sim.quorate.dev/ready"
@@ -45,6 +46,10 @@ def cordon(m: Monitored, pod: str) -> str:
 def cordon_all(m: Monitored) -> None:
     for number in range(3):
         m.cluster.client.patch("nodes", "", f"node-{number}", {"spec": {"unschedulable": True}})
+
+
+def silenced(m: Monitored, silences: PlannedSilences) -> str:
+    return silences.wanted(m.workloads.values(), m.cluster.world.now).get((NAMESPACE, "db"), "")
 
 
 def diagnose(m: Monitored) -> None:
@@ -159,15 +164,15 @@ def test_a_second_run_goes_on_with_the_budget_and_counts_nothing_twice() -> None
 def test_a_drain_notifies_nobody_but_spends_the_budget(replicas: int) -> None:
     m = watched(replicas=replicas, annotations={"ready_after": "4m"})
     m.run(MINUTE)
-    node = cordon(m, "db-0")
+    node, silences = cordon(m, "db-0"), PlannedSilences()
     m.cluster.client.evict(NAMESPACE, "db-0")
     m.run(3 * MINUTE)
-    assert m["db"].planned == reason_to_silence(m["db"]) == f"{node} is drained"
+    assert m["db"].planned == silenced(m, silences) == f"{node} is drained"
     m.cluster.client.patch("nodes", "", node, {"spec": {"unschedulable": False}})
     m.run(4 * MINUTE)
-    assert bool(reason_to_silence(m["db"])) == (replicas == 1)
+    assert silenced(m, silences) == (AFTERWARDS if replicas == 1 else "")
     m.run(8 * HOUR, 10 * MINUTE)
-    assert m.fired == [] and m["db"].state == "healthy" and not reason_to_silence(m["db"])
+    assert m.fired == [] and m["db"].state == "healthy" and not silenced(m, silences)
     assert (m["db"].error_budget.outage > 3 * MINUTE) == (replicas == 1)
 
 
@@ -187,7 +192,7 @@ def test_a_lost_quorum_is_never_planned() -> None:
     for pod in ("db-0", "db-1"):
         m.cluster.client.evict(NAMESPACE, pod)
     m.run(4 * MINUTE)
-    assert m["db"].planned and not reason_to_silence(m["db"]) and m.pages() == [BURN, "QuorateQuorumLost"]
+    assert m["db"].planned and not silenced(m, PlannedSilences()) and m.pages() == [BURN, "QuorateQuorumLost"]
 
 
 def test_a_set_stays_while_a_resize_replaces_it() -> None:
@@ -265,4 +270,4 @@ def test_deployments_with_claims_and_pods_of_operators_are_workloads() -> None:
 
 def test_own_alerts_are_those_of_the_rules() -> None:
     written = {rule.alert: (rule.severity, duration(rule.for_)) for rule in rules()}
-    assert {name: written.get(name, RULES[name]) for name in RULES} == RULES
+    assert {name: written[name] for name in RULES} == RULES

@@ -95,6 +95,21 @@ def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
     assert problems["app"].cause == problems["etcd"].cause == "crash-out-of-memory"
 
 
+def test_the_example_deploys_and_its_role_suffices(tmp_path: Path) -> None:
+    with Cluster(authorization="rbac") as cluster:
+        cluster.apply(ETCD)
+        cluster.apply(ETCD.parent / "watch" / "in-cluster.yaml")
+        cluster.wait_for("statefulset/etcd", "rollout", within="10m")
+        cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
+        cluster.advance("3m")
+        account = connect(cluster.kubeconfig_of("quorate-watch", "quorate"))
+        with closing(Watcher(account, WatchOptions(data_dir=tmp_path), pytest.fail)) as found:
+            problems = {workload.name: workload.problem.cause for workload in found.first_step(300).changed}
+            assert found.overview.update(0, 0).cluster.warnings == ()
+    # Its own pod waits for the Secret that the user makes.
+    assert problems["etcd"] == "crash-out-of-memory" and set(problems) == {"etcd", "quorate-watch"}
+
+
 def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
     def once(*words: str) -> tuple[Any, str]:
         with pytest.raises(SystemExit) as ended:

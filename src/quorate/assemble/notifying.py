@@ -25,6 +25,7 @@ from quorate.watch.notify.incident import load_incident
 from quorate.watch.notify.received import parse_webhook
 from quorate.watch.notify.subjects import Inquiry, finding_of, request_of
 from quorate.watch.notify.tracker import Outcome, Tracker
+from quorate.watch.problem import in_context
 from quorate.watch.workload import Alert, Problem, Workload
 
 TICK, EXPIRY_INTERVAL, FIRST_UPDATE_WAIT, CLOSE_WAIT = 1.0, 60.0, 15.0, 2.0
@@ -39,10 +40,10 @@ class Notifier:
 
     def __init__(
         self, destinations: Sequence[Destination], diagnose: Callable[[DiagnosisRequest], DiagnosisResult],
-        database: Path, cluster: str, page_url: str, log: Callable[[str], None], cluster_label: str = "",
+        database: Path, cluster: str, page_url: str, log: Callable[[str], None], cluster_label: str = "", context: str = "",
     ) -> None:  # fmt: skip
         """Raises OSError if the database cannot be used."""
-        self._diagnose, self._log = diagnose, log
+        self._diagnose, self._log, self._context = diagnose, log, context
         self._outbox = Outbox(database)
         self._inbox = Inbox(self._outbox, cluster_label or cluster)
         unique = {destination.key: destination for destination in destinations}
@@ -181,6 +182,7 @@ class Notifier:
         try:
             if (request := request_of(inquiry)) is not None:
                 finding = finding_of(self._diagnose(request), inquiry)
+                finding = finding and in_context(finding, self._context)
         except Exception as error:
             kind = "" if isinstance(error, ClusterError | TargetError) else f"{type(error).__name__}: "
             if not self._closing.is_set():

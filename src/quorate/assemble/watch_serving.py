@@ -15,7 +15,8 @@ from quorate.edge.watch_history import HistoryError
 from quorate.kernel.dataclass import dataclass
 from quorate.watch.monitor import Step
 from quorate.watch.overview import Entry
-from quorate.watch.own_alerts import BLIND_AFTER, blind_cluster, reason_to_silence
+from quorate.watch.own_alerts import BLIND_AFTER, blind_cluster
+from quorate.watch.planned_silences import PlannedSilences
 
 FIRST_DIAGNOSES = 10.0
 """Seconds for which the first notifications wait: members that stand by look like missing ones until they are diagnosed."""
@@ -53,7 +54,7 @@ class WatchService:
                 try:
                     self._notifier = Notifier(
                         options.destinations, watcher.diagnoser.diagnose, watcher.data_dir / "notifications.db", watcher.name,
-                        options.page_url or self.page.url, log, options.cluster_label,
+                        options.page_url or self.page.url, log, options.cluster_label, watcher.context,
                     )  # fmt: skip
                 except OSError as error:
                     raise HistoryError(f"{error}; move the file away, or give another --data-dir") from None
@@ -64,7 +65,9 @@ class WatchService:
             self.page.start()
             if options.alertmanager is not None:
                 silencing = threading.Thread(
-                    target=self._silence, args=(Silencer(options.alertmanager, log),), daemon=True
+                    target=self._silence,
+                    args=(Silencer(options.alertmanager, log, options.cluster_label or None),),
+                    daemon=True,
                 )
                 silencing.start()
                 stack.callback(silencing.join, 5)
@@ -107,11 +110,9 @@ class WatchService:
     def _silence(self, silencer: Silencer) -> None:
         """In a thread of its own, as a slow Alertmanager must not hold up the page."""
         self._watcher.more_warnings.append(lambda: [silencer.failure])
+        silences = PlannedSilences()
         with closing(silencer):
             while not self._stop.wait(INTERVAL * 5):
-                sets = (w for w in self._watcher.overview.workloads() if w.kind == "StatefulSet")
-                silencer.keep(
-                    {}
-                    if self._watcher.problem()
-                    else {(w.namespace, w.name): why for w in sets if (why := reason_to_silence(w))}
-                )
+                # What was planned when the cluster last responded may have gone wrong since.
+                workloads = [] if self._watcher.problem() else self._watcher.overview.workloads()
+                silencer.keep(silences.wanted(workloads, self._watcher.now))

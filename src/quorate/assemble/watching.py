@@ -54,7 +54,7 @@ class Watcher:
     """Reads the cluster on construction; then call `step` every INTERVAL, and `close`. Raises ClusterError, HistoryError."""
 
     def __init__(self, cluster: ClusterClient, options: WatchOptions, log: Callable[[str], None]) -> None:
-        self.name, self._context, self._options = cluster.context or cluster.source, cluster.context, options
+        self.name, self.context, self._options = cluster.context or cluster.source, cluster.context, options
         self.namespace = options.namespace
         self.more_warnings: list[Callable[[], Sequence[str]]] = []
         self._changes: deque[Change] = deque()
@@ -117,7 +117,7 @@ class Watcher:
             step = Step()
         else:
             while self._results:
-                self.monitor.take_diagnosis(*self._results.popleft(), self._context)
+                self.monitor.take_diagnosis(*self._results.popleft(), self.context)
             step = self.monitor.step(changes, self._times[0][1], now)
             self._times.append((time.monotonic(), now))
             while self._times[0][0] < self._times[-1][0] - PATIENCE and len(self._times) > 2:

@@ -82,7 +82,7 @@ def watch(
     cluster_label: Annotated[
         str,
         typer.Option(
-            help="The label cluster of this cluster in Alertmanager's alerts; by default the context's name.",
+            help="The label cluster of this cluster in Alertmanager's alerts, if several clusters share it.",
             metavar="NAME",
         ),
     ] = "",
@@ -131,8 +131,8 @@ def watch(
         raise UsageError(f"-o takes {', '.join(FORMATS)}, and is for --once")
     if once and (notify or alertmanager):
         raise UsageError("--once only prints: leave out --notify and --alertmanager")
-    if cluster_label and not notify:
-        raise UsageError("--cluster-label is for the alerts that --notify receives: give a destination, too")
+    if cluster_label and not (notify or alertmanager):
+        raise UsageError("--cluster-label is for --notify and --alertmanager: give one of them, too")
     if namespace and all_namespaces:
         raise UsageError("give either -n or -A")
     if page_url and not page_url.startswith(("http://", "https://")):

@@ -31,7 +31,7 @@ def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterat
     for alert in new.alerts:
         if (alert.name, alert.severity, alert.silenced) not in before:
             route = "silenced" if alert.silenced else "page" if alert.severity == "critical" else "ticket"
-            yield entry("alert", f"{alert.name} fires ({route}): {alert.summary}")
+            yield entry("alert", f"{alert.name} fires ({route}): {alert.summary}".removesuffix(": "))
     for name in sorted({name for name, _, _ in before} - {alert.name for alert in new.alerts}):
         yield entry("recovered", f"{name} no longer fires")
 

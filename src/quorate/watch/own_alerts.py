@@ -8,6 +8,7 @@ from quorate.kernel.clock import MINUTE, Duration, Instant
 from quorate.objects.ages import human_duration
 from quorate.objects.indexer import Indexer
 from quorate.objects.pod import is_ready
+from quorate.observe.routing.routes import NEVER_SILENCED
 from quorate.observe.slo.objective import Objective
 from quorate.observe.slo.windows import windows
 from quorate.watch.groups import CLAIMS, Group
@@ -24,7 +25,6 @@ RULES: dict[str, tuple[AlertSeverity, Duration]] = {
     "QuorateMemberMissing": ("warning", 20 * MINUTE),
 }
 """Name -> (severity, for how long its condition must hold)."""
-SILENCED_IF_PLANNED = frozenset({"QuorateVolumeNotAttached", "QuorateMemberMissing"})
 
 BLIND_AFTER = 180.0
 """Real seconds for which the cluster may not respond before that pages."""
@@ -80,7 +80,7 @@ def firing(found: Iterable[Condition], pending: dict[str, Instant], is_planned: 
         severity, wait = RULES[name]
         if now >= pending[name] + wait:
             yield Alert(
-                name, severity, pending[name] + wait, summary, silenced=is_planned and name in SILENCED_IF_PLANNED
+                name, severity, pending[name] + wait, summary, silenced=is_planned and name not in NEVER_SILENCED
             )
 
 
@@ -101,21 +101,6 @@ def burn_alerts(service: Service, objective: Objective, before: Iterable[Alert],
                     BURN, window.severity, began.get(window.severity, now), summary, silenced=planned
                 )
     yield from found.values()
-
-
-def reason_to_silence(workload: Workload) -> str:
-    """Return why Alertmanager should hold back the alerts of a workload; "" if it should not.
-
-    The burn alerts of a planned outage outlast the change, so the silence does, too: until something else goes wrong.
-    """
-    if workload.state == "down" and workload.wanted >= 3:
-        return ""
-    is_burning = any(
-        alert.name == BURN and alert.silenced and alert.severity == "critical" for alert in workload.alerts
-    )
-    return workload.planned or (
-        "a planned restart has spent error budget" if is_burning and workload.state == "healthy" else ""
-    )
 
 
 def blind_cluster(name: str, problem: str, now: Instant) -> Workload:

@@ -1,15 +1,13 @@
 """A diagnosis, shortened to what the page and a notification show."""
 
-import re
-import shlex
 from dataclasses import replace
 
+from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.kernel.clock import Instant
 from quorate.watch.workload import Problem
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3
-_PROGRAM = re.compile(r"(?:^|[|;&(]|\b(?:do|then|xargs))\s*(kubectl|helm) ", re.M)
 
 
 def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | None:
@@ -32,15 +30,6 @@ def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | 
 
 def in_context(problem: Problem, context: str) -> Problem:
     """Let its commands name the context: whoever copies them may have another cluster as the current one."""
-    if not context:
-        return problem
-    name = shlex.quote(context)
-
-    def named(command: str) -> str:
-        if command.startswith("quorate ") and not re.search(r"[|;&>\n]", command.partition(" #")[0]):
-            words, space, comment = re.split(r"(\s+(?=#)|$)", command, maxsplit=1)
-            return f"{words} --context {name}{space}{comment}"
-        options = {"kubectl": "--context", "helm": "--kube-context"}
-        return _PROGRAM.sub(lambda found: f"{found[0]}{options[found[1]]} {name} ", command)
-
-    return replace(problem, commands=tuple(map(named, problem.commands)), diagnose=named(problem.diagnose))
+    options = KubeconfigOptions(context)
+    commands = tuple(for_cluster(command, options) for command in problem.commands)
+    return replace(problem, commands=commands, diagnose=for_cluster(problem.diagnose, options))

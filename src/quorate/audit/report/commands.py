@@ -16,7 +16,8 @@ CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "
 QUOTED = r"'[^']*'"
 PROGRAM = re.compile(rf"{QUOTED}|(?<![\w/.=-])({'|'.join(CONTEXT_OPTIONS)})(?= [a-z-])")
 OWN_COMMAND = re.compile(
-    rf"{QUOTED}|\b(quorate) (?:audit|checklist|claims|diagnose|drill|metrics|rehearse --from-cluster|resize|rollout)\b"
+    rf"{QUOTED}|\b(quorate) (?:audit|checklist|claims|diagnose|drill|metrics|rehearse --from-cluster|resize|rollout|"
+    r"watch(?! dashboards| routes| rules))\b"
     rf"(?:{QUOTED}|[^'|;&#>\n])*?(?= *(?:[|;&#>]|$))"
 )
 """Commands of quorate that read a cluster."""
