@@ -227,6 +227,20 @@ def test_only_the_lost_nodes_kubelet_is_unreachable(watched: MonitoredCluster) -
     until(lambda: up() == {f"node-{i}": "0" if f"node-{i}" == LOST else "1" for i in range(6)}, "all kubelets")
 
 
+def test_indicators_are_measured_or_missing(watched: MonitoredCluster) -> None:
+    words = ["watch", "indicators", "--prometheus", watched.prometheus.url, "-n", "no-room", "-o", "json"]
+    done = CliRunner().invoke(app, [*words, "--query", "M3=max by (namespace) (kube_statefulset_replicas) / 100"])
+    found = {row["id"]: row for row in json.loads(done.stdout)["indicators"]}
+    assert done.exit_code == 1
+    assert found["M3"]["values"] == [{"subject": "no-room", "value": 0.03, "met": True}]
+    (waiting,) = found["M11"]["values"]
+    assert waiting["subject"] == "no-room/db (db-0)" and waiting["value"] >= LASTS.total_seconds()
+    assert (found["M6"]["result"], found["M12"]["result"]) == ("nothing-to-measure", "not-measurable")
+    assert all(gap.startswith("missing: ") for row in found.values() for gap in row["gaps"])
+    for query, message in (("M3=rate(", "--query M3: "), ("M3=1", "not a number for each series")):
+        assert message in str(CliRunner().invoke(app, [*words, "--query", query]).exception)
+
+
 def test_it_scrapes_what_it_found(watched: MonitoredCluster) -> None:
     up = 'up{job="kube-state-metrics"} == 1'
     until(lambda: watched.prometheus.query(up), up)

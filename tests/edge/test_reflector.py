@@ -15,6 +15,7 @@ from quorate.assemble.exporting import ClusterMetrics, ExportOptions
 from quorate.cli.main import app
 from quorate.edge import reflector
 from quorate.edge.cluster_client import ClusterError
+from quorate.edge.connect import connect
 from quorate.edge.exporter import Exporter
 from quorate.edge.listwatch import ListWatch, StatusError
 from quorate.edge.serve import ListenError
@@ -73,6 +74,29 @@ def test_metrics_follow_the_cluster(cluster: Cluster, metrics: ClusterMetrics, m
     until(lambda: value(metrics, "kube_configmap_info", configmap="one") is None)
     assert not messages
     assert value(metrics, "kube_state_metrics_list_total", resource="*v1.Pod", result="success") == 1
+
+
+def test_changes_are_counted_and_volume_snapshots_are_read(cluster: Cluster, metrics: ClusterMetrics) -> None:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    cluster.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "c"}, "spec": spec})
+    until(lambda: value(metrics, "quorate_claims_deleted_total", namespace="default") == 0)
+    cluster.world.client().delete("persistentvolumeclaims", "default", "c")
+    until(lambda: value(metrics, "quorate_claims_deleted_total", namespace="default") == 1)
+    snapshot = {"metadata": {"name": "s"}, "spec": {"source": {"persistentVolumeClaimName": "c"}}}
+    cluster.apply({"apiVersion": "snapshot.storage.k8s.io/v1", "kind": "VolumeSnapshot", **snapshot})
+    until(lambda: value(metrics, "quorate_volumesnapshot_ready", persistentvolumeclaim="c") == 0)
+
+
+def test_a_cluster_without_volume_snapshots_is_complete(messages: Lines) -> None:
+    with Cluster(nodes=1) as bare:
+        (resource,) = reflector.ADD_ONS
+        bare.world.client().delete("customresourcedefinitions.apiextensions.k8s.io", "", resource)
+        bare.advance("5s")
+        made = reflector.Reflector(connect(bare.kubeconfig, None), [resource], messages.append)
+        made.start()
+        assert made.wait_for_sync(300)
+        made.stop()
+    assert (made.attempts.lists[resource, "error"], made.unread, messages) == (1, {}, [])
 
 
 def test_time_is_the_clusters(cluster: Cluster, metrics: ClusterMetrics) -> None:

@@ -17,6 +17,7 @@ SUBCOMMANDS: tuple[str, ...] = (
     "rules",
 
     # indicators
+    "indicators",
 
     # tests
 

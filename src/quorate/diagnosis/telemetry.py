@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 Points = Sequence[tuple[Instant, float]]
 """The values of a metric, oldest first."""
+ALERT_ONLY = {"QuorateLeaderChurn": "leader-churn", "QuorateBackupOld": "backup-old"}
+"""Kinds of signs without a query, by their alert. They say nothing about slow answers or limits."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +74,7 @@ def kind_of(alert: str) -> str:
 
 def signs_of_alerts(alerts: Iterable["Alert"]) -> Iterator[Sign]:
     for alert in alerts:
-        if kind := kind_of(alert.name):
+        if kind := ALERT_ONLY.get(alert.name) or kind_of(alert.name):
             yield Sign(kind, f"the alert {alert.name} fires", alert.labels, alert.started_at)
 
 

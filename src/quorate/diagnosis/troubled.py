@@ -9,7 +9,7 @@ from quorate.diagnosis.connections.listening import servers_of
 from quorate.diagnosis.finding import Subject
 from quorate.diagnosis.log_messages import log_of
 from quorate.diagnosis.target import workloads
-from quorate.diagnosis.telemetry import Sign
+from quorate.diagnosis.telemetry import ALERT_ONLY, Sign
 from quorate.kernel.clock import MINUTE
 
 DEGRADED = ("latency", "errors", "loss")
@@ -27,8 +27,13 @@ SLACK = 10 * MINUTE
 
 def signs_about(case: Case) -> list[Sign]:
     """Return what alerts and metrics say about a workload, oldest first."""
-    found = [s for s in case.evidence.signs if _concerns(case, s.labels)]
+    found = [s for s in case.evidence.signs if s.kind not in ALERT_ONLY.values() and _concerns(case, s.labels)]
     return sorted(found, key=lambda s: s.since or 0)
+
+
+def alert_about(case: Case, kind: str) -> Sign | None:
+    """Return a sign of one of the kinds that only alerts give."""
+    return next((s for s in case.evidence.signs if s.kind == kind and _concerns(case, s.labels)), None)
 
 
 def _concerns(case: Case, labels: Mapping[str, str]) -> bool:

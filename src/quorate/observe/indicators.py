@@ -50,7 +50,7 @@ INDICATORS = (
         "99.95%", "share of the last day's attempts to attach that succeeded", "ratio", (">=", 0.9995),
     ),
     Indicator(
-        "M3", "Replication lag", "", (), "the application's exporter, with `--query M3=EXPR` in seconds",
+        "M3", "Replication lag", "", (), "the application's exporter, and `--query M3=EXPR` in seconds",
         "< 200ms", "time by which a replica is behind its leader", "seconds", ("<", 0.2),
     ),
     Indicator(
@@ -62,7 +62,7 @@ INDICATORS = (
         "M5", "Backup success", queries.BACKUP_AGE,
         ("velero_backup_last_successful_timestamp", "quorate_claim_last_volumesnapshot_time_seconds"),
         f"Velero, or {QUORATE} for VolumeSnapshots",
-        "99.9%; here: younger than 26h", "age of the newest successful backup", "seconds", ("<=", 26 * 3600),
+        "99.9%; here < 26h old", "age of the newest successful backup", "seconds", ("<=", 26 * 3600),
     ),
     Indicator(
         "M6", "Rollout success", queries.ROLLOUT_SUCCESS, ("quorate_rollout_total",), QUORATE,
@@ -75,7 +75,7 @@ INDICATORS = (
     Indicator(
         "M8", "Storage IOPS", queries.IOPS, ("node_disk_reads_completed_total", "node_disk_writes_completed_total"),
         "node-exporter; for a volume, its driver's or cloud's metric with `--query M8=EXPR`",
-        "baseline + 50% headroom", "reads and writes of a device; Kubernetes does not know its limit", "per-second", None,
+        "baseline + 50%", "reads and writes of a device; Kubernetes does not know its limit", "per-second", None,
     ),
     Indicator(
         "M9", "Attach latency", queries.ATTACH_LATENCY,
@@ -108,6 +108,6 @@ INDICATORS = (
     ),
     Indicator(
         "M15", "Error budget burn", queries.BURN, ("quorate:slo_burn:rate_1h",), RULES,
-        "by policy; here: at most 3x", "burn rate of the last hour; at 1x the budget lasts exactly its period", "factor", ("<=", 3),
+        "by policy; here <= 3x", "burn rate of the last hour; at 1x the budget lasts exactly its period", "factor", ("<=", 3),
     ),
 )  # fmt: skip

@@ -1,0 +1,107 @@
+"""quorate watch indicators: the indicators M1 to M15 against their targets."""
+
+import re
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorate.cli import diagnose_complete
+from quorate.cli.complete import one_of
+from quorate.cli.errors import UsageError
+
+EPILOG = """\
+Examples:
+  quorate watch indicators                                     what the Kubernetes API tells now
+  quorate watch indicators -n prod -o json                     one namespace, with all values
+  quorate watch indicators --prometheus http://localhost:9090  with their history
+  quorate watch indicators --prometheus http://localhost:9090 --query M3=pg_replication_lag_seconds
+
+It only reads. Exit code: 0 no target is missed, 1 one is, 2 nothing could be read. docs/indicators.md has more.
+"""
+FORMATS = ("table", "json", "yaml")
+
+
+def indicators(
+    namespace: Annotated[
+        str,
+        typer.Option(
+            "--namespace", "-n", help="Only this namespace; by default all.", autocompletion=diagnose_complete.namespace
+        ),
+    ] = "",
+    prometheus: Annotated[
+        str | None,
+        typer.Option(
+            help="Ask this Prometheus instead of the cluster. For a login set PROMETHEUS_TOKEN, or PROMETHEUS_USER and "
+            "PROMETHEUS_PASSWORD.",
+            metavar="URL",
+        ),
+    ] = None,
+    query: Annotated[
+        list[str] | None,
+        typer.Option(help="Your own PromQL for an indicator; times in seconds. Repeatable.", metavar="ID=EXPR"),
+    ] = None,
+    kubeconfig: Annotated[
+        Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
+    ] = None,
+    context: Annotated[
+        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
+    ] = None,
+    output: Annotated[
+        str,
+        typer.Option("--output", "-o", help="table, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
+    ] = "table",
+) -> None:
+    """Measure the indicators M1 to M15 against their targets."""
+    from quorate.assemble.measuring import measure_cluster, measure_prometheus
+    from quorate.cli.audit_output import check_format, terminal_width
+    from quorate.cli.rehearse_output import print_data
+    from quorate.edge.alerts import InputError
+    from quorate.edge.cluster_client import ClusterError
+    from quorate.edge.connect import connect
+    from quorate.objects.names import dns1123_label_errors
+    from quorate.watch.indicators.report import measurements_data, measurements_text
+
+    check_format(output, FORMATS)
+    own = _own_queries(query or ())
+    if namespace and dns1123_label_errors(namespace):
+        raise UsageError(f"-n {namespace}: that is no name of a namespace")
+    if own and prometheus is None:
+        raise UsageError("--query is PromQL: say where to run it, with --prometheus URL")
+    if prometheus is not None and (kubeconfig or context):
+        raise UsageError("--context and --kubeconfig are for a cluster; with --prometheus only Prometheus is asked")
+    if prometheus is not None and re.match(r"[^/]*(//)?[^/]*@", prometheus):
+        raise UsageError("--prometheus: give the login in PROMETHEUS_USER and PROMETHEUS_PASSWORD, not in the address")
+    try:
+        if prometheus is not None:
+            source, found = prometheus, measure_prometheus(prometheus, namespace, own)
+        else:
+            cluster = connect(kubeconfig, context)
+            source, found = cluster.source, measure_cluster(cluster, namespace)
+    except (ClusterError, InputError) as error:
+        raise UsageError(str(error)) from None
+    source += f", namespace {namespace}" if namespace else ""
+    if output == "table":
+        print(measurements_text(found, source, terminal_width()), end="")
+    else:
+        print_data(measurements_data(found, source), output)
+    sys.exit(1 if any(measurement.missed for measurement in found) else 0)
+
+
+def _own_queries(words: Sequence[str]) -> dict[str, str]:
+    """Raises UsageError."""
+    from quorate.observe.indicators import INDICATORS
+
+    own = {}
+    for word in words:
+        id, _, expr = word.partition("=")
+        if id.upper() not in {indicator.id for indicator in INDICATORS} or not expr.strip():
+            raise UsageError(
+                f"--query {word}: write one of M1 to M15 and its PromQL, e.g. M3=pg_replication_lag_seconds"
+            )
+        if id.upper() in own:
+            raise UsageError(f"--query {id.upper()} is given twice: join the expressions with `or`")
+        own[id.upper()] = expr
+    return own

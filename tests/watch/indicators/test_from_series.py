@@ -1,0 +1,243 @@
+"""Prometheus' engine evaluates each expression on series with a trap, and an absent metric never becomes a number."""
+
+import json
+import math
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import pytest
+from tests.programs import program
+
+from quorate.edge.promtool import Promtool
+from quorate.observe.indicators import INDICATORS
+from quorate.observe.promql import selectors
+from quorate.observe.rule_engine import EngineResult, EngineTask
+from quorate.observe.slo.rules import all_groups
+from quorate.watch.indicators.from_series import QueryError, Series, measure_series
+from quorate.watch.indicators.report import measurements_data, number_text
+
+BY_ID = {indicator.id: indicator for indicator in INDICATORS}
+MINUTE, HOUR, DAY = 60, 3600, 86400
+DB, CLAIM = {"namespace": "ns", "statefulset": "db"}, {"namespace": "ns", "persistentvolumeclaim": "data-db-0"}
+POD = {"namespace": "ns", "pod": "db-0"}
+MANAGER = {"job": "kube-controller-manager", "instance": "m"}
+ATTACH = {**MANAGER, "operation_name": "volume_attach", "volume_plugin": "csi"}
+InputSeries = dict[str, Any]
+"""A series -> its values in promtool's notation, or a number for a constant."""
+
+
+def series(metric: str, values: Any, *labels: dict[str, str], **more: str) -> InputSeries:
+    inside = ",".join(f'{name}="{value}"' for some in (*labels, more) for name, value in some.items())
+    return {f"{metric}{{{inside}}}": values}
+
+
+def twice(metric: str, values: Any, *labels: dict[str, str], **more: str) -> InputSeries:
+    """As two kube-state-metrics export it."""
+    return series(metric, values, *labels, **more, instance="a") | series(metric, values, *labels, **more, instance="b")
+
+
+def owned(ordinal: int = 0, uid: str = "1", values: Any = 1) -> InputSeries:
+    return twice(
+        "kube_pod_owner",
+        values,
+        namespace="ns",
+        pod=f"db-{ordinal}",
+        uid=uid,
+        owner_kind="StatefulSet",
+        owner_name="db",
+    )
+
+
+def members(wanted: str, ready: str) -> InputSeries:
+    job = "kube-state-metrics"
+    return twice("kube_statefulset_replicas", wanted, DB, job=job) | twice(
+        "kube_statefulset_status_replicas_ready", ready, DB, job=job
+    )
+
+
+def buckets(metric: str, counts: dict[str, int], *labels: dict[str, str]) -> InputSeries:
+    return {
+        k: v for le, n in counts.items() for k, v in series(f"{metric}_bucket", f"0+{n}x99", *labels, le=le).items()
+    }
+
+
+def elections(values: str) -> InputSeries:
+    counted = (series("etcd_server_leader_changes_seen_total", values, namespace="ns", pod=f"db-{i}") for i in range(3))
+    return {k: v for one in counted for k, v in one.items()} | owned(1) | owned(2)
+
+
+def attempts(status: str, values: str) -> InputSeries:
+    return series("storage_operation_duration_seconds_count", values, ATTACH, status=status) | series("up", 1, MANAGER)
+
+
+def requests(code: str, values: str) -> InputSeries:
+    return series("rest_client_requests_total", values, MANAGER, code=code) | series("up", 1, MANAGER)
+
+
+def rollouts(**results: str) -> InputSeries:
+    return {
+        k: v for result, n in results.items() for k, v in series("quorate_rollout_total", n, DB, result=result).items()
+    }
+
+
+def disk(**values: int) -> InputSeries:
+    return {k: v for name, n in values.items() for k, v in series(f"kubelet_volume_stats_{name}", n, CLAIM).items()}
+
+
+MOUNTED = owned() | twice(
+    "kube_pod_spec_volumes_persistentvolumeclaims_info", 1, POD, persistentvolumeclaim="data-db-0"
+)
+SNAPSHOTTED = (
+    MOUNTED | twice("kube_persistentvolumeclaim_info", 1, CLAIM) | twice("quorate_world_time_seconds", 9 * DAY)
+)
+OF_CLAIM, OF_POD = "ns/db (data-db-0)", "ns/db (db-0)"
+
+# (indicator, trap, seconds between two scrapes, scrapes, series, subject -> value)
+CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
+    ("M1", "a slow first start is no outage; 3 of 30 minutes later are", MINUTE, 45,
+     members("3+0x44", "0+0x9 3+0x19 1+0x2 3+0x11"), {"ns/db": 0.9}),
+    ("M1", "a set that wants no members is not down", MINUTE, 20, members("0+0x19", "0+0x19"), {}),
+    ("M2", "a status that is born with its only failure", HOUR, 31,
+     attempts("success", "0+0x20 9+0x9") | attempts("fail-unknown", "_x25 1+0x5"), {"volume_plugin=csi": 0.9}),
+    ("M2", "no failure ever, so no series of them", HOUR, 31, attempts("success", "0+1x30"), {"volume_plugin=csi": 1}),
+    ("M2", "no attempt is not 0 %", HOUR, 31, attempts("success", "5+0x30"), {}),
+    ("M4", "one slow member among fast ones, and an idle one", MINUTE, 10,
+     owned() | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.1": 0, "0.2": 100, "+Inf": 100}, POD)
+     | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 9000, "+Inf": 9000}, {**POD, "pod": "x"})
+     | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 0, "+Inf": 0}, {**POD, "pod": "idle"}),
+     {OF_POD: 0.199, "ns/x": 0.0099}),
+    ("M5", "a schedule that never succeeded has no time", HOUR, 3,
+     series("velero_backup_last_successful_timestamp", HOUR, schedule="good")
+     | series("velero_backup_failure_total", 1, schedule="good")
+     | series("velero_backup_failure_total", 2, schedule="bad"), {"schedule=bad": math.inf, "schedule=good": HOUR}),
+    ("M5", "a failed VolumeSnapshot does not make the backup younger", HOUR, 1,
+     SNAPSHOTTED | twice("quorate_volumesnapshot_ready", 0, CLAIM)
+     | twice("quorate_claim_last_volumesnapshot_time_seconds", 7 * DAY, CLAIM), {OF_CLAIM: 2 * DAY}),
+    ("M5", "only failed ones", HOUR, 1, SNAPSHOTTED | twice("quorate_volumesnapshot_ready", 0, CLAIM), {OF_CLAIM: math.inf}),
+    ("M6", "the first revert counts, across a restart of the exporter", DAY, 6,
+     rollouts(completed="0 1 2 0 1 1", reverted="0 0 1 0 0 0", superseded="0 5 5 0 0 0"), {"ns/db": 0.75}),
+    ("M6", "no rollout is not 0 %", DAY, 6, rollouts(completed="0+0x5", reverted="0+0x5"), {}),
+    ("M7", "two exporters see one deletion; series that vanish are none, nor are the claims of drills", DAY, 31,
+     twice("quorate_claims_deleted_total", "0+0x9 _x3 0 1+0x16", namespace="ns")
+     | series("quorate_claims_deleted_total", "0+1x30", namespace="restore-drill-db-1"), {"ns": 1}),
+    ("M8", "reads and writes", MINUTE, 10,
+     series("node_disk_reads_completed_total", "0+60x9", instance="n", device="sda")
+     | series("node_disk_writes_completed_total", "0+120x9", instance="n", device="sda"), {"device=sda, instance=n": 3}),
+    ("M9", "failed attempts end quickly, and must not improve it", MINUTE, 10,
+     buckets("storage_operation_duration_seconds", {"25": 0, "45": 1, "+Inf": 1}, ATTACH, {"status": "success"})
+     | buckets("storage_operation_duration_seconds", {"25": 99, "45": 99, "+Inf": 99}, ATTACH, {"status": "fail-unknown"})
+     | MOUNTED | twice("quorate_volume_attach_seconds", 7, CLAIM), {"volume_plugin=csi": 44, OF_CLAIM: 7}),
+    ("M10", "three members count the same two elections", DAY, 8, elections("1 1 2 2 3 3 3 3") | owned(), {"ns/db": 2}),
+    ("M10", "the first leader after a restart is no election", DAY, 8, elections("4 4 4 1 1 1 1 1") | owned(), {"ns/db": 0}),
+    ("M10", "nor is that of a replaced pod", DAY, 8,
+     elections("1 1 1 2 2 2 2 2") | owned(0, "old", "1 1 1 stale") | owned(0, "new", "_x3 1+0x4"), {"ns/db": 0}),
+    ("M10", "sets without etcd have no value", DAY, 8, owned(), {}),
+    ("M11", "a pod that still waits", MINUTE, 11,
+     owned() | twice("kube_pod_created", 60, POD, uid="1") | twice("kube_pod_status_scheduled", 1, POD, uid="1", condition="false")
+     | owned(1) | twice("kube_pod_created", 60, {**POD, "pod": "db-1"}, uid="1")
+     | twice("kube_pod_status_scheduled_time", 65, {**POD, "pod": "db-1"}, uid="1"), {OF_POD: 540, "ns/db (db-1)": 5}),
+    ("M12", "no response counts, also the first time; a conflict does not", DAY, 10,
+     requests("200", "0+99x9") | requests("409", "0+9x9") | requests("<error>", "_x6 1+0x3"), {"the cluster": 1}),
+    ("M12", "requests, and no error", DAY, 10, requests("200", "0+99x9"), {"the cluster": 0}),
+    ("M13", "few bytes, many inodes", MINUTE, 1,
+     MOUNTED | disk(available_bytes=90, capacity_bytes=100, inodes_used=85, inodes=100), {OF_CLAIM: 0.85}),
+    ("M13", "no limit of inodes, and no set", MINUTE, 1,
+     disk(available_bytes=25, capacity_bytes=100, inodes_used=9, inodes=0), {"ns/data-db-0": 0.75}),
+    ("M14", "verified counts, not ready", MINUTE, 1,
+     twice("quorate_restore_drill_seconds", 60, DB, until="ready")
+     | twice("quorate_restore_drill_seconds", 90, DB, until="verified")
+     | twice("quorate_restore_drill_verdict", 0, DB, verdict="failed"), {"ns/db": 90}),
+    ("M14", "a member that was ready quickly, with wrong data", MINUTE, 1,
+     twice("quorate_restore_drill_seconds", 60, DB, until="ready")
+     | twice("quorate_restore_drill_verdict", 1, DB, verdict="failed"), {"ns/db": math.inf}),
+    ("M15", "three minutes of an hour without a majority", MINUTE, 80, members("3+0x79", "3+0x59 1+0x2 3+0x16"), {"ns/db": 50}),
+]  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def results() -> list[EngineResult]:
+    """One for each case, and a last one of all expressions without any series."""
+    if program("promtool") is None:
+        pytest.skip("no promtool here")
+    recorded = {"quorate:members_wanted:min15m", "quorate:without_quorum:bool", "quorate:slo_burn:rate_1h"}
+    recorded |= {"quorate:slo_error:ratio_1h"}
+    rules = [
+        rule
+        for group in all_groups((), interval=MINUTE * 10**6)
+        for rule in group["rules"]
+        if rule.get("record") in recorded
+    ]
+    tasks = [
+        EngineTask(
+            ({"name": "g", "rules": rules},) if id in ("M1", "M15") else (),
+            {name: values if isinstance(values, str) else f"{values}+0x{scrapes}" for name, values in given.items()},
+            scrapes, interval, (BY_ID[id].expr,),
+        )
+        for id, _, interval, scrapes, given, _ in CASES
+    ]  # fmt: skip
+    return Promtool()([*tasks, EngineTask((), {}, 1, MINUTE, tuple(i.expr for i in INDICATORS if i.expr))])
+
+
+@pytest.mark.parametrize("number", range(len(CASES)), ids=[f"{case[0]}: {case[1]}" for case in CASES])
+def test_an_expression_avoids_its_trap(results: list[EngineResult], number: int) -> None:
+    id, *_, expected = CASES[number]
+    (answer,) = results[number].answers
+    assert not isinstance(answer, str), answer
+    found = measure_series(lambda expr: answer if expr == BY_ID[id].expr else [], "", {})
+    (values,) = [measurement.values for measurement in found if measurement.indicator.id == id]
+    assert {value.subject: value.number for value in values} == pytest.approx(expected, rel=0.02)
+    assert [value.subject for value in values] == list(expected), "the worst first"
+
+
+def test_all_fifteen_are_there_and_each_expression_has_a_case() -> None:
+    assert list(BY_ID) == [f"M{n}" for n in range(1, 16)]
+    assert {case[0] for case in CASES if case[-1]} == {i.id for i in INDICATORS if i.expr}
+    for indicator in INDICATORS:
+        assert {selectors(need)[0].metric for need in indicator.needs} <= {s.metric for s in selectors(indicator.expr)}
+
+
+def test_an_absent_metric_is_missing_and_never_0(results: list[EngineResult]) -> None:
+    assert not any(results[-1].answers)
+    for measurement in measure_series(lambda _: [], "", {"M3": "max(pg_lag)"}):
+        needs = ", ".join(measurement.indicator.needs) or "pg_lag"
+        assert (measurement.result, measurement.gaps) == ("not-measurable", (f"missing: {needs}",))
+
+
+def test_a_namespace_keeps_what_concerns_the_whole_cluster() -> None:
+    answer: list[Series] = [
+        ({"namespace": "a"}, 9),
+        ({"namespace": "b", "cluster": "eu"}, math.inf),
+        ({}, 0),
+        ({}, math.nan),
+    ]
+    data = measurements_data(measure_series(lambda _: answer, "b", {}), "")["indicators"][4]
+    assert json.loads(json.dumps(data, allow_nan=False))["values"] == [
+        {"subject": "eu: b", "value": None, "met": False}, {"subject": "the cluster", "value": 0, "met": True},
+    ]  # fmt: skip
+
+
+def test_one_slow_expression_does_not_stop_the_others() -> None:
+    def query(expr: str) -> Sequence[Series]:
+        if "30d" in expr:
+            raise QueryError("timed out")
+        return [({}, 1)]
+
+    first, second, *_ = measure_series(query, "", {})
+    assert (first.gaps, second.result) == (("timed out",), "met")
+    with pytest.raises(QueryError, match="--query M3: timed out"):
+        measure_series(query, "", {"M3": "max_over_time(lag[30d])"})
+
+
+def test_a_near_miss_is_not_rounded_to_the_target() -> None:
+    assert [number_text(n, "ratio") for n in (0.998999, 0.999, 0.57)] == ["99.89%", "99.9%", "57%"]
+
+
+def test_the_page_has_the_table_of_the_data() -> None:
+    page = (Path(__file__).parents[3] / "docs" / "indicators.md").read_text(encoding="utf-8")
+    rows = [
+        f"| {i.id} | {i.title} | {i.target} | {i.measures} | {', '.join(f'`{need}`' for need in i.needs) or '-'} | {i.source} |"
+        for i in INDICATORS
+    ]
+    assert re.findall(r"^\| M\d+ \|.*", page.partition("## With Prometheus")[2], re.M) == rows
