@@ -95,7 +95,9 @@ def fails(request: DiagnosisRequest) -> DiagnosisResult:
 
 
 def started(stack: ExitStack, folder: Path, *destinations: str, diagnose: Any = fails, log: Any = print) -> Notifier:
-    notifier = Notifier([*map(parse_destination, destinations)], diagnose, folder / "n.db", "east", "http://page", log)
+    notifier = Notifier(
+        [*map(parse_destination, destinations)], diagnose, folder / "n.db", "east", "http://page", log, context="east"
+    )
     notifier.start()
     return stack.enter_context(closing(notifier))
 
@@ -151,6 +153,7 @@ def test_the_page_does_not_wait_for_a_slow_diagnosis(stack: ExitStack, tmp_path:
     page, update = until(lambda: hook.taken[1:] and hook.taken)
     assert (page["kind"], page["workload"], page["finding"]) == ("firing", "prod/PersistentVolumeClaim/cache", None)
     assert update["kind"] == "update" and "fast" in update["finding"]["headline"]
+    assert update["finding"]["diagnose"].endswith("cache -n prod --context east")
 
 
 def test_an_alert_of_another_cluster_is_passed_on_undiagnosed(stack: ExitStack, tmp_path: Path) -> None:

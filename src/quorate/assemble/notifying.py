@@ -36,7 +36,11 @@ MAX_UPDATES, MAX_DIAGNOSES = 64, 2
 
 
 class Notifier:
-    """Every thread may call it. `cluster_label` is the value of the label `cluster` in alerts, if that is not `cluster`."""
+    """Every thread may call it.
+
+    cluster_label   the value of the label `cluster` in alerts, if that is not `cluster`
+    context         kubectl's name of the cluster, for the commands of a remedy
+    """
 
     def __init__(
         self, destinations: Sequence[Destination], diagnose: Callable[[DiagnosisRequest], DiagnosisResult],
@@ -163,7 +167,7 @@ class Notifier:
 
     def _send(self, outcome: Outcome) -> None:
         self._unsaved |= {
-            subject: incident and orjson.dumps(incident) for subject, incident in outcome.incidents.items()
+            subject: orjson.dumps(incident) if incident else None for subject, incident in outcome.incidents.items()
         }
         shares = [(s, [n for n in outcome.notifications if n["route"] in s.destination.routes]) for s in self._senders]
         if self._unsaved:
@@ -181,8 +185,8 @@ class Notifier:
         finding = None
         try:
             if (request := request_of(inquiry)) is not None:
-                finding = finding_of(self._diagnose(request), inquiry)
-                finding = finding and in_context(finding, self._context)
+                found = finding_of(self._diagnose(request), inquiry)
+                finding = found and in_context(found, self._context)
         except Exception as error:
             kind = "" if isinstance(error, ClusterError | TargetError) else f"{type(error).__name__}: "
             if not self._closing.is_set():

@@ -40,9 +40,17 @@ def workload(ready: int = 3, words: str = "", since: Instant = EPOCH, name: str 
     )  # fmt: skip
 
 
-def posted(name: str, status: str = "firing", starts: str = "2026-01-01T00:00:00Z", **labels: str) -> dict[str, Any]:
+def posted(
+    name: str, status: str = "firing", starts: str = "2026-01-01T00:00:00Z", ends: str = "", **labels: str
+) -> dict[str, Any]:
     labels = {"alertname": name, "namespace": "prod", "severity": "critical", **labels}
-    return {"status": status, "labels": labels, "annotations": {"summary": "It is bad."}, "startsAt": starts}
+    return {
+        "status": status,
+        "labels": labels,
+        "annotations": {"summary": "It is bad."},
+        "startsAt": starts,
+        "endsAt": ends,
+    }
 
 
 def webhook(*alerts: dict[str, Any], **fields: Any) -> bytes:

@@ -125,6 +125,8 @@ def test_only_the_first_page_of_a_ticket_has_its_id() -> None:
 def test_a_restart_repeats_nothing_and_waits_for_alerts_to_fire_again() -> None:
     assert play({**OUTAGE, 40: (3, "slow")}, restarts=(8, 20, 50)) == play({**OUTAGE, 40: (3, "slow")})
     assert brief(play({0: (2, "node"), 10: (2, ""), 20: (2, "node")}, restarts=(10,))) == "0 page"
+    back = play({0: (1, "node burn"), 10: (1, "burn"), 12: (2, "burn")}, restarts=(10,))
+    assert brief(back) == "0 page, 13 page update"
 
 
 def test_a_page_waits_five_seconds_for_its_diagnosis_and_the_finding_follows() -> None:
@@ -134,7 +136,7 @@ def test_a_page_waits_five_seconds_for_its_diagnosis_and_the_finding_follows() -
     assert not messages and not decide(incident, waiting, EPOCH + 4 * SECOND)[1]
     incident, (page,) = decide(incident, waiting, EPOCH + 5 * SECOND)
     _, (update,) = decide(incident, Situation(down.id, waiting.alerts, down, problem("oom")), EPOCH + 6 * SECOND)
-    assert (page.kind, update.kind, update.changes) == ("firing", "update", ("Cause: Oom.",))
+    assert (page.kind, update.kind, update.changes) == ("firing", "update", ("The cause is found: Oom.",))
 
 
 def test_nothing_is_kept_of_a_deleted_workload() -> None:

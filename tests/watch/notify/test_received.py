@@ -11,7 +11,7 @@ from quorate.watch.notify import received
 from quorate.watch.notify.received import ReceivedAlert, difference, parse_webhook
 from quorate.watch.notify.subjects import Inquiry, owners_of, request_of, subject_of
 
-A, B, LATER = posted("A"), posted("B"), "2026-01-01T01:00:00Z"
+A, B, LATER = posted("A"), posted("B"), "2026-01-01T00:30:00Z"
 
 
 def after(*bodies: bytes) -> list[ReceivedAlert]:
@@ -28,7 +28,15 @@ COURSES = {
     "resolved": ([webhook(A, B), webhook(posted("A", "resolved"), B)], "B"),
     "resolved, but never seen": ([webhook(posted("A", "resolved"))], ""),
     "two replicas": ([webhook(posted("A", prometheus_replica=r), externalURL=r) for r in "01"], "A"),
-    "a late end of the firing before": ([webhook(posted("A", starts=LATER)), webhook(posted("A", "resolved"))], "A"),
+    "a late end of the firing before": (
+        [webhook(A), webhook(posted("A", starts=LATER)), webhook(posted("A", "resolved", ends="2026-01-01T00:10:00Z"))],
+        "A",
+    ),
+    "its start has moved": ([webhook(A), webhook(posted("A", starts=LATER)), webhook(posted("A", "resolved"))], ""),
+    "a start in the future": (
+        [webhook(posted("A", starts="2100-01-01T00:00:00Z")), webhook(posted("A", "resolved"))],
+        "",
+    ),
     "gone from its group": ([webhook(A, B), webhook(B)], "B"),
     "in another group": ([webhook(A), webhook(B, groupKey="other")], "AB"),
     "truncated": ([webhook(A, B), webhook(B, truncatedAlerts=1)], "AB"),

@@ -40,6 +40,10 @@ def changes_since(last: Report, thread: Thread, situation: Situation) -> tuple[s
     if workload is not None and has_other_members(situation, last):
         changes.append(f"{workload.ready} of {workload.wanted} members are ready, {last.ready} before.")
     if finding is not None and finding.cause and finding.title != last.title:
-        changes.append(f"Cause: {finding.title}" + (f" (before: {last.title})." if last.title else "."))
+        changes.append(
+            f"The cause is now: {finding.title} (before: {last.title})."
+            if last.title
+            else f"The cause is found: {finding.title}."
+        )
     changes += [f"{name} has fired." for name in new_alerts(thread, last)]
     return tuple(changes)

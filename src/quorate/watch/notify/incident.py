@@ -68,6 +68,10 @@ class Incident:
     def is_open(self) -> bool:
         return is_open(self.page) or is_open(self.ticket)
 
+    @property
+    def is_page_waiting(self) -> bool:
+        return self.page is not None and self.page.report is None
+
 
 @dataclass(frozen=True, slots=True)
 class Message:

@@ -81,7 +81,7 @@ def _advance_page(page: Thread, situation: Situation, is_silenced: bool, now: In
         return (page, []) if waits else _send("firing", page, situation, now)
     if has_lasted(page.quiet_since, _recovery(page), now) and not situation.is_down:
         return _send("resolved", replace(page, ended_at=now), situation, now)
-    if not is_silenced and not situation.is_uncertain and _needs_update(page, last, situation, now):
+    if not is_silenced and not situation.is_unknown and _needs_update(page, last, situation, now):
         return _send("update", page, situation, now)
     return page, []
 
@@ -146,7 +146,7 @@ def _observed(thread: Thread, situation: Situation, firing: Sequence[FiringAlert
         alerts=(*thread.alerts, *added)[:MAX_ALERTS],
         quiet_since=(thread.quiet_since or now) if is_quiet else None,
     )
-    if thread.route == "ticket" or situation.is_uncertain:
+    if thread.route == "ticket" or situation.is_unknown:
         return thread
     if situation.is_down:
         is_new = thread.down_since is None or thread.serving_since is not None
@@ -157,7 +157,8 @@ def _observed(thread: Thread, situation: Situation, firing: Sequence[FiringAlert
             serving_since=None,
             calm_since=None,
         )
-    calm_since = (thread.calm_since or now) if all(alert.is_burn for alert in firing) else None
+    is_calm = all(alert.is_burn for alert in firing) and not situation.is_uncertain
+    calm_since = (thread.calm_since or now) if is_calm else None
     serving_since = (thread.serving_since or now) if thread.outages else None
     return replace(thread, down_since=None, serving_since=serving_since, calm_since=calm_since)
 

@@ -57,11 +57,11 @@ class ReceivedAlert:
 
 @dataclass(frozen=True, slots=True)
 class Webhook:
-    """One POST. `group` is "" if it names none; `truncated` counts the alerts that Alertmanager has left out."""
+    """One POST. `group` is "" if it names none; `resolved` has the end by key; `truncated` counts the alerts that were left out."""
 
     group: str
     firing: tuple[ReceivedAlert, ...]
-    resolved: tuple[ReceivedAlert, ...]
+    resolved: Mapping[str, Instant]
     is_resolved: bool = False
     truncated: int = 0
 
@@ -87,15 +87,16 @@ def parse_webhook(body: bytes, wall_time: Instant) -> Webhook:
         _digest([document.get(f) for f in ("externalURL", "receiver", "groupKey")]) if document.get("groupKey") else ""
     )
     firing: list[ReceivedAlert] = []
-    resolved: list[ReceivedAlert] = []
+    resolved = {}
     for item in document["alerts"]:
         alert = _alert(item, group, wall_time)
-        # Watchdog and InfoInhibitor always fire, and say so with this severity.
-        if alert.labels.get("severity") != "none":
-            (resolved if item.get("status") == "resolved" else firing).append(alert)
+        if item.get("status") == "resolved":
+            resolved[alert.key] = max(instant(item.get("endsAt")) or 0, 0) or wall_time
+        elif alert.labels.get("severity") != "none":  # Watchdog and InfoInhibitor always fire, and say so with it
+            firing.append(alert)
     truncated = document.get("truncatedAlerts")
     is_resolved = document.get("status") == "resolved"
-    return Webhook(group, tuple(firing), tuple(resolved), is_resolved, truncated if isinstance(truncated, int) else 0)
+    return Webhook(group, tuple(firing), resolved, is_resolved, truncated if isinstance(truncated, int) else 0)
 
 
 def _alert(item: Any, group: str, wall_time: Instant) -> ReceivedAlert:
@@ -118,9 +119,11 @@ def difference(known: Mapping[str, ReceivedAlert], webhook: Webhook, wall_time: 
     for alert in webhook.firing:
         old = known.get(key := alert.key)
         stored[key] = replace(alert, subject=old.subject, since=old.since) if old else alert
-    # A second Alertmanager may report the end of the previous firing after the first has reported the next one.
-    notices = {alert.key: alert for alert in webhook.resolved}
-    resolved = [k for k, a in notices.items() if k in known and k not in stored and a.starts_at >= known[k].starts_at]
+    # A second Alertmanager may report the end of the previous firing after the first has reported the next one. The starts cannot
+    # tell: Alertmanager moves a start when it merges alerts, and lets an alert that has none start at its end, in the future.
+    notices = webhook.resolved
+    ended = (k for k in notices if k in known and k not in stored)
+    resolved = [k for k in ended if not notices[k] < known[k].starts_at <= known[k].seen_at]
     absent = [
         k for k, a in known.items() if a.group and a.group == webhook.group and k not in stored and k not in notices
     ]

@@ -50,6 +50,11 @@ class Situation:
         return self.workload.state == "down"
 
     @property
+    def is_unknown(self) -> bool:
+        """Whether the workloads have not been read since the start."""
+        return self.is_uncertain and self.workload is None
+
+    @property
     def with_members(self) -> Workload | None:
         """The workload, unless it only stands for the cluster itself."""
         return self.workload if self.workload and self.workload.namespace else None

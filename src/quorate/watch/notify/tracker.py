@@ -15,8 +15,8 @@ from quorate.watch.notify.situation import Situation, firing_of, merged
 from quorate.watch.notify.subjects import FOREIGN, Inquiry, objective_of
 from quorate.watch.workload import Alert, Problem, Workload
 
-SWEEP = 20 * SECOND
-"""How often subjects without a page are decided if nothing changes."""
+SWEEP = 10 * SECOND
+"""How often subjects are decided if nothing changes; a page that waits for its diagnosis at every step."""
 WARM_UP = 20 * MINUTE
 """After a start the watcher's own alerts need their `for` durations to fire again."""
 RETRY, MAX_RETRIES = MINUTE, 3
@@ -108,7 +108,7 @@ class Tracker:
         subjects, self._changed = self._changed, set()
         is_sweep = has_lasted(self._swept_at, SWEEP, now)
         self._swept_at = now if is_sweep else self._swept_at
-        subjects |= {subject for subject, incident in self._incidents.items() if is_sweep or is_open(incident.page)}
+        subjects |= {subject for subject, incident in self._incidents.items() if is_sweep or incident.is_page_waiting}
         incidents: dict[str, Incident | None] = {}
         notifications: list[Obj] = []
         for subject in sorted(subjects):
@@ -149,11 +149,13 @@ class Tracker:
             return False
         if self._watching_since is None:
             return True
-        incident = self._incidents.get(situation.subject, Incident())
+        incident, w = self._incidents.get(situation.subject, Incident()), situation.workload
         earlier = {a.name for t in (incident.page, incident.ticket) if t and is_open(t) for a in t.alerts}
-        is_unwell = situation.workload is not None and situation.workload.state not in ("healthy", "stopped")
         is_missing = bool(earlier - {alert.name for alert in situation.alerts})
-        return is_unwell and is_missing and not has_lasted(self._watching_since, WARM_UP, now)
+        if is_missing and w is not None and w.ready < w.wanted and not has_lasted(self._watching_since, WARM_UP, now):
+            return True
+        self._restored.discard(situation.subject)
+        return False
 
     def _inquire(self, situation: Situation, state: tuple[object, ...], incident: Incident, now: Instant) -> None:
         subject, last = situation.subject, self._diagnosed.get(situation.subject)
@@ -161,11 +163,10 @@ class Tracker:
         if not audible or subject in self._running or not _can_be_diagnosed(subject, situation.workload):
             self._wanted.pop(subject, None)
             return
-        is_waited_for = incident.page is not None and incident.page.report is None
         if last is not None and last.state == state:
             if situation.cause or last.retries >= MAX_RETRIES or not has_lasted(last.at, RETRY, now):
                 return
-        elif last is not None and not is_waited_for and not has_lasted(last.at, MIN_INTERVAL, now):
+        elif last is not None and not incident.is_page_waiting and not has_lasted(last.at, MIN_INTERVAL, now):
             return
         labels = {alert.name: alert.labels for alert in self._received.get(subject, ())}
         alerts = tuple(labelled.Alert(a.name, labels.get(a.name, {}), a.since) for a in audible)
