@@ -6,9 +6,10 @@ import time
 from contextlib import closing
 
 from quorate.assemble.what_if import RESOURCES, WhatIf
-from quorate.assemble.world import WorldConfig, create_world
+from quorate.assemble.world import World, WorldConfig, create_world
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE
+from quorate.objects.node_labels import ZONE
 from quorate.watch.what_if import Question
 
 SETS, DEPLOYMENTS, NODES = 1000, 200, 100
@@ -27,12 +28,10 @@ def workload(kind: str, name: str, replicas: int) -> Obj:
     template: Obj = {"metadata": {"labels": labels}, "spec": {"containers": [container]}}
     spec: Obj = {"replicas": replicas, "selector": selector, "template": template}
     if kind == "StatefulSet":
-        spread = {"maxSkew": 1, "topologyKey": "topology.kubernetes.io/zone", "whenUnsatisfiable": "DoNotSchedule"}
+        spread = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule"}
         template["spec"]["topologySpreadConstraints"] = [{**spread, "labelSelector": selector}]
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-        spec["volumeClaimTemplates"] = [
-            {"metadata": {"name": "data"}, "spec": {**claim, "storageClassName": "topology-aware"}}
-        ]
+        spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
     return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name, "namespace": "default"}, "spec": spec}
 
 
@@ -48,7 +47,18 @@ def live_objects() -> tuple[dict[str, list[Obj]], int]:
     for i in range(DEPLOYMENTS):
         client.create("deployments.apps", workload("Deployment", f"web-{i}", 10))
     world.run_for(5 * MINUTE)
-    return {r: list(world.reader.list(r)) for r in RESOURCES}, world.now
+    objects = {r: list(world.reader.list(r)) for r in RESOURCES}
+    objects["persistentvolumes"] = [in_zone_of_its_pod(world, volume) for volume in objects["persistentvolumes"]]
+    return objects, world.now
+
+
+def in_zone_of_its_pod(world: World, volume: Obj) -> Obj:
+    """Return what WaitForFirstConsumer would have made. To simulate that takes long: each node is tried with every volume."""
+    pod = world.get("pods", "default", volume["spec"]["claimRef"]["name"].removeprefix("data-"))
+    node = pod and world.get("nodes", "", pod["spec"]["nodeName"])
+    assert node is not None
+    term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": [node["metadata"]["labels"][ZONE]]}]}
+    return {**volume, "spec": {**volume["spec"], "nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}}}
 
 
 def main() -> None:

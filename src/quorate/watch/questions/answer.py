@@ -2,18 +2,16 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 
-from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
-from quorate.objects.taints import OUT_OF_SERVICE, tolerated
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.ports import World
 from quorate.rehearsal.unavailability import join_words
 from quorate.watch.questions.copies import ASSUMED_START, Entry, moves_roles, objects_of_copy
-from quorate.watch.questions.effects import effect_of, stuck_pods
-from quorate.watch.questions.owners import BUDGETS, LiveCluster, Objects, key_of, name_of, node_of
+from quorate.watch.questions.effects import effect_of
+from quorate.watch.questions.owners import BUDGETS, LiveCluster, Objects, key_of, name_of
 from quorate.watch.questions.play import PLAYED, Play, Record
+from quorate.watch.questions.release import with_remedies
 from quorate.watch.questions.selection import Selection, priority_of, select
 from quorate.watch.questions.targets import Target, target_of
 from quorate.watch.questions.volumes import Volumes
@@ -45,10 +43,10 @@ def answer(
         play.run()
         return play
 
-    selection = select(cluster, target)
+    selection = select(cluster, target, volumes)
     play = played(selection)
     if play.preempting is not None and any(priority_of(pod) < play.preempting for pod in cluster.pods.values()):
-        selection = select(cluster, target, play.preempting)
+        selection = select(cluster, target, volumes, play.preempting)
         play = played(selection)
     found = [
         (record, effect)
@@ -57,7 +55,7 @@ def answer(
         and (namespace in ("", record.owner.namespace) or record.refusals or effect.verdict == "blocks")
     ]
     assumed = tuple(_assumptions(cluster, selection, target, volumes, [record for record, _ in found]))
-    effects = sorted(_with_release(found, cluster, play, target, volumes), key=_worst_first)
+    effects = sorted(with_remedies(found, cluster, selection, play, target, volumes), key=_worst_first)
     stateful = {id for id, owner in cluster.owners.items() if owner.is_stateful and namespace in ("", owner.namespace)}
     unaffected = len(stateful - {effect.workload for effect in effects})
     return Answer(
@@ -67,58 +65,6 @@ def answer(
 
 def _worst_first(effect: Effect) -> tuple[int, int, int, str]:
     return list(VERDICTS).index(effect.verdict), -effect.outage, effect.lowest - effect.needed, effect.workload
-
-
-def _with_release(
-    found: list[tuple[Record, Effect]], cluster: LiveCluster, play: Play, target: Target, volumes: Volumes
-) -> Iterator[Effect]:
-    """Yield the effects, with the remedy for members that stay on a dead node. Whether it helps is tried in the copy."""
-    stuck = {record.owner.id: stuck_pods(record, play, target) for record, _ in found}
-    movable = {
-        key_of(pod): pod
-        for pods in stuck.values()
-        for pod in pods
-        if volumes.can_use(cluster.pods[key_of(pod)], play.dead)
-    }
-    play.release(list(movable.values()))
-    for record, effect in found:
-        if pods := stuck[record.owner.id]:
-            bound = [pod for pod in pods if key_of(pod) not in movable]
-            remedy = _bound_remedy(bound, target) if bound else _release_remedy(record, pods)
-            yield replace(effect, remedy=f"{remedy} {effect.remedy}".strip())
-        else:
-            yield effect
-
-
-def _bound_remedy(pods: list[Obj], target: Target) -> str:
-    return (
-        f"Bring {target.question.target} back: no other node can use the volume of {join_words(map(name_of, pods))}. "
-        "If it is gone for good, so is that data: it has to come from another member that has a copy, or from a backup."
-    )
-
-
-def _release_remedy(record: Record, pods: list[Obj]) -> str:
-    nodes = sorted({node_of(pod) for pod in pods})
-    first = f"Bring {join_words(nodes)} back."
-    if len(record.serving) < len(record.history[0][1]):
-        why = next((f"finds no node: {message}" for message in record.unplaced.values()), "does not become ready")
-        return f"{first} The out-of-service taint alone would not help, as a new pod {why}."
-    new = sorted(record.serving - (record.history[0][1] - set(record.lost)))
-    moved = join_words(new) if set(new) <= set(record.lost) else "its new pod"
-    taint = {"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}
-    tolerant = [name_of(pod) for pod in pods if tolerated(taint, pod["spec"].get("tolerations") or ())]
-    return (
-        f"{first} Only if somebody has seen that the machine is powered off (one that is just cut off still writes to its "
-        f"volumes): `kubectl taint nodes {' '.join(nodes)} {OUT_OF_SERVICE}=nodeshutdown:NoExecute`. "
-        + (
-            f"Its pods tolerate that: `kubectl delete pod -n {record.owner.namespace} {' '.join(tolerant)}`. "
-            if tolerant
-            else ""
-        )
-        + f"In the copy {moved} then {'starts' if len(new) == 1 or ' new ' in moved else 'start'} on "
-        f"{join_words(sorted({node_of(record.pods[name]) for name in new}))}. "
-        "Remove the taint once the node is back."
-    )
 
 
 def _summary(cluster: LiveCluster, target: Target, play: Play, effects: list[Effect]) -> str:

@@ -112,8 +112,9 @@ def _still_missing(record: Record, play: Play, target: Target) -> Iterator[str]:
     if stuck and owner.kind in REPLICATED and not record.unplaced and len(record.pods) > len(record.history[0][1]):
         yield f"Its new pod waits for the disk, which {join_words(stuck)} keeps attached to the dead node until somebody acts."
     elif stuck and not record.unplaced:
-        one = len(stuck) == 1
-        yield f"{join_words(stuck)} {'stays on its dead node' if one else 'stay on their dead nodes'} until somebody acts."
+        where = "its dead node" if len(stuck) == 1 else target.question.target
+        where = f"{'in' if target.question.event == 'zone-dies' and len(stuck) > 1 else 'on'} {where}"
+        yield f"{join_words(stuck)} {'stays' if len(stuck) == 1 else 'stay'} {where} until somebody acts."
     elif record.unplaced:
         name, message = next(iter(record.unplaced.items()))
         yield f"{'Its new pod' if owner.kind in REPLICATED else name} finds no node: {message}."
@@ -134,9 +135,9 @@ def _remedies(record: Record, found: Recognised, target: Target) -> Iterator[str
         else:
             yield "Let its budget allow one disruption, or delete the pod when that does no harm: a deletion ignores budgets."
     if record.unplaced and target.question.event == "node-drained":
-        yield f"Add a node that fits, or end the maintenance: `kubectl uncordon {target.question.target}`."
+        yield f"It needs room on a node that can use its volumes, if need be: `kubectl uncordon {target.question.target}`."
     elif record.unplaced and not target.loses_power:
-        yield "Add a node that fits."
+        yield "It needs room on a node that can use its volumes."
     if record.lost and (step := found.manual_step("restart")):
         yield f"Unless its ConfigMaps say otherwise, a member that has restarted waits for a person to {step.do}."
 

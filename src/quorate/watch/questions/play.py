@@ -59,7 +59,8 @@ class Play:
         self.drained: Duration | None = None
         self.preempting: int | None = None
         self.records: dict[str, Record] = {}
-        for owner in selection.owners:
+        self._stand_ins = selection.stand_ins
+        for owner in (*selection.owners, *selection.stranded):
             serving = {name_of(pod) for pod in owner.pods if cluster.serves(pod) and owner.is_member(name_of(pod))}
             self.records[label_of(owner)] = Record(owner, serving, [(0, frozenset(serving))])
         for pod in list(world.reader.list("pods")):
@@ -92,8 +93,18 @@ class Play:
             self._client.patch("nodes", "", node, {"metadata": {"annotations": {DOWN: "true"}}})
             for pod in self._world.reader.indexed("pods", "node", node):
                 if record := self._record_of(pod):
-                    self._tell(record, f"{name_of(pod)} stops: {node} is without power")
-                    self._count(record, pod, serves=False)
+                    self._stop(record, pod)
+        for pods in self._stand_ins.values():
+            for pod in pods:
+                self._stop(self._stranded_record(pod), pod)
+
+    def _stop(self, record: Record, pod: Obj) -> None:
+        record.pods[name_of(pod)] = pod
+        self._tell(record, f"{name_of(pod)} stops: {node_of(pod)} is without power")
+        self._count(record, pod, serves=False)
+
+    def _stranded_record(self, pod: Obj) -> Record:
+        return self.records[label_of(self._cluster.owner_of[key_of(pod)])]
 
     def _drain(self) -> None:
         """Do what kubectl drain does: evict all pods at once, and try the refused ones again."""
@@ -127,7 +138,11 @@ class Play:
         return self.records.get(object_labels(pod).get(OWNER, ""))
 
     def _on_change(self, change: Any) -> None:
-        record = self._record_of(change.new) if change.resource == "pods" else None
+        if change.resource != "pods":
+            return
+        for other in self._stand_ins.get(key_of(change.new), ()):
+            self._tell_change(self._stranded_record(other), name_of(other), change.old, change.new)
+        record = self._record_of(change.new)
         if record is None:
             return
         pod, name = change.new, name_of(change.new)
@@ -143,12 +158,11 @@ class Play:
         if change.old is None:
             self._admit(record, pod)
         else:
-            self._tell_change(record, change.old, pod)
+            self._tell_change(record, name, change.old, pod)
         self._count(record, pod, is_ready(pod) and not is_terminating(pod) and node_of(pod) not in self.dead)
 
-    def _tell_change(self, record: Record, old: Obj, pod: Obj) -> None:
-        name, node = name_of(pod), node_of(pod)
-        scheduled = condition(pod, "PodScheduled") or {}
+    def _tell_change(self, record: Record, name: str, old: Obj, pod: Obj) -> None:
+        node, scheduled = node_of(pod), condition(pod, "PodScheduled") or {}
         if is_terminating(pod) and not is_terminating(old):
             reason = (condition(pod, "DisruptionTarget") or {}).get("reason")
             how = "deleted" if not reason else "preempted" if reason == "PreemptionByScheduler" else "evicted"

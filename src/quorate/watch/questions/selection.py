@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
+from quorate.objects.pod import is_terminating
 from quorate.objects.pod_resources import host_ports
 from quorate.objects.selectors import selector
 from quorate.rehearsal.pod_data import claims_of
@@ -19,7 +20,10 @@ from quorate.watch.questions.owners import (
     object_labels,
 )
 from quorate.watch.questions.targets import Target
+from quorate.watch.questions.volumes import Volumes
 
+MAX_RELEASED = 60
+"""For how many workloads the out-of-service taint is tried."""
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 
@@ -28,11 +32,15 @@ class Selection:
     """owners       those whose pods are replaced in the copy
     neighbours   further pods, which are only there
     budgets      each with the pods that it selects
+    stranded     owners whose pods only stay on their dead nodes, so that they need no copy
+    stand_ins    one of their pods, which is a neighbour -> all of them that share its node and tolerations, and so its fate
     """
 
     owners: tuple[Owner, ...]
     neighbours: tuple[Obj, ...]
     budgets: tuple[tuple[Obj, list[Obj]], ...]
+    stranded: tuple[Owner, ...]
+    stand_ins: dict[PodKey, list[Obj]]
 
 
 class _PodsByLabel:
@@ -58,12 +66,18 @@ class _PodsByLabel:
         return [p for p in min(lists, key=len) if namespace in (None, key_of(p)[0]) and matches(object_labels(p))]
 
 
-def select(cluster: LiveCluster, target: Target, preempting: int | None = None) -> Selection:
+def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: int | None = None) -> Selection:
     """`preempting`: a priority that finds no room, so that the owners of all pods with a lower one are played, too."""
-    hit = set(target.pods)
-    if preempting is not None:
-        hit |= {key for key, pod in cluster.pods.items() if priority_of(pod) < preempting}
-    owners = {o.id: o for key in sorted(hit) if (o := cluster.owner_of[key]).kind not in WITH_THEIR_NODE}
+    victims = [key for key, pod in cluster.pods.items() if preempting is not None and priority_of(pod) < preempting]
+    hit = sorted({*target.pods, *victims})
+    owners = {o.id: o for key in hit if (o := cluster.owner_of[key]).kind not in WITH_THEIR_NODE}
+    exposed = {cluster.owner_of[key].id for key in victims}
+    stranded = _stranded(cluster, target, volumes, [owner for id, owner in owners.items() if id not in exposed])
+    alike: dict[tuple[str, str], list[Obj]] = defaultdict(list)
+    for owner in stranded:
+        del owners[owner.id]
+        for pod in _stopped(cluster, target, owner):
+            alike[node_of(pod), str(pod["spec"].get("tolerations"))].append(pod)
     played = {key_of(pod): pod for owner in owners.values() for pod in owner.pods}
     everywhere = _PodsByLabel(cluster.pods.values())
     budgets = []
@@ -73,9 +87,29 @@ def select(cluster: LiveCluster, target: Target, preempting: int | None = None) 
             if any(key_of(pod) in played for pod in pods):
                 budgets.append((budget, pods))
     others = [pod for key, pod in cluster.pods.items() if key not in played and node_of(pod)]
-    found = [*_deciding(played, others), *(pod for _, pods in budgets for pod in pods)]
+    found = [
+        *_deciding(played, others),
+        *(pod for _, pods in budgets for pod in pods),
+        *(pods[0] for pods in alike.values()),
+    ]
     neighbours = {key_of(pod): pod for pod in found if key_of(pod) not in played}
-    return Selection(tuple(owners.values()), tuple(neighbours.values()), tuple(budgets))
+    stand_ins = {key_of(pods[0]): pods for pods in alike.values()}
+    return Selection(tuple(owners.values()), tuple(neighbours.values()), tuple(budgets), tuple(stranded), stand_ins)
+
+
+def _stranded(cluster: LiveCluster, target: Target, volumes: Volumes, owners: list[Owner]) -> list[Owner]:
+    """Return those of the owners in which nothing can move: their pods keep their names, and none of them is on its way back."""
+    if not target.loses_power:
+        return []
+    still = [o for o in owners if (o.is_set or o.is_operator) and not any(is_terminating(pod) for pod in o.pods)]
+    dead = cluster.dead | target.nodes
+    movable = [o.id for o in still if any(volumes.can_use(pod, dead) for pod in _stopped(cluster, target, o))]
+    tried = set(movable[:MAX_RELEASED])
+    return [owner for owner in still if owner.id not in tried]
+
+
+def _stopped(cluster: LiveCluster, target: Target, owner: Owner) -> list[Obj]:
+    return [pod for pod in owner.pods if key_of(pod) in target.pods and cluster.serves(pod)]
 
 
 def priority_of(pod: Obj) -> int:

@@ -26,6 +26,7 @@ class Volumes:
 
     def __init__(self, cluster: LiveCluster) -> None:
         self._nodes = cluster.nodes
+        self._fitting: dict[str, list[str]] = {}
         self._claims = {key_of(claim): claim for claim in cluster.objects.get(CLAIMS, ())}
         self._volumes = {name_of(volume): volume for volume in cluster.objects.get(VOLUMES, ()) if volume.get("spec")}
         self._drivers = {name_of(driver): driver for driver in cluster.objects.get(CSI_DRIVERS, ())}
@@ -36,8 +37,12 @@ class Volumes:
     def can_use(self, pod: Obj, dead: Container[str]) -> bool:
         """Whether a node that is not dead can use all volumes of the pod."""
         selectors = [found for claim in claims_of(pod) if (found := self._node_selector(pod, claim))]
-        alive = (node for name, node in self._nodes.items() if name not in dead)
-        return any(all(node_selector_matches(found, node) for found in selectors) for node in alive)
+        key = str(selectors)
+        if key not in self._fitting:
+            self._fitting[key] = [
+                n for n, node in self._nodes.items() if all(node_selector_matches(s, node) for s in selectors)
+            ]
+        return any(name not in dead for name in self._fitting[key])
 
     def copies(self, pod: Obj, claim: str, with_attachment: bool) -> tuple[Obj, Obj]:
         """Return (claim, volume). Without `with_attachment` the volume is free as soon as its pod is gone."""

@@ -1,0 +1,65 @@
+"""quorate watch what-if."""
+
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import orjson
+import pytest
+from tests.watch.live_cluster import cluster, objects_of, stateful_set
+
+from quorate.assemble.what_if_reading import read_cluster
+from quorate.cli.errors import UsageError
+from quorate.cli.watch_what_if import EVENTS, _targets, what_if
+from quorate.contract.plan import Obj
+from quorate.edge.cluster_client import StatusError
+from quorate.watch.questions import targets
+from quorate.watch.what_if import QuestionError
+
+DUMP = [Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz"]
+
+
+@pytest.mark.parametrize(("pod", "code", "verdicts"), [("db-0", 1, ["down"]), ("db-2", 0, [])])
+def test_the_exit_code_tells_whether_something_goes_down(
+    pod: str, code: int, verdicts: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
+    with pytest.raises(SystemExit) as ended:
+        what_if("pod-deleted", pod, "prod", dump=DUMP, output="json")
+    data = orjson.loads(capsys.readouterr().out)
+    assert (ended.value.code, data["target"]) == (code, f"prod/{pod}")
+    assert [effect["verdict"] for effect in data["effects"]] == verdicts
+
+
+@pytest.mark.parametrize(
+    ("event", "namespace", "message"),
+    [("node-dead", None, "choose from node-dies, "), ("node-dies", "prd", "did you mean prod")],
+)
+def test_unusable_input_is_one_line(event: str, namespace: str | None, message: str) -> None:
+    with pytest.raises(UsageError, match=message):
+        what_if(event, "node-1", namespace, dump=DUMP)
+
+
+@pytest.mark.parametrize(
+    ("event", "begun", "found"),
+    [("node-dies", "node-1", "node-1"), ("zone-dies", "zone-a", "zone-a"), ("pod-deleted", "prod/db-1", "prod/db-1")],
+)
+def test_targets_are_completed_by_the_event(event: str, begun: str, found: str) -> None:
+    context: Any = SimpleNamespace(params={"event": event, "dump": DUMP})
+    assert _targets(context, begun) == [found]
+    assert EVENTS == targets.EVENTS
+
+
+def test_a_user_of_one_namespace_reads_that_one() -> None:
+    objects, allowed = objects_of(cluster(stateful_set(replicas=1))), {"nodes"}
+
+    def list_allowed(resource: str, namespace: str = "") -> list[Obj]:
+        if namespace != "default" and resource not in allowed:
+            raise StatusError("forbidden")
+        return objects[resource]
+
+    client: Any = SimpleNamespace(list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod")
+    read = read_cluster(client)
+    assert read.only == "default" and read.objects["pods"] and "persistentvolumes" not in read.objects
+    allowed.clear()
+    with pytest.raises(QuestionError, match=r"prod: cannot list nodes: forbidden \(kubectl auth can-i list nodes\)"):
+        read_cluster(client)
