@@ -59,7 +59,7 @@ class Play:
         self.drained: Duration | None = None
         self.preempting: int | None = None
         self.records: dict[str, Record] = {}
-        self._stand_ins = selection.stand_ins
+        self._alike = selection.alike
         for owner in (*selection.owners, *selection.stranded):
             serving = {name_of(pod) for pod in owner.pods if cluster.serves(pod) and owner.is_member(name_of(pod))}
             self.records[label_of(owner)] = Record(owner, serving, [(0, frozenset(serving))])
@@ -94,7 +94,7 @@ class Play:
             for pod in self._world.reader.indexed("pods", "node", node):
                 if record := self._record_of(pod):
                     self._stop(record, pod)
-        for pods in self._stand_ins.values():
+        for pods in self._alike.values():
             for pod in pods:
                 self._stop(self._stranded_record(pod), pod)
 
@@ -140,7 +140,7 @@ class Play:
     def _on_change(self, change: Any) -> None:
         if change.resource != "pods":
             return
-        for other in self._stand_ins.get(key_of(change.new), ()):
+        for other in self._alike.get(key_of(change.new), ()):
             self._tell_change(self._stranded_record(other), name_of(other), change.old, change.new)
         record = self._record_of(change.new)
         if record is None:

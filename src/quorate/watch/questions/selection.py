@@ -33,14 +33,14 @@ class Selection:
     neighbours   further pods, which are only there
     budgets      each with the pods that it selects
     stranded     owners whose pods only stay on their dead nodes, so that they need no copy
-    stand_ins    one of their pods, which is a neighbour -> all of them that share its node and tolerations, and so its fate
+    alike        one of their pods, which is a neighbour -> all of them that share its node and tolerations, and so its fate
     """
 
     owners: tuple[Owner, ...]
     neighbours: tuple[Obj, ...]
     budgets: tuple[tuple[Obj, list[Obj]], ...]
     stranded: tuple[Owner, ...]
-    stand_ins: dict[PodKey, list[Obj]]
+    alike: dict[PodKey, list[Obj]]
 
 
 class _PodsByLabel:
@@ -93,8 +93,8 @@ def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: i
         *(pods[0] for pods in alike.values()),
     ]
     neighbours = {key_of(pod): pod for pod in found if key_of(pod) not in played}
-    stand_ins = {key_of(pods[0]): pods for pods in alike.values()}
-    return Selection(tuple(owners.values()), tuple(neighbours.values()), tuple(budgets), tuple(stranded), stand_ins)
+    by_first = {key_of(pods[0]): pods for pods in alike.values()}
+    return Selection(tuple(owners.values()), tuple(neighbours.values()), tuple(budgets), tuple(stranded), by_first)
 
 
 def _stranded(cluster: LiveCluster, target: Target, volumes: Volumes, owners: list[Owner]) -> list[Owner]:
