@@ -101,7 +101,7 @@ class Terminal:
         if shown and shown[0].startswith(("quorate: ", "Error ")):
             fine = code != 0
         else:  # 1: a problem was found; 141: the reader of a pipe had read enough
-            found = code == 1 and re.search("quorate (audit|checklist|diagnose|rehearse|sweep)", command)
+            found = code == 1 and re.search("quorate (audit|checklist|diagnose|rehearse|sweep|watch what-if)", command)
             fine = code == 0 or found or (code == 141 and "| head" in command)
         assert fine and "Traceback" not in output, f"$ {command}\n{output}\nexit code {code}"
         assert matches(shown, output), f"$ {command}\n{output}\nThe page shows:\n" + "\n".join(shown)

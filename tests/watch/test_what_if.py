@@ -226,6 +226,15 @@ def test_a_moved_member_preempts_another_workload() -> None:
     assert (0, "big-0 is preempted") in big.story
 
 
+def test_a_pod_without_volumes_preempts_a_member_when_its_node_dies() -> None:
+    high = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 10}
+    world = cluster(high, stateful_set(replicas=1, cpu="3"), nodes=2)
+    add(world, workload("Deployment", "web", 1, "nginx", cpu="3", priorityClassName="high"))
+    (other,) = {"node-0", "node-1"} - {node_of(world, "db-0")}
+    effect = only(compared(world, "node-dies", other))
+    assert (effect.workload, effect.verdict) == ("default/db", "down") and "Insufficient cpu" in effect.summary
+
+
 @pytest.mark.parametrize(
     ("image", "mode", "pod", "verdict", "text"),
     [

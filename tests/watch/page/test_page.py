@@ -36,9 +36,8 @@ def tab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tab]:
 def answer(question: Question) -> Answer:
     if question.event == "node-dies":
         raise QuestionError("the copy is too large")
-    return Answer(
-        question, f"Without {question.target}", MINUTE, (Effect("prod/db", "down", HOSTILE, 3, 1, 0, None),), 0
-    )
+    effect = Effect("prod/db", "down", HOSTILE, 3, 1, 0, None, remedy="If need be: `kubectl uncordon node-1`.")
+    return Answer(question, f"Without {question.target}", MINUTE, (effect,), 0)
 
 
 @contextmanager

@@ -29,7 +29,7 @@ async function copy(text, code) {
   }, 2500);
 }
 
-function command(text) {
+export function command(text) {
   const onclick = (event) => copy(text, event.currentTarget.previousSibling);
   const button = h("button", { type: "button", onclick }, copied.text === text ? copied.result : "Copy", spoken(`: ${text}`));
   // Each word is a box, so that a line does not break after the dashes of an option.

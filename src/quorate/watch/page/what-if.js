@@ -2,6 +2,7 @@
 
 import { post, reasonOf } from "./connection.js";
 import { h } from "./dom.js";
+import { command } from "./problems.js";
 import { badge, choice, count, field, linkTo, list, section } from "./signs.js";
 import { change, keepIn, sortedNames, state } from "./state.js";
 import { clock, exactDuration } from "./time.js";
@@ -46,10 +47,17 @@ function targetControl(kind) {
   return choice(form[kind], keepIn(form, kind), names.map((name) => [name, name + ((kind === "Node" && remarks.get(name)) || "")]));
 }
 
+/** Commands stand between backticks. */
+function remedyView(remedy) {
+  const parts = remedy.split("`").map((part, i) => (i % 2 ? command(part) : h("p", { class: "soft" }, part.replace(/^\. ?/, ""))));
+  return h("details", null, h("summary", { class: "soft" }, "What to do then"), parts);
+}
+
 function effectView(effect) {
   const story = effect.story.map(([after, text]) => h("li", null, h("span", { class: "soft" }, `+${exactDuration(after)}`), h("span", null, text)));
   return h("li", { key: effect.workload },
     h("p", null, h("b", null, linkTo(effect.workload)), " ", badge(effect.verdict), " ", effect.summary),
+    effect.remedy.length > 0 && remedyView(effect.remedy),
     story.length > 0 && h("details", null, h("summary", { class: "soft" }, "Step by step"), h("ol", { class: "story" }, story)));
 }
 

@@ -78,6 +78,11 @@ def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: i
         del owners[owner.id]
         for pod in _stopped(cluster, target, owner):
             alike[node_of(pod), str(pod["spec"].get("tolerations"))].append(pod)
+    if target.loses_power and not any(owner.is_stateful for owner in owners.values()):
+        # No member looks for room, so other pods matter only if they can preempt one.
+        members = (pod for owner in cluster.owners.values() if owner.is_stateful for pod in owner.pods)
+        lowest = min(map(priority_of, members), default=0)
+        owners = {id: owner for id, owner in owners.items() if id in exposed or priority_of(owner.pods[0]) > lowest}
     played = {key_of(pod): pod for owner in owners.values() for pod in owner.pods}
     everywhere = _PodsByLabel(cluster.pods.values())
     budgets = []
