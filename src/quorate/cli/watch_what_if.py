@@ -58,7 +58,7 @@ def what_if(
         str, typer.Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
     ] = "text",
 ) -> None:  # fmt: skip
-    """Play a failure in a copy of the cluster as it is now, and tell which workloads go down."""
+    """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
     from quorate.assemble.what_if import of_one_namespace
     from quorate.assemble.what_if_copy import ask
     from quorate.assemble.what_if_reading import read_cluster, read_dump

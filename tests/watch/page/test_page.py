@@ -216,6 +216,7 @@ def test_hostile_text_stays_text_and_fits_a_phone(tab: Tab) -> None:
         assert tab.evaluate("(d => d.scrollWidth - d.clientWidth)(document.querySelector('dialog'))") == 0
         click(tab, "dialog button", "pod is deleted")
         until(tab, ".answer", "Without prod/db-2")
+        assert tab.evaluate("document.querySelector('.answer code').textContent") == "kubectl uncordon node-1"
         assert tab.evaluate(FOCUSED) == "What if prod/db-2 is deleted?"
         assert HOSTILE in texts(tab, "h1")[0] and "silenced" in texts(tab, ".card")[0] and not texts(tab, "img")
         for width in (360, 1060):
