@@ -42,6 +42,7 @@ class WorldFactory:
     nodes         None: as many as they need
     cpu, memory   capacity of each node; "": as much as they need
     observed      whether somebody looks at the world itself, not only at the result
+    monitored     whether it has what only monitoring sees: the Leases of the control plane, and attachments of all volumes
     """
 
     seed: int
@@ -51,6 +52,7 @@ class WorldFactory:
     cpu: str = ""
     memory: str = ""
     observed: bool = False
+    monitored: bool = False
 
     @property
     def has_room(self) -> bool:
@@ -67,10 +69,12 @@ class WorldFactory:
         config = WorldConfig(
             nodes=nodes, zones=self.zones, zone_names=self.requirements.zones,
             cpu=capacity.pop("cpu"), memory=capacity.pop("memory"), heartbeats=False, observed=self.observed,
+            leader_election=self.monitored,
         )  # fmt: skip
         world = create_world(self.seed, config)
         self._configure(world, capacity)
-        if any(m.obj["kind"] == "Deployment" and is_rehearsed(m.obj) and shared_claim(m.obj) for m in given):
+        shares = any(m.obj["kind"] == "Deployment" and is_rehearsed(m.obj) and shared_claim(m.obj) for m in given)
+        if shares or self.monitored:
             _attach_volumes(world)
         return world
 

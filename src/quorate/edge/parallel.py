@@ -36,7 +36,7 @@ class ParallelMap:
     """
 
     def __init__(self, jobs: int | None = None) -> None:
-        self._jobs = jobs or _cores()
+        self._jobs = jobs or cores()
         self._workers: list[_Worker] = []
 
     def __enter__(self) -> "ParallelMap":
@@ -196,5 +196,6 @@ def _end_with_parent() -> None:
         os._exit(1)
 
 
-def _cores() -> int:
+def cores() -> int:
+    """Return how many cores this process may use."""
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1

@@ -91,6 +91,12 @@ def lookback(expr: str) -> Duration:
     return sum(longest) + sum(duration(r.partition(":")[0]) for r in ranges if ":" in r)
 
 
+def windows(expr: str) -> tuple[Duration, ...]:
+    """Return the lengths of its ranges, subqueries and offsets."""
+    ranges = [text.strip("[] ").partition(":")[0] for kind, text in _tokens(expr) if kind == "range"]
+    return tuple(map(duration, (*ranges, *re.findall(r"\boffset\s+(\w+)", expr, re.I))))
+
+
 def duration(text: str) -> Duration:
     """Read a duration as Prometheus writes it, e.g. "1h30m" or "7d"."""
     return sum(int(n) * _UNITS[unit] for n, unit in re.findall(r"(\d+)(ms|[smhdwy])", text))

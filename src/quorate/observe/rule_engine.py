@@ -12,6 +12,7 @@ class EngineTask:
     """Evaluate `groups` at each of the `scrapes`, every `interval` seconds, then ask the `queries` at the last one.
 
     series   series -> its values in promtool's notation, one for each scrape
+    alerts   (name of an alert, number of a scrape) for which the result has the alerts that fire
     """
 
     groups: tuple[Obj, ...]
@@ -19,6 +20,15 @@ class EngineTask:
     scrapes: int
     interval: int
     queries: tuple[str, ...]
+    alerts: tuple[tuple[str, int], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class FiringAlert:
+    """An alert as Prometheus would send it, with its templates expanded."""
+
+    labels: Mapping[str, str]
+    annotations: Mapping[str, str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +37,7 @@ class EngineResult:
 
     answers: tuple[list[tuple[dict[str, str], float]] | str, ...]
     failed_rules: Mapping[str, str]
+    alerts: tuple[tuple[FiringAlert, ...], ...] = ()
 
 
 class Engine(Protocol):

@@ -56,7 +56,7 @@ def known_metrics() -> frozenset[str]:
 
 def is_time(metric: str) -> bool:
     """Whether its values are seconds since 1970."""
-    return re.search(r"_(created|started|time|timestamp|world_time_seconds)$", metric) is not None
+    return re.search(r"_(created|started|time|timestamp|time_seconds)$", metric) is not None
 
 
 @dataclass(slots=True)
@@ -70,15 +70,27 @@ class Sampler:
     _changes: dict[str, list[tuple[int, Value]]] = field(init=False, default_factory=dict)
     _rows: dict[tuple[str, str], tuple[Obj, dict[str, float]]] = field(init=False, default_factory=dict)
     """(resource, uid) -> the object and its samples. Committed objects never change in place."""
+    _has_changed: bool = field(init=False, default=True)
 
     def __post_init__(self) -> None:
         self._start = self.world.now // SECOND
+        self.world.subscribe(self._on_change)
         self._sample()
 
     def samples(self) -> Samples:
         return Samples(self._scrapes, {series: tuple(changes) for series, changes in self._changes.items()})
 
+    def _on_change(self, change: object) -> None:
+        self._has_changed = True
+
     def _sample(self) -> None:
+        if self._has_changed or WORLD_TIME in self.scrape.metrics:
+            self._has_changed = False
+            self._record_changes()
+        self._scrapes += 1
+        self.world.loop.call_later(INTERVAL, self._sample)
+
+    def _record_changes(self) -> None:
         found: dict[str, float] = {}
         rows = {}
         for metrics, families in _families(self.scrape.metrics):
@@ -93,8 +105,6 @@ class Sampler:
             changes, value = self._changes.setdefault(series, []), found.get(series)
             if value != (changes[-1][1] if changes else None):
                 changes.append((self._scrapes, value))
-        self._scrapes += 1
-        self.world.loop.call_later(INTERVAL, self._sample)
 
     def _row(self, metrics: ResourceMetrics, families: Iterable[Family], obj: Obj) -> dict[str, float]:
         identity = metrics.identity(obj)
