@@ -20,6 +20,7 @@ SUBCOMMANDS: tuple[str, ...] = (
     "indicators",
 
     # tests
+    "test",
 
     # routing
     "routes", "silence",

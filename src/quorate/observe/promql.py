@@ -38,6 +38,20 @@ def selectors(expr: str) -> tuple[Selector, ...]:
     return tuple(_selectors(_tokens(expr)))
 
 
+def required_selectors(expr: str) -> tuple[Selector, ...]:
+    """Return its selectors without those on the right of `unless`, which only take series away."""
+    kept, depth, skipped_from = [], 0, None
+    for kind, text in _tokens(expr):
+        depth += (text == "(") - (text == ")")
+        if skipped_from is not None and (depth < skipped_from or (depth == skipped_from and text in ("or", "and"))):
+            skipped_from = None
+        if skipped_from is None and text == "unless":
+            skipped_from = depth
+        if skipped_from is None:
+            kept.append((kind, text))
+    return tuple(_selectors(kept))
+
+
 def _tokens(expr: str) -> list[Token]:
     return [(kind, m[kind]) for m in _TOKEN.finditer(expr) if (kind := m.lastgroup or "") != "comment"]
 

@@ -17,6 +17,7 @@ from quorate.rehearsal.ports import World
 INTERVAL: Duration = 30 * SECOND
 """Between two scrapes, and between two evaluations of the rules."""
 JOB = "kube-state-metrics"
+INSTANCE = "kube-state-metrics:8080"
 KUBELET_JOB = "kubelet"
 KUBELET_METRICS = frozenset({"kubelet_node_name", "kubelet_running_pods", "kubelet_running_containers"})
 WORLD_TIME = "quorate_world_time_seconds"
@@ -115,7 +116,7 @@ class Sampler:
         }
 
     def _series(self, metric: str, labels: Iterable[tuple[str, str]] = ()) -> str:
-        scraped = ("job", self.scrape.job), ("instance", "kube-state-metrics:8080")
+        scraped = ("job", self.scrape.job), ("instance", INSTANCE)
         return f"{metric}{{{format_labels((*labels, *scraped))}}}"
 
     def _other_samples(self) -> Iterator[tuple[str, float]]:

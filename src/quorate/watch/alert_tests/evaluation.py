@@ -1,0 +1,210 @@
+"""Finds out when each rule fires in each drill, with Prometheus' engine.
+
+Evaluating every rule at every scrape of every drill would take minutes. So these cases are left out first, as they cannot fire:
+those whose series are the healthy ones; those whose expression, as one range query, does not hold for as long as its "for";
+and those whose first recording rules give what they give in a healthy cluster.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import field, replace
+
+from quorate.kernel.dataclass import dataclass
+from quorate.observe.promql import selectors
+from quorate.observe.rule_engine import Engine, EngineResult
+from quorate.watch.alert_tests.drills import HEALTHY
+from quorate.watch.alert_tests.inputs import Case, Inputs, engine_task
+from quorate.watch.alert_tests.play import Played
+from quorate.watch.alert_tests.rule import AlertRule, Definition, alert_rules, groups_of
+from quorate.watch.alert_tests.series import SCRAPE
+
+NEVER = 10**8
+"""More seconds than any drill has."""
+MAX_SAMPLES = 4000
+"""promtool refuses a query that holds 10,000 samples at once, with those of its results. So long drills are queried in parts."""
+
+
+@dataclass(frozen=True, slots=True)
+class Firing:
+    """The rule of a case fires, for the first time `after` so many seconds."""
+
+    case: Case
+    after: int
+    severity: str
+
+
+@dataclass(slots=True)
+class Evaluation:
+    """All by the position of the rule.
+
+    holds    where its expression holds too briefly: (at most so many seconds, the drill)
+    errors   (the engine's error, the drill)
+    """
+
+    firings: dict[int, list[Firing]] = field(default_factory=dict)
+    holds: dict[int, tuple[int, Played]] = field(default_factory=dict)
+    errors: dict[int, tuple[str, Played]] = field(default_factory=dict)
+
+
+def evaluate(rules: Sequence[AlertRule], drills: Sequence[Played], inputs: Inputs, engine: Engine) -> Evaluation:
+    """`drills` must have the healthy one of each workload. A rule that fires there is not played in others of that workload."""
+    out = Evaluation()
+    healthy = {(r.position, p.workload): inputs.case(r, p) for p in drills if p.drill.name == HEALTHY for r in rules}
+    _fire(_that_hold(list(healthy.values()), engine, out), engine, out)
+    always = {(position, f.case.played.workload) for position, firings in out.firings.items() for f in firings}
+    cases = [
+        case
+        for played in drills
+        for rule in rules
+        if played.drill.name != HEALTHY and rule.position not in out.errors
+        if (key := (rule.position, played.workload)) not in always
+        if (case := inputs.case(rule, played)).series != healthy[key].series
+    ]
+    _fire(_that_record_changes(_that_hold(cases, engine, out), engine), engine, out)
+    return out
+
+
+def _together(cases: Iterable[Case]) -> list[list[Case]]:
+    """Group the cases that one task can play, each with the longest history and length of its group."""
+    groups: dict[object, list[Case]] = {}
+    for case in cases:
+        # What a long step shows depends on all series of the task.
+        alone = case.rule.position if case.step > SCRAPE else None
+        size = max(256, (case.history + case.length) // case.step).bit_length()
+        key = case.played.workload, case.played.drill.name, case.names, case.step, alone, size
+        groups.setdefault(key, []).append(case)
+    return [
+        [replace(c, history=max(c.history for c in group), length=max(c.length for c in group)) for c in group]
+        for group in groups.values()
+    ]
+
+
+def _that_hold(cases: Sequence[Case], engine: Engine, out: Evaluation) -> list[Case]:
+    """Return the cases in which the expression holds long enough, each until then. Range queries know no recording rules."""
+    kept = [case for case in cases if case.rule.recordings]
+    own = {(id(c.played), c.rule.position): c for c in cases}
+    groups = _together(case for case in cases if not case.rule.recordings)
+    queries = {id(case): list(_best_attempts(case)) for group in groups for case in group}
+    tasks = [engine_task(group, (), [query for case in group for query in queries[id(case)]]) for group in groups]
+    for group, task, result in zip(groups, tasks, engine(tasks), strict=True):
+        answers = dict(zip(task.queries, result.answers, strict=True))
+        for case in group:
+            alone, parts = own[id(case.played), case.rule.position], [answers[query] for query in queries[id(case)]]
+            if any(isinstance(part, str) for part in parts):  # not all can be a subquery: the rule itself decides
+                kept.append(alone)
+            elif numbers := [number for part in parts if not isinstance(part, str) for _, number in part]:
+                lacking, at = divmod(round(min(numbers)), NEVER)
+                held = (_needed(case) - lacking - 1) * case.step
+                if not lacking:
+                    kept.append(replace(alone, length=min(alone.length, at - case.history + 2 * case.step)))
+                elif held > out.holds.get(case.rule.position, (-1,))[0]:
+                    out.holds[case.rule.position] = held, case.played
+    return kept
+
+
+def _parts(case: Case, steps: int) -> Iterator[str]:
+    """Yield subqueries of so many steps that cover the drill, without its start. Prometheus 2 includes the start of a range."""
+    for offset in range(0, case.length, steps * case.step):
+        length = min(steps * case.step, case.length - offset)
+        yield f"[{length - 1}s:{case.step}s]" + f" offset {offset}s" * bool(offset)
+
+
+def _needed(case: Case) -> int:
+    """Return at how many evaluations in a row the expression must hold."""
+    return -(-case.rule.hold // case.step) + 1
+
+
+def _best_attempts(case: Case) -> Iterator[str]:
+    """Yield queries for the fewest evaluations that its "for" ever lacks, times NEVER, plus the first time at which it does."""
+    needed, step = _needed(case), case.step
+    held = f"max(count_over_time((\n{case.rule.definition.expr}\n)[{needed * step - 1}s:{step}s]))"
+    for part in _parts(case, max(needed, 100, MAX_SAMPLES // max(1, len(case.series)) - needed)):
+        yield f"min_over_time((({needed} - {held}) * {NEVER} + time()){part})"
+
+
+def _that_record_changes(cases: Sequence[Case], engine: Engine) -> list[Case]:
+    """Return the cases without those in which all that the long windows read stays as it was before the drill."""
+    layers = {case.rule.position: case.rule for case in cases}
+    probes = {position: _first_layer(rule) for position, rule in layers.items()}
+    short: dict[object, Case] = {}
+    keys: list[object] = []
+    for case in cases:
+        probe = probes[case.rule.position]
+        key = probe and (id(case.played), case.names, case.step, tuple(d.position for d in probe.recordings))
+        if probe is not None:
+            short[key] = replace(case, rule=probe, history=probe.history(case.step) + case.step)
+        keys.append(key)
+    tasks = [engine_task([c], groups_of(c.rule.recordings), list(_changes(c))) for c in short.values()]
+    results = dict(zip(short, engine(tasks), strict=True))
+    return [c for c, key in zip(cases, keys, strict=True) if key is None or _has_answer(results[key])]
+
+
+def _first_layer(rule: AlertRule) -> AlertRule | None:
+    """Return a rule that reads what the others read of the recording rules for scraped metrics; None if that saves nothing."""
+    if not rule.recordings or rule.calls("time|timestamp"):
+        return None
+    scraped = {selector.metric for selector in rule.inputs}
+    first = [d for d in rule.definitions if any(s.metric in scraped for s in selectors(d.expr))]
+    if any(d is rule.definition for d in first):
+        return None
+    names = {d.body["record"] for d in first}
+    others = [d for d in rule.definitions if d.body.get("record") not in names]
+    read = dict.fromkeys(s.metric for d in others for s in selectors(d.expr) if s.metric in names)
+    reader = replace(rule.definition, body={"alert": rule.name, "expr": " or ".join(read)})
+    (probe,) = alert_rules([*rule.recordings, reader])
+    return probe if 2 * probe.lookback < rule.lookback else None
+
+
+def _changes(case: Case) -> Iterable[str]:
+    """Yield queries that have a result if a series that the rule reads changes, begins or ends."""
+    for selector in selectors(case.rule.definition.expr):
+        window = f"{selector.metric}[{case.length + case.step - 1}s]"
+        yield f"count(changes({window}) > 0 or count_over_time({window}) <= {case.length // case.step})"
+
+
+def _has_answer(result: EngineResult) -> bool:
+    return bool(result.failed_rules) or any(result.answers)
+
+
+def _fire(cases: Sequence[Case], engine: Engine, out: Evaluation) -> None:
+    """Play the rules as Prometheus does. The engine stops at the first error, so the others are then played again."""
+    while cases:
+        own = {(id(c.played), c.rule.position): c for c in cases}
+        groups = _together(cases)
+        tasks = [engine_task(g, groups_of([d for c in g for d in _numbered(c.rule)]), _fired(g)) for g in groups]
+        again: list[Case] = []
+        for group, result in zip(groups, engine(tasks), strict=True):
+            original = {f"a{c.rule.position}": own[id(c.played), c.rule.position] for c in group}
+            refused = {name: answer for answer in result.answers if isinstance(answer, str) for name in original}
+            if errors := result.failed_rules or refused:
+                again += _without_failed(list(original.values()), errors.get, out)
+                continue
+            samples = [sample for answer in result.answers if not isinstance(answer, str) for sample in answer]
+            for labels, at in sorted(samples, key=lambda sample: sample[1]):
+                if (case := original.pop(labels["alertname"], None)) is not None:
+                    firing = Firing(case, round(at) - group[0].history, labels.get("severity", ""))
+                    out.firings.setdefault(case.rule.position, []).append(firing)
+        cases = again
+
+
+def _numbered(rule: AlertRule) -> list[Definition]:
+    """Return its rules, the alert under a name that no other one has, and without its annotations."""
+    body = {k: v for k, v in rule.definition.body.items() if k != "annotations"} | {"alert": f"a{rule.position}"}
+    return [replace(rule.definition, body=body), *rule.recordings]
+
+
+def _fired(cases: Sequence[Case]) -> list[str]:
+    """Return queries for when each alert fires first."""
+    firing = 'min by (alertname, severity) (timestamp(ALERTS{alertstate="firing"}))'
+    return [f"min_over_time(({firing}){part})" for part in _parts(cases[0], max(1, MAX_SAMPLES // 4 // len(cases)))]
+
+
+def _without_failed(cases: list[Case], error_of: Callable[[str], str | None], out: Evaluation) -> list[Case]:
+    left = []
+    for case in cases:
+        names = [d.body.get("alert") or d.body["record"] for d in _numbered(case.rule)]
+        if error := next(filter(None, map(error_of, names)), None):
+            out.errors.setdefault(case.rule.position, (error, case.played))
+        else:
+            left.append(case)
+    assert len(left) < len(cases)
+    return left

@@ -1,0 +1,91 @@
+"""Series that no simulated world has: etcd, Velero, backups, the kubelet's statistics of volumes; and broken scrapes.
+
+Their names and labels are those of the exporters, their values are invented: steady in every drill but their own.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from quorate.rehearsal.alerts.sampling import INSTANCE, JOB
+from quorate.watch.alert_tests.series import Piece, Pieces, Series, labels_of, metric_of
+
+HOUR, DAY, GI = 3600, 86400, 1 << 30
+ELECTIONS = "etcd_server_leader_changes_seen_total"
+LAST_BACKUP, FAILED_BACKUPS = "velero_backup_last_successful_timestamp", "velero_backup_failure_total"
+LAST_SNAPSHOT = "quorate_claim_last_volumesnapshot_time_seconds"
+_VOLUME = "kubelet_volume_stats_"
+_KUBELET = 'job="kubelet",metrics_path="/metrics",instance="node-0:10250",node="node-0"'
+_STEADY: Mapping[str, Piece] = {
+    ELECTIONS: Piece(0, 1), LAST_SNAPSHOT: Piece(0, -HOUR, 1),
+    LAST_BACKUP: Piece(0, -HOUR, 1), FAILED_BACKUPS: Piece(0, 0), "velero_backup_partial_failure_total": Piece(0, 0),
+    _VOLUME + "capacity_bytes": Piece(0, 10 * GI), _VOLUME + "used_bytes": Piece(0, 4 * GI),
+    _VOLUME + "available_bytes": Piece(0, 6 * GI), _VOLUME + "inodes": Piece(0, 655360),
+    _VOLUME + "inodes_used": Piece(0, 360), _VOLUME + "inodes_free": Piece(0, 655000),
+}  # fmt: skip
+METRICS = frozenset(_STEADY)
+FILL_RATE = 75_000
+"""Bytes a second, with which the 6 GiB that are free last for a day."""
+
+
+def steady(namespace: str, pods: Sequence[str], claims: Sequence[str], jobs: Mapping[str, str]) -> dict[str, Pieces]:
+    """Return the series while all is well. `jobs`: exporter -> its job label."""
+
+    def label_sets(metric: str) -> Iterator[str]:
+        if metric == ELECTIONS:
+            yield from (f'namespace="{namespace}",pod="{p}",job="{jobs["etcd"]}",instance="{p}:2381"' for p in pods)
+        elif metric.startswith(_VOLUME) or metric == LAST_SNAPSHOT:
+            target = f'job="{jobs[JOB]}",instance="{INSTANCE}"' if metric == LAST_SNAPSHOT else _KUBELET
+            yield from (f'namespace="{namespace}",persistentvolumeclaim="{claim}",{target}' for claim in claims)
+        else:
+            yield f'namespace="velero",schedule="daily",job="{jobs["velero"]}",instance="velero:8085"'
+
+    return {f"{metric}{{{labels}}}": (piece,) for metric, piece in _STEADY.items() for labels in label_sets(metric)}
+
+
+def elect_often(series: Series) -> Series:
+    """Every member sees an election every two minutes, for half an hour."""
+    elections = tuple(Piece(120 * n, 1 + n) for n in range(16))
+    return {name: elections if metric_of(name) == ELECTIONS else pieces for name, pieces in series.items()}
+
+
+def stop_backups(series: Series) -> Series:
+    """The backup at the start is the last one that succeeds; one fails each day."""
+    changed = {
+        LAST_BACKUP: (_STEADY[LAST_BACKUP], Piece(1, 0)),
+        LAST_SNAPSHOT: (_STEADY[LAST_SNAPSHOT], Piece(1, 0)),
+        FAILED_BACKUPS: tuple(Piece(DAY * n, n) for n in range(3)),
+    }
+    return {name: changed.get(metric_of(name), pieces) for name, pieces in series.items()}
+
+
+def fill_volume(series: Series) -> Series:
+    """The first claim fills steadily, and then stays full."""
+    full = 6 * GI // FILL_RATE // 300 * 300
+    changed = {
+        _VOLUME + "used_bytes": (Piece(0, 4 * GI), Piece(1, 4 * GI, FILL_RATE), Piece(full, 10 * GI)),
+        _VOLUME + "available_bytes": (Piece(0, 6 * GI), Piece(1, 6 * GI, -FILL_RATE), Piece(full, 0)),
+    }
+    return {name: changed.pop(metric_of(name), pieces) for name, pieces in series.items()}
+
+
+def stop_exporter(series: Series) -> Series:
+    """kube-state-metrics does not answer from the first scrape on."""
+    return {
+        name: (pieces[0], Piece(1, 0 if metric_of(name) == "up" else None)) if _is_of_objects(name) else pieces
+        for name, pieces in series.items()
+    }
+
+
+def drop_honor_labels(series: Series) -> Series:
+    """From the first scrape on, Prometheus renames the labels that its target has too."""
+    out = dict(series)
+    for name, pieces in series.items():
+        if _is_of_objects(name) and "namespace" in labels_of(name) and pieces[0].value is not None:
+            mislabeled = name.replace('{namespace="', '{namespace="monitoring",exported_namespace="')
+            mislabeled = mislabeled.replace(',namespace="', ',namespace="monitoring",exported_namespace="')
+            out[name] = (pieces[0], Piece(1, None))
+            out[mislabeled] = (Piece(0, None), pieces[0]._replace(start=1))
+    return out
+
+
+def _is_of_objects(name: str) -> bool:
+    return labels_of(name).get("instance") == INSTANCE

@@ -1,0 +1,209 @@
+"""What the drills for alerts do beyond the steps of a rehearsal. A step that does not apply raises NotApplicableError."""
+
+from typing import TYPE_CHECKING, Any, Protocol, cast
+
+from quorate.contract.plan import Obj
+from quorate.kernel.clock import MINUTE, SECOND
+from quorate.objects.server_fields import SERVER_FIELDS
+from quorate.rehearsal.steps import conditions, waits
+from quorate.rehearsal.steps.errors import NotApplicableError, StepError
+from quorate.rehearsal.workload import REHEARSED, budgets_of_pod, claims_of_pod
+
+if TYPE_CHECKING:
+    from quorate.rehearsal.drill_runner import DrillRunner
+
+SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
+BUDGETS = "poddisruptionbudgets.policy"
+FAULT = "sim.quorate.dev/fault"
+
+
+class _Faults(Protocol):
+    def inject(self, fault: str, **arguments: Any) -> object: ...
+
+
+def inject(run: "DrillRunner", fault: str, **arguments: Any) -> None:
+    """Inject a fault of `quorate fault` for the rest of the drill."""
+    cast(_Faults, run.world).inject(fault, **arguments)
+
+
+# -- the set
+
+
+def patch_spec(run: "DrillRunner", **spec: Any) -> None:
+    if run.workload.kind != "StatefulSet":
+        raise NotApplicableError("it is no StatefulSet")
+    run.patch_workload({"spec": spec})
+
+
+def update_to(run: "DrillRunner", fault: str | None) -> None:
+    """Change the template, so that new pods have this fault; None: none."""
+    run.patch_workload({"spec": {"template": {"metadata": {"annotations": {FAULT: fault}}}}})
+    if fault and run.workload.on_delete:
+        run.delete_pod(run.workload.pod_name(run.workload.ordinals[-1]))
+
+
+def hold_back_update(run: "DrillRunner") -> None:
+    """Update only the highest ordinal."""
+    partition = max(1, run.workload.replicas - 1)
+    patch_spec(run, updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": partition}})
+    run.patch_revision("good")
+
+
+def resize(run: "DrillRunner", times: int, plus: int = 0) -> None:
+    """Scale to a multiple of the replicas that the manifests have."""
+    patch_spec(run, replicas=run.workload.replicas * times + plus)
+
+
+def wait_until_ready(run: "DrillRunner", within: str) -> None:
+    if not run.wait(run.is_rolled_out, within):
+        raise StepError(f"{run.workload.name} is not ready after {within}")
+
+
+def delete_set(run: "DrillRunner") -> None:
+    """Delete it with its claims, and wait until they are gone. `create_set` creates it again."""
+    patch_spec(run)
+    workload, claims = run.workload, {name for pod in run.member_pods().values() for name in claims_of_pod(pod)}
+    run.old_template = run.workload_object()
+    run.client.delete(SETS, workload.namespace, workload.name)
+    for name in sorted(claims):
+        if name.rpartition("-")[0].endswith(f"-{workload.name}"):
+            run.client.delete(CLAIMS, workload.namespace, name)
+    run.wait(lambda: not run.application.all_pods(workload), "10m")
+    run.world.run_for(MINUTE)
+
+
+def create_set(run: "DrillRunner") -> None:
+    old = run.old_template
+    assert old is not None
+    meta = {k: v for k, v in old["metadata"].items() if k not in SERVER_FIELDS}
+    run.application.model.admits_empty = True
+    run.client.create(SETS, {**{k: v for k, v in old.items() if k != "status"}, "metadata": meta})
+
+
+def create_other_set(run: "DrillRunner") -> None:
+    """Create a set without members, so that the cluster still has one if the workload is deleted."""
+    labels = {"quorate.dev/built-in": "other"}
+    template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "other", "image": "other:1"}]}}
+    spec = {"replicas": 0, "selector": {"matchLabels": labels}, "template": template}
+    run.client.create(SETS, _object("apps/v1", "StatefulSet", "other", "default", spec))
+
+
+def rewrite_spec(run: "DrillRunner", times: int) -> None:
+    """Change a field back and forth, as two clients do that both manage it."""
+    for number in range(times):
+        run.patch_workload({"spec": {"revisionHistoryLimit": 3 + number % 2}})
+        run.world.run_for(30 * SECOND)
+
+
+def delete_service(run: "DrillRunner") -> None:
+    name = run.workload_object()["spec"].get("serviceName")
+    if not name or run.world.reader.get("services", run.workload.namespace, name) is None:
+        raise NotApplicableError("it has no Service")
+    run.client.delete("services", run.workload.namespace, name)
+
+
+def forbid_evictions(run: "DrillRunner") -> None:
+    namespace = run.workload.namespace
+    for old in budgets_of_pod(list(run.world.reader.list(BUDGETS, namespace)), _last_pod(run)):
+        run.client.delete(BUDGETS, namespace, old["metadata"]["name"])
+    spec = {"maxUnavailable": 0, "selector": run.workload_object()["spec"]["selector"]}
+    run.client.create(BUDGETS, _object("policy/v1", "PodDisruptionBudget", run.workload.name, namespace, spec))
+
+
+def exhaust_quota(run: "DrillRunner") -> None:
+    """Allow the namespace as many pods as it has."""
+    namespace = run.workload.namespace
+    spec = {"hard": {"pods": str(len(list(run.world.reader.list("pods", namespace))))}}
+    run.client.create("resourcequotas", _object("v1", "ResourceQuota", "drill", namespace, spec))
+    run.world.run_for(SECOND)
+
+
+# -- its members
+
+
+def crash_loop(run: "DrillRunner", of: Any) -> None:
+    """The containers of these members run out of memory soon after each start."""
+    pods = run.member_pods()
+    for name in run.select(of):
+        meta = pods[name]["metadata"]
+        inject(run, "pod-crashing", pod=meta["name"], namespace=meta["namespace"], exit_code=137)
+
+
+def brief_outages(run: "DrillRunner", times: int, pause: str) -> None:
+    """All members stall again and again, each time until they have been unready for one scrape."""
+    for _ in range(times):
+        start = run.world.now
+        conditions.hang(run, "all")
+        run.wait(lambda: not run.workload_object()["status"].get("readyReplicas"), "2m")
+        run.world.run_for(30 * SECOND - (run.world.now - start) % (30 * SECOND) + SECOND)
+        conditions.go_on(run)
+        run.world.run_for(29 * SECOND)
+        waits.sleep(run, pause)
+
+
+def lose_claims_volume(run: "DrillRunner") -> None:
+    inject(run, "volume-lost", claim=_last_claim(run), namespace=run.workload.namespace)
+
+
+def fail_attachment(run: "DrillRunner") -> None:
+    """The last member moves to another node, to which its volume cannot be attached."""
+    pod = _last_pod(run)
+    run.annotate(CLAIMS, _last_claim(run), FAULT, "AttachFailed", run.workload.namespace)
+    run.client.patch("nodes", "", pod["spec"]["nodeName"], {"spec": {"unschedulable": True}})
+    run.client.delete("pods", run.workload.namespace, pod["metadata"]["name"])
+
+
+def fail_reclaim(run: "DrillRunner") -> None:
+    """Release a volume that was made by hand, which no provisioner can delete."""
+    both = {"accessModes": ["ReadWriteOnce"], "storageClassName": "by-hand"}
+    volume = {
+        "capacity": {"storage": "1Gi"},
+        "persistentVolumeReclaimPolicy": "Delete",
+        "nfs": {"server": "nfs", "path": "/"},
+    }
+    claim = {"volumeName": "by-hand", "resources": {"requests": {"storage": "1Gi"}}}
+    run.client.create("persistentvolumes", _object("v1", "PersistentVolume", "by-hand", "", both | volume))
+    run.client.create(CLAIMS, _object("v1", "PersistentVolumeClaim", "by-hand", run.workload.namespace, both | claim))
+    run.world.run_for(20 * SECOND)
+    run.client.delete(CLAIMS, run.workload.namespace, "by-hand")
+
+
+def _last_pod(run: "DrillRunner") -> Obj:
+    pods = run.application.pods(run.workload)
+    return pods[max(pods)]
+
+
+def _last_claim(run: "DrillRunner") -> str:
+    if (name := next(claims_of_pod(_last_pod(run)), None)) is None:
+        raise NotApplicableError("it has no claims")
+    return name
+
+
+# -- the Deployment beside it
+
+
+def deployment_of(run: "DrillRunner") -> Obj | None:
+    """Return a Deployment of the workload's namespace that has pods and keeps no data."""
+    found = run.world.reader.list(DEPLOYMENTS, run.workload.namespace)
+    plain = (d for d in found if REHEARSED not in (d["metadata"].get("annotations") or {}))
+    return next((d for d in plain if (d.get("status") or {}).get("availableReplicas")), None)
+
+
+def patch_deployment(run: "DrillRunner", spec: Obj) -> None:
+    if (deployment := deployment_of(run)) is None:
+        raise NotApplicableError("no Deployment is ready in its namespace")
+    run.client.patch(DEPLOYMENTS, run.workload.namespace, deployment["metadata"]["name"], {"spec": spec})
+
+
+def update_deployment(run: "DrillRunner", fault: str | None = None) -> None:
+    patch_deployment(run, {"template": {"metadata": {"annotations": {"example.com/version": "2", FAULT: fault}}}})
+
+
+def grow_deployment(run: "DrillRunner") -> None:
+    deployment = deployment_of(run)
+    patch_deployment(run, {"replicas": deployment["spec"]["replicas"] + 1 if deployment else 0})
+
+
+def _object(version: str, kind: str, name: str, namespace: str, spec: Obj) -> Obj:
+    meta = {"name": name, **({"namespace": namespace} if namespace else {})}
+    return {"apiVersion": version, "kind": kind, "metadata": meta, "spec": spec}

@@ -1,0 +1,183 @@
+"""The verdict on each rule, and the outages in which nothing pages."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import field
+from typing import Literal
+
+from quorate.kernel.dataclass import dataclass
+from quorate.watch.alert_tests import made_up, reasons
+from quorate.watch.alert_tests.built_in import NAMESPACE, Names
+from quorate.watch.alert_tests.drills import HEALTHY
+from quorate.watch.alert_tests.evaluation import Evaluation, Firing
+from quorate.watch.alert_tests.expectations import Expectation
+from quorate.watch.alert_tests.inputs import Inputs
+from quorate.watch.alert_tests.play import Played
+from quorate.watch.alert_tests.rule import AlertRule, pages
+from quorate.watch.alert_tests.series import accepts
+
+Status = Literal["fires", "noisy", "always", "silent", "unplayable", "error"]
+MAX_UNPAGED_OUTAGE = 300
+"""Seconds. A longer outage must page before it ends."""
+
+
+@dataclass(frozen=True, slots=True)
+class Verdict:
+    """What a rule does.
+
+    status    fires: in a trouble. noisy: in a good change. always: in a healthy cluster. silent: in no drill.
+              unplayable: drills lack what it reads. error: the engine cannot evaluate it
+    firings   in the order of the drills
+    why       for silent and unplayable rules
+    faults    what makes the test fail
+    missing   metric that no drill has -> where it is from
+    """
+
+    rule: AlertRule
+    status: Status
+    expected: Expectation | None = None
+    firings: tuple[Firing, ...] = ()
+    why: str = ""
+    faults: tuple[str, ...] = ()
+    missing: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def main(self) -> Firing | None:
+        """Where it fires in its drill; without one where it fires first, if possible on the series of a world."""
+        wanted = self.expected.drills if self.expected else ()
+
+        def rank(firing: Firing) -> tuple[bool, bool, bool, int]:
+            drill = firing.case.played.drill
+            return drill.name not in wanted, drill.is_good, drill.make_up is not None, firing.after
+
+        return min(self.firings, key=rank, default=None)
+
+    @property
+    def noise(self) -> Firing | None:
+        """The first good change in which it should not have fired."""
+        wanted = self.expected.drills if self.expected else ()
+        good = (f for f in self.firings if f.case.played.drill.is_good and f.case.played.drill.name not in wanted)
+        return next(good, None) if self.status == "noisy" else None
+
+    @property
+    def is_made_up(self) -> bool:
+        """Whether it was seen to fire only on series that no world has produced."""
+        return self.status == "fires" and self.main is not None and self.main.case.played.drill.make_up is not None
+
+
+@dataclass(frozen=True, slots=True)
+class Outage:
+    """A long outage of `workload`. `page`: the first one before it ends; None: it is a gap."""
+
+    played: Played
+    workload: str
+    page: Firing | None
+
+    @property
+    def length(self) -> int:
+        return self.played.outage[1] - self.played.outage[0]
+
+
+def seconds_text(seconds: int) -> str:
+    """Return e.g. "16m30s" or "25h2m", as people and Prometheus read it."""
+    parts = zip((seconds // 3600, seconds // 60 % 60, seconds % 60), "hms", strict=True)
+    return "".join(f"{number}{unit}" for number, unit in parts if number) or "0s"
+
+
+def unplayable(
+    rule: AlertRule, expected: Expectation | None, jobs: Mapping[str, str], recorded: Sequence[str]
+) -> Verdict | None:
+    """Return the verdict on a rule that no drill can play; None for others."""
+    missing = reasons.missing(rule, jobs)
+    listed = ", ".join(f"{metric} ({exporter})" for metric, exporter in missing.items())
+    misspelt = reasons.misspelling(missing, recorded)
+    why = misspelt or (f"no drill has {listed}" if missing else reasons.too_long(rule))
+    if not why:
+        return None
+    faults = (f"it should fire in {', '.join(expected.drills)}, but {why}",) if expected else ()
+    return Verdict(rule, "silent" if misspelt else "unplayable", expected, (), why, faults, missing)
+
+
+def judge(
+    rule: AlertRule, expected: Expectation | None, evaluation: Evaluation, drills: Sequence[Played], inputs: Inputs
+) -> Verdict:
+    if rule.position in evaluation.errors:
+        error, played = evaluation.errors[rule.position]
+        if "too many samples" in error:
+            return Verdict(rule, "unplayable", expected, why="it reads more samples at once than promtool allows")
+        return Verdict(
+            rule, "error", expected, faults=(f"Prometheus cannot evaluate it in {played.drill.name}: {error}",)
+        )
+    order = [id(played) for played in drills]
+    firings = tuple(sorted(evaluation.firings.get(rule.position, ()), key=lambda f: order.index(id(f.case.played))))
+    wanted = expected.drills if expected else ()
+    unwanted = [f for f in firings if f.case.played.drill.is_good and f.case.played.drill.name not in wanted]
+    is_always = any(f.case.played.drill.name == HEALTHY for f in firings)
+    if is_always and unwanted and rule.calls("absent|absent_over_time") and (why := _unmatched(rule, drills, inputs)):
+        return Verdict(rule, "unplayable", expected, why=f"it reports what is absent, and {why}")
+    if is_always and unwanted and (history := rule.history(rule.step())) < rule.lookback:
+        return Verdict(rule, "unplayable", expected, why=f"it counts samples of more than {seconds_text(history)}")
+    if rule.severity == "none" or not rule.inputs:  # it reaches nobody, or is a heartbeat such as Watchdog
+        unwanted = []
+    why = "" if firings else _why_silent(rule, evaluation, drills, inputs)
+    faults = (*_noise(unwanted), *(_misses(expected, firings, drills, why) if expected else ()))
+    status: Status = "always" if is_always else "noisy" if unwanted else "fires" if firings else "silent"
+    return Verdict(rule, status, expected, firings, why, faults)
+
+
+def _noise(unwanted: Sequence[Firing]) -> Iterator[str]:
+    changes = {f.case.played.drill.name: f.after for f in reversed(unwanted)}
+    if HEALTHY in changes:
+        yield "it fires while nothing is wrong"
+    elif changes:
+        where = ", ".join(f"{name} after {seconds_text(after)}" for name, after in reversed(changes.items()))
+        yield f"it fires in a good change: {where}"
+
+
+def _misses(expected: Expectation, firings: Sequence[Firing], drills: Sequence[Played], why: str) -> Iterator[str]:
+    """With several workloads it must fire for one of them: a rule may be about that one only."""
+    for name in expected.drills:
+        times = [f.after for f in firings if f.case.played.drill.name == name]
+        if not times and any(played.drill.name == name for played in drills):
+            yield f"it does not fire in {name}{f': {why}' if why else ''}"
+        elif times and expected.within is not None and min(times) > expected.within:
+            yield f"it fires in {name} after {seconds_text(min(times))}, not within {seconds_text(expected.within)}"
+
+
+def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[Played], inputs: Inputs) -> str:
+    if rule.position in evaluation.holds:
+        held, played = evaluation.holds[rule.position]
+        longest = f"at most {seconds_text(held)}" if held else "one evaluation"
+        return f"its condition holds for {longest} (in {played.drill.name}), and its `for` is {seconds_text(rule.hold)}"
+    if why := _unmatched(rule, drills, inputs):
+        return why
+    invented = any(selector.metric in made_up.METRICS for selector in rule.inputs)
+    return f"its series exist{', some made up' * invented}, but no drill meets its condition{' for long enough' * bool(rule.hold)}"
+
+
+def _unmatched(rule: AlertRule, drills: Sequence[Played], inputs: Inputs) -> str:
+    for selector in (s for s in rule.required if s in rule.inputs):
+        series = {name: None for played in drills for name in inputs.of_metric(selector.metric, rule, played)}
+        if why := reasons.unmatched(selector, list(series)):
+            return why
+    return ""
+
+
+def outages(verdicts: Sequence[Verdict], drills: Sequence[Played], inputs: Inputs) -> Iterator[Outage]:
+    """Yield the long outages. If rules name sets, each of them has every outage, as a page for one says nothing of another."""
+    named = {(n.namespace, n.statefulset): n for n in inputs.names.values() if n.statefulset}
+    paging = [f for v in verdicts if v.status != "always" for f in v.firings if pages(f.severity)]
+    for played in (p for p in drills if p.outage[1] - p.outage[0] > MAX_UNPAGED_OUTAGE):
+        for names in named.values() or [Names()]:
+            own = [f for f in paging if f.case.played is played and f.after <= played.outage[1]]
+            first = min((f for f in own if _is_about(f.case.rule, names)), key=lambda f: f.after, default=None)
+            title = f"{names.namespace or NAMESPACE}/{names.statefulset}" if names.statefulset else played.workload
+            yield Outage(played, title, first)
+
+
+def _is_about(rule: AlertRule, names: Names) -> bool:
+    matchers = [matcher for selector in rule.required for matcher in selector.matchers]
+    for label, name in (("namespace", names.namespace), ("statefulset", names.statefulset)):
+        own = [accepts(operator, wanted, name) for other, operator, wanted in matchers if other == label]
+        if name and own and not any(own):
+            return False
+    return True
