@@ -101,7 +101,9 @@ class Terminal:
         if shown and shown[0].startswith(("quorate: ", "Error ")):
             fine = code != 0
         else:  # 1: a problem was found; 141: the reader of a pipe had read enough
-            found = code == 1 and re.search("quorate (audit|checklist|diagnose|rehearse|sweep|watch what-if)", command)
+            found = code == 1 and re.search(
+                "quorate (audit|checklist|diagnose|rehearse|sweep|watch (test|what-if))", command
+            )
             fine = code == 0 or found or (code == 141 and "| head" in command)
         assert fine and "Traceback" not in output, f"$ {command}\n{output}\nexit code {code}"
         assert matches(shown, output), f"$ {command}\n{output}\nThe page shows:\n" + "\n".join(shown)
@@ -192,7 +194,7 @@ def test_the_commands_of_a_page_run_in_its_order(page: Path, cluster: Cluster, t
         for command, shown in commands:
             called = command.replace("--chart", "helm ").replace(" -k ", " kubectl ")
             missing = [p for p in OTHER_PROGRAMS if re.search(rf"\b{p} ", called) and not shutil.which(p)]
-            missing += ["promtool"] if "--alerts" in command and program("promtool") is None else []
+            missing += ["promtool"] if re.search("--alerts|watch test", command) and program("promtool") is None else []
             if command.startswith(left_out) or missing:
                 print(f"not run: {command}", f"(no {missing[0]} here)" if missing else "")
             elif ENDLESS.search(command):

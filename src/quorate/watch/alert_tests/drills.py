@@ -10,7 +10,7 @@ from quorate.rehearsal.steps import conditions, members, nodes, waits, workload
 from quorate.watch.alert_tests import made_up, steps
 from quorate.watch.alert_tests.series import Series
 
-HEALTHY, ROLLOUT = "healthy", "rolling-update"
+HEALTHY, ROLLOUT, ONE_UNREADY = "healthy", "rolling-update", "member-unready"
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +81,7 @@ def alert_drills() -> tuple[AlertDrill, ...]:
         _trouble("slow-burn", "All members stall for a minute, ten times and 105 minutes apart; then all is well",
                  _do(steps.brief_outages, times=9, pause="104m"), _do(steps.brief_outages, times=1, pause="0s"), lasts="10m"),
         _trouble("crash-loop", "One member runs out of memory at every start", _do(steps.crash_loop, of="follower"), lasts="40m"),
-        _trouble("member-unready", "One member runs, but is not ready", _do(conditions.break_), lasts="40m"),
+        _trouble(ONE_UNREADY, "One member runs, but is not ready", _do(conditions.break_), lasts="40m"),
         _trouble("bad-image", "An update has an image that cannot be pulled", _do(steps.update_to, fault="ImagePullBackOff"),
                  lasts="70m"),
         _trouble("blocked-revert", "An update never becomes ready, and its pod blocks the revert",

@@ -13,7 +13,7 @@ from quorate.observe.promql import selectors
 from quorate.observe.rule_engine import Engine, EngineResult
 from quorate.watch.alert_tests.drills import HEALTHY
 from quorate.watch.alert_tests.inputs import Case, Inputs, engine_task
-from quorate.watch.alert_tests.play import Played
+from quorate.watch.alert_tests.play import PlayedDrill
 from quorate.watch.alert_tests.rule import AlertRule, Definition, alert_rules, groups_of
 from quorate.watch.alert_tests.series import SCRAPE
 
@@ -41,11 +41,11 @@ class Evaluation:
     """
 
     firings: dict[int, list[Firing]] = field(default_factory=dict)
-    holds: dict[int, tuple[int, Played]] = field(default_factory=dict)
-    errors: dict[int, tuple[str, Played]] = field(default_factory=dict)
+    holds: dict[int, tuple[int, PlayedDrill]] = field(default_factory=dict)
+    errors: dict[int, tuple[str, PlayedDrill]] = field(default_factory=dict)
 
 
-def evaluate(rules: Sequence[AlertRule], drills: Sequence[Played], inputs: Inputs, engine: Engine) -> Evaluation:
+def evaluate(rules: Sequence[AlertRule], drills: Sequence[PlayedDrill], inputs: Inputs, engine: Engine) -> Evaluation:
     """`drills` must have the healthy one of each workload. A rule that fires there is not played in others of that workload."""
     out = Evaluation()
     healthy = {(r.position, p.workload): inputs.case(r, p) for p in drills if p.drill.name == HEALTHY for r in rules}

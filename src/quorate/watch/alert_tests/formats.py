@@ -84,7 +84,7 @@ def _setting(result: Result) -> str:
     good = [name for name, drill in ran.items() if drill.is_good and name != HEALTHY]
     workload = "a built-in set of three members" if result.is_built_in else ", ".join(result.workloads)
     troubles = count(sum(not drill.is_good for drill in ran.values()), "trouble")
-    return f"{workload}: {troubles}" + f", and the good changes {', '.join(good)}" * bool(good)
+    return f"{workload}: {troubles}" + f", {count(len(good), 'good change')} ({', '.join(good)})" * bool(good)
 
 
 def _unplayable(verdicts: Sequence[Verdict]) -> Iterator[str]:

@@ -8,7 +8,7 @@ from quorate.kernel.dataclass import dataclass
 from quorate.observe.rule_engine import EngineTask
 from quorate.watch.alert_tests.built_in import Names, renamed
 from quorate.watch.alert_tests.drills import HEALTHY
-from quorate.watch.alert_tests.play import Played
+from quorate.watch.alert_tests.play import PlayedDrill
 from quorate.watch.alert_tests.rule import AlertRule
 from quorate.watch.alert_tests.series import Pieces, Series, last_change, metric_of, notation, selects
 
@@ -18,7 +18,7 @@ class Case:
     """One rule in one drill: it is evaluated every `step` seconds, from `history` before the start until `length` after it."""
 
     rule: AlertRule
-    played: Played
+    played: PlayedDrill
     names: Names
     series: Series
     step: int
@@ -33,7 +33,7 @@ class Inputs:
     names: Mapping[int, Names]
     _by_metric: dict[tuple[str, str, Names], dict[str, dict[str, Pieces]]] = field(default_factory=dict)
 
-    def case(self, rule: AlertRule, played: Played) -> Case:
+    def case(self, rule: AlertRule, played: PlayedDrill) -> Case:
         series = {
             name: pieces
             for selector in rule.inputs
@@ -51,7 +51,7 @@ class Inputs:
             length = min(played.length, last_change(series) + rule.hold + history + step)
         return Case(rule, played, self.names[rule.position], series, step, history, max(1, length // step) * step)
 
-    def of_metric(self, metric: str, rule: AlertRule, played: Played) -> Series:
+    def of_metric(self, metric: str, rule: AlertRule, played: PlayedDrill) -> Series:
         """Return all series of the metric, as the rule sees them."""
         names = self.names[rule.position]
         key = played.workload, played.drill.name, names

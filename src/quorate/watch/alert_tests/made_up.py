@@ -6,7 +6,7 @@ Their names and labels are those of the exporters, their values are invented: st
 from collections.abc import Iterator, Mapping, Sequence
 
 from quorate.rehearsal.alerts.sampling import INSTANCE, JOB
-from quorate.watch.alert_tests.series import Piece, Pieces, Series, labels_of, metric_of
+from quorate.watch.alert_tests.series import Piece, Pieces, Series, metric_of, series_labels
 
 HOUR, DAY, GI = 3600, 86400, 1 << 30
 ELECTIONS = "etcd_server_leader_changes_seen_total"
@@ -79,7 +79,7 @@ def drop_honor_labels(series: Series) -> Series:
     """From the first scrape on, Prometheus renames the labels that its target has too."""
     out = dict(series)
     for name, pieces in series.items():
-        if _is_of_objects(name) and "namespace" in labels_of(name) and pieces[0].value is not None:
+        if _is_of_objects(name) and "namespace" in series_labels(name) and pieces[0].value is not None:
             mislabeled = name.replace('{namespace="', '{namespace="monitoring",exported_namespace="')
             mislabeled = mislabeled.replace(',namespace="', ',namespace="monitoring",exported_namespace="')
             out[name] = (pieces[0], Piece(1, None))
@@ -88,4 +88,4 @@ def drop_honor_labels(series: Series) -> Series:
 
 
 def _is_of_objects(name: str) -> bool:
-    return labels_of(name).get("instance") == INSTANCE
+    return series_labels(name).get("instance") == INSTANCE

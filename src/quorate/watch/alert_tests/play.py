@@ -38,7 +38,7 @@ class PlayTask:
 
 
 @dataclass(frozen=True, slots=True)
-class Played:
+class PlayedDrill:
     """A drill against one workload. Times are seconds since its start.
 
     outage     (start, end) of the longest time in which the workload took no writes, though it should have
@@ -70,7 +70,7 @@ def with_deployments(pickled: bytes) -> bytes:
     return pickle.dumps((world, applications), pickle.HIGHEST_PROTOCOL)
 
 
-def play(task: PlayTask) -> Played:
+def play(task: PlayTask) -> PlayedDrill:
     world, applications = pickle.loads(task.pickled)
     application: Application = applications[task.index]
     drill, title = task.drill, application.spec.title
@@ -89,16 +89,16 @@ def play(task: PlayTask) -> Played:
         application.measure_from(start)
         _play_steps(run, drill)
     except (NotApplicableError, StepError, FaultError, StatusError) as error:
-        return Played(drill, title, skipped=str(error))
+        return PlayedDrill(drill, title, skipped=str(error))
     outages = () if drill.stops_serving else application.model.report(world.now).outages
     begin, end = max(outages, key=lambda outage: outage[1] - outage[0], default=(start, start))
     if drill.is_good and end - begin > MAX_UNPLANNED_OUTAGE:
-        return Played(drill, title, skipped=f"it takes no writes for {short_duration(end - begin)}")
+        return PlayedDrill(drill, title, skipped=f"it takes no writes for {short_duration(end - begin)}")
     samples = sampler.samples()
     series = {name: _pieces(name, changes, drill) for name, changes in samples.series.items()} | invented
     series[f'{WORLD_TIME}{{job="{task.jobs[JOB]}",instance="{INSTANCE}"}}'] = (Piece(0, 0, 1),)
     series = {name: pieces for name, pieces in series.items() if metric_of(name) in task.metrics}
-    return Played(
+    return PlayedDrill(
         drill, title, (samples.scrapes - 1) * SCRAPE, drill.make_up(series) if drill.make_up else series,
         ((begin - start) // SECOND, (end - start) // SECOND),
     )  # fmt: skip

@@ -9,7 +9,7 @@ from quorate.observe.promql import Selector
 from quorate.rehearsal.alerts.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.watch.alert_tests import made_up
 from quorate.watch.alert_tests.rule import AlertRule
-from quorate.watch.alert_tests.series import accepts, labels_of
+from quorate.watch.alert_tests.series import accepts, series_labels
 
 MAX_LOOKBACK_DAYS = 8
 EXPORTERS = {
@@ -91,7 +91,7 @@ def unmatched(selector: Selector, series: Sequence[str]) -> str:
     """Return why the selector finds none of these series of its metric; "" if it finds one."""
     if not series:
         return f"no drill has a series of {selector.metric}"
-    left = [labels_of(name) for name in series]
+    left = [series_labels(name) for name in series]
     for label, operator, wanted in selector.matchers:
         found = [labels for labels in left if accepts(operator, wanted, labels.get(label, ""))]
         if not found:

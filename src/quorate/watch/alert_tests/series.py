@@ -39,7 +39,7 @@ def metric_of(series: str) -> str:
 
 
 @lru_cache(maxsize=1 << 16)
-def labels_of(series: str) -> Mapping[str, str]:
+def series_labels(series: str) -> Mapping[str, str]:
     return dict(_LABEL.findall(series))
 
 
@@ -57,7 +57,7 @@ def accepts(operator: str, wanted: str, value: str) -> bool:
 
 @lru_cache(maxsize=1 << 18)
 def selects(selector: Selector, series: str) -> bool:
-    labels = labels_of(series)
+    labels = series_labels(series)
     return all(accepts(operator, wanted, labels.get(label, "")) for label, operator, wanted in selector.matchers)
 
 

@@ -13,7 +13,7 @@ from quorate.watch.alert_tests.drills import AlertDrill
 from quorate.watch.alert_tests.evaluation import evaluate
 from quorate.watch.alert_tests.expectations import Expectation
 from quorate.watch.alert_tests.inputs import Inputs
-from quorate.watch.alert_tests.play import Played, PlayTask, play, with_deployments
+from quorate.watch.alert_tests.play import PlayedDrill, PlayTask, play, with_deployments
 from quorate.watch.alert_tests.rule import AlertRule, Definition
 from quorate.watch.alert_tests.verdicts import Outage, Verdict, judge, outages, unplayable
 
@@ -48,7 +48,7 @@ class Result:
     is_built_in: bool
     verdicts: tuple[Verdict, ...]
     outages: tuple[Outage, ...]
-    drills: tuple[Played, ...]
+    drills: tuple[PlayedDrill, ...]
     inputs: Inputs
 
     @property
@@ -76,7 +76,7 @@ def run_suite(
     metrics = frozenset(selector.metric for rule in playable for selector in rule.inputs)
     pickled = with_deployments(deployed.pickled)
     tasks = [PlayTask(pickled, index, drill, metrics, jobs) for index in workloads for drill in suite.drills]
-    drills: list[Played] = []
+    drills: list[PlayedDrill] = []
     for played in mapper(play, tasks):
         drills.append(played)
         on_progress(f"{len(drills)} of {len(tasks)} drills done")

@@ -8,7 +8,7 @@ from dataclasses import replace
 from quorate.contract.plan import Obj
 from quorate.objects import go_yaml
 from quorate.observe.rule_engine import Engine, EngineTask, FiringAlert
-from quorate.watch.alert_tests.drills import ROLLOUT
+from quorate.watch.alert_tests.drills import ONE_UNREADY, ROLLOUT
 from quorate.watch.alert_tests.inputs import Case, engine_task
 from quorate.watch.alert_tests.rule import AlertRule, alert_rules, groups_of
 from quorate.watch.alert_tests.series import last_change, notation
@@ -26,8 +26,8 @@ def unit_tests(result: Result, engine: Engine) -> dict[str, str]:
     Each rule has its own file, as a file has one interval. The labels and annotations are those that the engine gives.
     """
     every = alert_rules(result.suite.definitions)
-    mains = [v.main for v in result.verdicts if v.main is not None and v.status in ("fires", "noisy")]
-    cases = [replace(f.case, length=f.after) for f in mains if not f.case.played.drill.is_good]
+    shown = [v.main for v in result.verdicts if v.main is not None and v.status in ("fires", "noisy")]
+    cases = [replace(f.case, length=f.after) for f in shown if not f.case.played.drill.is_good]
     # promtool compares all alerts of a name, whichever rule they are from.
     namesakes = [[rule for rule in every if rule.name == case.rule.name] for case in cases]
     tasks = [_task(case, rules) for case, rules in zip(cases, namesakes, strict=True)]
@@ -75,15 +75,21 @@ def _alert(alert: FiringAlert) -> Obj:
 
 
 def _stays_silent(fired: Case, result: Result) -> Iterator[Obj]:
-    """Yield the test of the rollout, if it was played. It fails for a rule that fires there, until the rule is repaired."""
+    """Yield the test of the rollout, which fails for a rule that fires there until the rule is repaired.
+
+    A rule that sees one unready member and lets it pass gets a test of that too: it guards the threshold from the other side.
+    """
     rule, step = fired.rule, fired.step
     expected = result.suite.expected.get(rule.position)
-    if rule.severity == "none" or (expected and ROLLOUT in expected.drills):
-        return
+    fires = {f.case.played.drill.name for v in result.verdicts if v.rule is rule for f in v.firings}
+    may_fire = rule.severity == "none" or (expected is not None and ROLLOUT in expected.drills)
+    silent = {ROLLOUT: not may_fire, ONE_UNREADY: ONE_UNREADY not in fires}
     for played in result.drills:
-        if (played.drill.name, played.workload, played.skipped) != (ROLLOUT, fired.played.workload, ""):
+        if not silent.get(played.drill.name) or played.workload != fired.played.workload or played.skipped:
             continue
         series = result.inputs.case(rule, played).series
+        if played.drill.name == ONE_UNREADY and not last_change(series):
+            continue
         length = min(played.length, last_change(series) + rule.hold + rule.lookback + 2 * step) // step * step or step
         # Of all the alerts of this name, those with the rule's own labels.
         own = {"alertname": rule.name, "alertstate": "firing"} | {
@@ -91,7 +97,7 @@ def _stays_silent(fired: Case, result: Result) -> Iterator[Obj]:
         }
         matchers = ", ".join(f"{label}={json.dumps(value, ensure_ascii=False)}" for label, value in own.items())
         yield {
-            "name": f"is silent in {ROLLOUT}",
+            "name": f"is silent in {played.drill.name}",
             "interval": seconds_text(step),
             "input_series": [{"series": n, "values": v} for n, v in notation(series, step, fired.history, length).items()],
             "promql_expr_test": [{

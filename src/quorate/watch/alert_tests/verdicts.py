@@ -11,7 +11,7 @@ from quorate.watch.alert_tests.drills import HEALTHY
 from quorate.watch.alert_tests.evaluation import Evaluation, Firing
 from quorate.watch.alert_tests.expectations import Expectation
 from quorate.watch.alert_tests.inputs import Inputs
-from quorate.watch.alert_tests.play import Played
+from quorate.watch.alert_tests.play import PlayedDrill
 from quorate.watch.alert_tests.rule import AlertRule, pages
 from quorate.watch.alert_tests.series import accepts
 
@@ -68,7 +68,7 @@ class Verdict:
 class Outage:
     """A long outage of `workload`. `page`: the first one before it ends; None: it is a gap."""
 
-    played: Played
+    played: PlayedDrill
     workload: str
     page: Firing | None
 
@@ -98,7 +98,7 @@ def unplayable(
 
 
 def judge(
-    rule: AlertRule, expected: Expectation | None, evaluation: Evaluation, drills: Sequence[Played], inputs: Inputs
+    rule: AlertRule, expected: Expectation | None, evaluation: Evaluation, drills: Sequence[PlayedDrill], inputs: Inputs
 ) -> Verdict:
     if rule.position in evaluation.errors:
         error, played = evaluation.errors[rule.position]
@@ -133,7 +133,7 @@ def _noise(unwanted: Sequence[Firing]) -> Iterator[str]:
         yield f"it fires in a good change: {where}"
 
 
-def _misses(expected: Expectation, firings: Sequence[Firing], drills: Sequence[Played], why: str) -> Iterator[str]:
+def _misses(expected: Expectation, firings: Sequence[Firing], drills: Sequence[PlayedDrill], why: str) -> Iterator[str]:
     """With several workloads it must fire for one of them: a rule may be about that one only."""
     for name in expected.drills:
         times = [f.after for f in firings if f.case.played.drill.name == name]
@@ -143,7 +143,7 @@ def _misses(expected: Expectation, firings: Sequence[Firing], drills: Sequence[P
             yield f"it fires in {name} after {seconds_text(min(times))}, not within {seconds_text(expected.within)}"
 
 
-def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[Played], inputs: Inputs) -> str:
+def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[PlayedDrill], inputs: Inputs) -> str:
     if rule.position in evaluation.holds:
         held, played = evaluation.holds[rule.position]
         longest = f"at most {seconds_text(held)}" if held else "one evaluation"
@@ -154,7 +154,7 @@ def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[Played
     return f"its series exist{', some made up' * invented}, but no drill meets its condition{' for long enough' * bool(rule.hold)}"
 
 
-def _unmatched(rule: AlertRule, drills: Sequence[Played], inputs: Inputs) -> str:
+def _unmatched(rule: AlertRule, drills: Sequence[PlayedDrill], inputs: Inputs) -> str:
     for selector in (s for s in rule.required if s in rule.inputs):
         series = {name: None for played in drills for name in inputs.of_metric(selector.metric, rule, played)}
         if why := reasons.unmatched(selector, list(series)):
@@ -162,7 +162,7 @@ def _unmatched(rule: AlertRule, drills: Sequence[Played], inputs: Inputs) -> str
     return ""
 
 
-def outages(verdicts: Sequence[Verdict], drills: Sequence[Played], inputs: Inputs) -> Iterator[Outage]:
+def outages(verdicts: Sequence[Verdict], drills: Sequence[PlayedDrill], inputs: Inputs) -> Iterator[Outage]:
     """Yield the long outages. If rules name sets, each of them has every outage, as a page for one says nothing of another."""
     named = {(n.namespace, n.statefulset): n for n in inputs.names.values() if n.statefulset}
     paging = [f for v in verdicts if v.status != "always" for f in v.firings if pages(f.severity)]

@@ -1,0 +1,148 @@
+"""Rules are played by Prometheus' engine in drills: their verdicts, the gaps, the formats, and the unit tests."""
+
+import json
+import subprocess
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+from xml.etree.ElementTree import fromstring
+
+import pytest
+from tests.programs import program
+from typer.testing import CliRunner
+
+from quorate.assemble.alert_tests import Selection, check_folder, play_suite, read_suite, write_unit_tests
+from quorate.cli.main import app
+from quorate.edge.manifests import read_manifests
+from quorate.watch.alert_tests import formats
+from quorate.watch.alert_tests.report import report_data
+from quorate.watch.alert_tests.suite import Result
+from quorate.watch.alert_tests.verdicts import outages
+
+PROMTOOL = program("promtool") or ""
+pytestmark = pytest.mark.skipif(not PROMTOOL, reason="no promtool here: tools/prometheus.sh fetches it")
+EXAMPLES = Path(__file__).parents[3] / "examples"
+READY = "kube_statefulset_status_replicas_ready"
+
+
+def alert(name: str, expr: str, hold: str = "0s", severity: str = "warning", **annotations: str) -> dict[str, Any]:
+    return {"alert": name, "expr": expr, "for": hold, "labels": {"severity": severity}, "annotations": annotations}
+
+
+RULES = [
+    {"record": "kafka:ready", "expr": f'max without (job) ({READY}{{namespace="prod", statefulset=~"kafka.*", job="ksm"}})'},
+    alert("Lost", "kafka:ready < 2", "3m", "critical", quorate_drill="quorum-loss", quorate_within="5m",
+          summary='"{{ $labels.statefulset }}" has\n{{ $value }} 🔥'),
+    alert("Late", f"{READY} < 2", "10m", quorate_drill="quorum-loss", quorate_within="5m"),
+    alert("Noisy", f"{READY} < 3"),
+    alert("Always", f"{READY} > 0"),
+    alert("Watchdog", "vector(1)", severity="none"),
+    alert("Patient", f"{READY} < 2", "2h"),
+    alert("Misspelt", "kube_statefulset_status_replica_ready < 2"),
+    alert("WrongValue", 'kube_node_status_condition{condition="ready", status="true"} == 0'),
+    alert("WrongLabel", f'{READY}{{sts="db"}} < 2'),
+    alert("OtherExporter", "pg_up == 0"),
+    alert("OtherJob", 'absent(up{job="api"})'),
+    alert("Ambiguous", f"{READY} * on (namespace) kube_pod_info"),
+]  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def result(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Result]:
+    file = tmp_path_factory.mktemp("rules") / "rules.json"
+    file.write_text(json.dumps({"groups": [{"name": "g", "rules": RULES}]}, ensure_ascii=False))
+    yield play_suite(read_suite(Selection([str(file)], drills=["rolling-update", "quorum-loss", "member-unready"])))
+
+
+@pytest.mark.parametrize(
+    ("name", "status", "fails", "text"),
+    [
+        ("Lost", "fires", False, ""),
+        ("Late", "fires", True, "after 11m, not within 5m"),
+        ("Noisy", "noisy", True, "in a good change: rolling-update after 30s"),
+        ("Always", "always", True, "while nothing is wrong"),
+        ("Watchdog", "always", False, ""),
+        ("Patient", "silent", False, "holds for at most 29m (in quorum-loss), and its `for` is 2h"),
+        ("Misspelt", "silent", False, f"did you mean {READY}?"),
+        ("WrongValue", "silent", False, 'has condition="ready" (did you mean Ready?)'),
+        ("WrongLabel", "silent", False, "has no label sts here (there is namespace, statefulset)"),
+        ("OtherExporter", "unplayable", False, "pg_up (postgres-exporter)"),
+        ("OtherJob", "unplayable", False, 'up{job="api"}'),
+        ("Ambiguous", "error", True, "many-to-many"),
+    ],
+)
+def test_the_verdict_on_a_rule(result: Result, name: str, status: str, fails: bool, text: str) -> None:
+    (verdict,) = (v for v in result.verdicts if v.rule.name == name)
+    assert (verdict.status, bool(verdict.faults)) == (status, fails)
+    assert text in " ".join((verdict.why, *verdict.faults))
+
+
+def test_an_outage_must_page(result: Result) -> None:
+    (outage,) = report_data(result)["outages"]
+    assert (outage["workload"], outage["page"]) == ("prod/kafka", {"alert": "Lost", "afterSeconds": 240})
+    tickets = result.verdicts[1:]
+    gaps = tuple(outages(tickets, result.drills, result.inputs))
+    unpaged = replace(result, verdicts=(), outages=gaps)
+    assert unpaged.has_failed
+    assert "quorum-loss: prod/kafka takes no writes for 30m, and nothing pages" in formats.text(unpaged)
+
+
+def test_the_formats_agree(result: Result) -> None:
+    summary = report_data(result)["summary"]
+    assert summary.startswith("1 of 12 alerts fires in its drill and stays silent in 1 good change; 1 fires in a good")
+    assert formats.text(result).splitlines()[0] == summary
+    assert "| quorum-loss | Lost | 4m | within 5m |" in formats.markdown(result)
+    failed = [case.get("name") for case in fromstring(formats.junit(result)).iterfind(".//testcase[failure]")]
+    assert failed == ["Late", "Noisy", "Always", "Ambiguous"]
+
+
+def test_unit_tests_pass_until_the_rule_changes(result: Result, tmp_path: Path) -> None:
+    assert write_unit_tests(result, tmp_path) == 3
+    check_folder(tmp_path)
+    rules = (tmp_path / "rules.yaml").read_text()
+
+    def passes(name: str, old: str = "", new: str = "") -> bool:
+        assert old in rules
+        (tmp_path / "rules.yaml").write_text(rules.replace(old, new))
+        command = [PROMTOOL, "test", "rules", str(tmp_path / f"{name}.test.yaml")]
+        return subprocess.run(command, capture_output=True, check=False).returncode == 0
+
+    assert passes("Lost")
+    assert not passes("Noisy")
+    for old, new in (("ready < 2", "ready < 1"), ("ready < 2", "ready < 3"), (": 3m", ": 2m"), (": 3m", ": 4m")):
+        assert not passes("Lost", old, new), new
+
+
+def test_our_rules_on_a_day_and_on_made_up_series() -> None:
+    names = ["QuorateDeploymentPausedForgotten", "QuorateLeaderChurn", "QuorateQuorumLost"]
+    drills = ["slow-first-start", "deployment-paused", "leader-churn"]
+    played = play_suite(read_suite(Selection(only=names, drills=drills)))
+    found = {v.rule.name: (v.main and v.main.after // 3600, v.is_made_up) for v in played.verdicts}
+    assert found == dict(zip(names, [(24, False), (0, True), (None, False)], strict=True))
+    assert not played.has_failed and not any(drill.skipped for drill in played.drills)
+
+
+def test_manifests_keep_their_names_and_their_faults() -> None:
+    suite = read_suite(Selection(only=["QuorateQuorumLost"], drills=["node-crash"]), is_built_in=False)
+    played = play_suite(suite, read_manifests([str(EXAMPLES / "spoiled" / "etcd-no-anti-affinity.yaml")]))
+    assert report_data(played)["rules"][0]["fires"] == [
+        {"drill": "node-crash", "workload": "etcd", "afterSeconds": 240, "stepSeconds": 30}
+    ]
+
+
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [
+        (["--only", "QuorateQuorumLots"], "did you mean QuorateQuorumLost?"),
+        (["--drill", "node-crush"], "did you mean node-crash?"),
+        (["--expect", "{}/rules.yaml"], "there is no drill"),
+        (["--unit-tests", "{}"], "is no earlier output"),
+        ([str(EXAMPLES / "rules" / "alerts.yaml")], "write --rules"),
+        (["-n", "prod"], "belong to --from-cluster"),
+    ],
+)
+def test_unusable_input(words: list[str], message: str, tmp_path: Path) -> None:
+    (tmp_path / "rules.yaml").write_text("QuorateQuorumLost: fire\n")
+    done = CliRunner().invoke(app, ["watch", "test", *(word.replace("{}", str(tmp_path)) for word in words)])
+    assert done.exit_code != 0 and message in f"{done.output} {done.exception}"
