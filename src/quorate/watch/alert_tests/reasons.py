@@ -47,7 +47,7 @@ def jobs_of(rules: Iterable[AlertRule]) -> dict[str, str]:
                 job = re.sub(r"\.[*+]|[()^$]", "", wanted.partition("|")[0])
                 job = exporter if accepts(operator, wanted, exporter) else job
                 votes[exporter][job] += re.fullmatch(r"[\w/.-]+", job) is not None
-    return {exporter: next(iter(+jobs and jobs.most_common(1)), (exporter,))[0] for exporter, jobs in votes.items()}
+    return {exporter: jobs.most_common(1)[0][0] if jobs.total() else exporter for exporter, jobs in votes.items()}
 
 
 def missing(rule: AlertRule, jobs: Mapping[str, str]) -> dict[str, str]:
