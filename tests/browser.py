@@ -115,7 +115,8 @@ def browser(profile: Path) -> Iterator[Tab]:
     # The browser reads from descriptor 3 and writes to 4.
     command = (
         'exec 3<&"$1" 4>&"$2"; shift 2; exec "$@" --headless=new --no-sandbox --disable-gpu --disable-dev-shm-usage '
-        "--no-first-run --disable-background-networking --hide-scrollbars --disable-lcd-text --remote-debugging-pipe"
+        "--no-first-run --disable-background-networking --hide-scrollbars --remote-debugging-pipe "
+        "--disable-lcd-text --disable-extensions --disable-component-update about:blank"
     )
     process = subprocess.Popen(
         ["bash", "-c", command, "bash", str(read_commands), str(write_answers), CHROMIUM, f"--user-data-dir={profile}"],

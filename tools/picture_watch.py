@@ -1,5 +1,10 @@
-"""Write the pictures of `quorate watch` from a real run: PYTHONPATH=. python tools/picture_watch.py. Needs Chromium and kubectl."""
+"""Write the pictures of `quorate watch` from a real run: PYTHONPATH=. python tools/picture_watch.py.
 
+Needs Chromium. With pngquant on the PATH the files are a third of the size.
+"""
+
+import shutil
+import subprocess
 import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -56,7 +61,10 @@ def main() -> None:
             tab.emulate(1100)
             picture(tab, "watch", "#workloads")
             tab.emulate(390, dark=True)
-            picture(tab, "watch-phone", "#problems .command")
+            picture(tab, "watch-phone", "#problems .remedy ~ .command:last-child")
+    if shutil.which("pngquant"):
+        files = [ROOT / f"docs/watch{suffix}.png" for suffix in ("", "-phone", "-what-if")]
+        subprocess.run(["pngquant", "--force", "--ext", ".png", "--nofs", "--strip", "128", *files], check=True)
 
 
 if __name__ == "__main__":

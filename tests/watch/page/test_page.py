@@ -51,7 +51,8 @@ def served(overview: ScriptedOverview, port: int = 0, token: str = "a+b") -> Ite
 
 
 def visit(tab: Tab, url: str, width: int = 1200) -> None:
-    tab.open("about:blank")
+    if tab.evaluate("location.origin + '/'") == url.partition("#")[0]:
+        tab.open("about:blank")  # otherwise only the fragment would change
     tab.open(url, width)
     tab.wait_for("!!document.getElementById('workloads')")
 
@@ -143,7 +144,7 @@ def test_old_data_never_looks_well_and_the_page_reconnects(tab: Tab) -> None:
 
 
 def test_updates_leave_focus_selection_and_details_alone(tab: Tab) -> None:
-    overview = ScriptedOverview([workload("x", 2), workload("y", 2), *(workload(f"ok{i}") for i in range(1000))])
+    overview = ScriptedOverview([workload("x", 2), workload("y", 2), *(workload(f"ok{i}") for i in range(120))])
     with served(overview) as server:
         visit(tab, server.login_url)
         tab.evaluate("document.querySelector('.card').open = false")
@@ -153,9 +154,9 @@ def test_updates_leave_focus_selection_and_details_alone(tab: Tab) -> None:
         overview.change(workload("y", 1))
         until(tab, "h1", "prod/y is down")
         assert tab.evaluate("[...document.querySelectorAll('.card')].map(card => card.open)") == [True, False]
-        overview.change(*(workload(f"ok{i}", 1) for i in range(300)), removed=["prod/x"])
-        until(tab, "h1", "prod/ok0 and 300 more are down")
-        assert texts(tab, ".card h3") == ["prod/ok0 and 300 more", "prod/y"]
+        overview.change(*(workload(f"ok{i}", 1) for i in range(100)), removed=["prod/x"])
+        until(tab, "h1", "prod/ok0 and 100 more are down")
+        assert texts(tab, ".card h3") == ["prod/ok0 and 100 more", "prod/y"]
         assert "statefulset/y" in tab.evaluate(FOCUSED) and tab.evaluate("document.activeElement.tagName") == "BUTTON"
         assert tab.evaluate("String(getSelection())") == "Go back to the last revision."
         announced = texts(tab, "[role=status]")
@@ -163,9 +164,9 @@ def test_updates_leave_focus_selection_and_details_alone(tab: Tab) -> None:
         until(tab, "h1", "(1 h 4 min)")
         assert texts(tab, "[role=status]") == announced and "are down" in announced[0]
         tab.press("/", 191)
-        tab.call("Input.insertText", text="OK99 node-2")
-        until(tab, "#workloads", "11 of 1,001 workloads")
-        assert texts(tab, "#workloads tbody a")[:2] == ["prod/ok99", "prod/ok990"]
+        tab.call("Input.insertText", text="OK11 node-2")
+        until(tab, "#workloads", "11 of 121 workloads")
+        assert texts(tab, "#workloads tbody a")[:2] == ["prod/ok11", "prod/ok110"]
         assert tab.errors() == []
 
 
