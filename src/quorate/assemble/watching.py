@@ -92,11 +92,12 @@ class Watcher:
         self.monitor = Monitor(self._options.objectives, known, self._options.period)
         self.overview = LiveOverview(self._history, self._cluster)
         self._writer = StateWriter(self._history, now, 5 * MINUTE)
-        self._first, self._forgotten_at = self._history.first_time() or now, 0
+        self._first, self._forgotten_at = self._history.first_time(), 0
         self._answered = time.monotonic()
         self._times = deque([(self._answered, now)])
         """The last steps: (the real time, the cluster's)."""
-        self._notes = [Entry(now, "", "watch", "the watching begins")]
+        self._notes: list[Entry] = []
+        self._has_begun = False
         self._was_stale = False
 
     def close(self) -> None:
@@ -108,6 +109,9 @@ class Watcher:
         """Apply what has happened since the last step. While the cluster cannot be read, everything stays as it was."""
         changes = [self._changes.popleft() for _ in range(len(self._changes))]
         self.now = now = max(self.now, self.reflector.now())
+        if not self._has_begun:  # The history has states from this time on, not from the construction.
+            self._has_begun, self._first = True, self._first or now
+            self._notes.append(Entry(now, "", "watch", "the watching begins"))
         problem = self.problem()
         if bool(problem) != self._was_stale:
             self._notes.append(Entry(now, "", "watch", problem or "the cluster can be read again"))
@@ -189,7 +193,7 @@ class Watcher:
         for reason in sorted(set(unread.values())):
             warnings.append(f"cannot read {', '.join(sorted(r for r in unread if unread[r] == reason))}: {reason}")
         is_stale = bool(problem) or time.monotonic() - real > PATIENCE
-        kept_since = max(self._first, self.now - self._options.keep)
+        kept_since = max(self._first or self.now, self.now - self._options.keep)
         return Cluster(
             self.name, self._options.namespace, self.now, kept_since, last if is_stale else None,
             tuple(filter(None, warnings)), self._options.tested,

@@ -99,7 +99,7 @@ def test_a_fault_is_shown_and_its_remedy_is_copied_by_keyboard(tab: Tab, tmp_pat
             assert "set resources statefulset/etcd -n default -c etcd --limits=memory=2Gi" in tab.evaluate(
                 "navigator.clipboard.readText()"
             )
-            click(tab, "#timeline li:last-child button", "Show as it was")
+            click(tab, "#timeline li:has(.badge.stopped) button", "Show as it was")
             until(tab, "h1", ": default/etcd serves")
             assert tab.errors() == []
             assert all(r.startswith((url.partition("#")[0], "data:")) for r in tab.requests())
