@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Any, Protocol, cast
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND
 from quorate.objects.server_fields import SERVER_FIELDS
+from quorate.rehearsal.not_ready_reason import not_ready_reason
 from quorate.rehearsal.steps import conditions, waits
 from quorate.rehearsal.steps.errors import NotApplicableError, StepError
 from quorate.rehearsal.workload import REHEARSED, budgets_of_pod, claims_of_pod
@@ -56,7 +57,7 @@ def resize(run: "DrillRunner", times: int, plus: int = 0) -> None:
 
 def wait_until_ready(run: "DrillRunner", within: str) -> None:
     if not run.wait(run.is_rolled_out, within):
-        raise StepError(f"{run.workload.name} is not ready after {within}")
+        raise StepError(f"{run.workload.name} is not ready after {within}: {not_ready_reason(run.application)}")
 
 
 def delete_set(run: "DrillRunner") -> None:
