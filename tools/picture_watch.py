@@ -16,6 +16,7 @@ from quorate.testing.cluster import Cluster
 
 ROOT = Path(__file__).parent.parent
 START = "2026-03-03T00:12:00Z"
+LAST_COMMAND = "#problems .remedy ~ .command:last-child"
 EXAMPLES = {"etcd": "prod", "kafka": "prod", "zookeeper": "staging", "cassandra": "staging"}
 
 
@@ -39,13 +40,21 @@ def picture(tab: Tab, name: str, selector: str) -> None:
     tab.screenshot(ROOT / f"docs/{name}.png", (0, 0, tab.evaluate("innerWidth"), bottom + 12))
 
 
+def detail(tab: Tab, name: str, first: str, last: str) -> None:
+    """Save the page from the top of one element to the end of another."""
+    top, bottom = (
+        tab.evaluate(f"document.querySelector('{selector}').getBoundingClientRect().{edge} + scrollY")
+        for selector, edge in ((first, "top"), (last, "bottom"))
+    )
+    tab.screenshot(ROOT / f"docs/{name}.png", (0, top - 6, tab.evaluate("innerWidth"), bottom - top + 12))
+
+
 def what_if(tab: Tab) -> None:
     tab.emulate(720)
     tab.evaluate("document.querySelector('#what-if button').click()")
     tab.wait_for("document.querySelector('.answer').textContent.includes('Played for')")
-    tab.evaluate("document.querySelector('.effects details')?.setAttribute('open', '')")
-    box = tab.evaluate("(scrollTo(0, 0), document.getElementById('what-if').getBoundingClientRect().toJSON())")
-    tab.screenshot(ROOT / "docs/watch-what-if.png", (0, box["top"] - 12, 720, box["height"] + 24))
+    tab.evaluate("document.querySelector('.effects details')?.setAttribute('open', ''), scrollTo(0, 0)")
+    detail(tab, "watch-what-if", "#what-if", "#what-if")
 
 
 def main() -> None:
@@ -60,10 +69,13 @@ def main() -> None:
             tab.wait_for("!!document.querySelector('#problems .remedy')")
             tab.emulate(1100)
             picture(tab, "watch", "#workloads")
+            tab.emulate(860)
+            detail(tab, "watch-step-1", "#verdict", "#verdict")
+            detail(tab, "watch-step-2", "#problems details", LAST_COMMAND)
             tab.emulate(390, dark=True)
-            picture(tab, "watch-phone", "#problems .remedy ~ .command:last-child")
+            picture(tab, "watch-phone", LAST_COMMAND)
     if shutil.which("pngquant"):
-        files = [ROOT / f"docs/watch{suffix}.png" for suffix in ("", "-phone", "-what-if")]
+        files = sorted(ROOT.glob("docs/watch*.png"))
         subprocess.run(["pngquant", "--force", "--ext", ".png", "--nofs", "--strip", "128", *files], check=True)
 
 

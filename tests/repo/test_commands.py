@@ -102,7 +102,7 @@ class Terminal:
             fine = code != 0
         else:  # 1: a problem was found; 141: the reader of a pipe had read enough
             found = code == 1 and re.search(
-                "quorate (audit|checklist|diagnose|rehearse|sweep|watch (test|what-if))", command
+                "quorate (audit|checklist|diagnose|rehearse|watch --once|sweep|watch (test|what-if))", command
             )
             fine = code == 0 or found or (code == 141 and "| head" in command)
         assert fine and "Traceback" not in output, f"$ {command}\n{output}\nexit code {code}"

@@ -1,4 +1,4 @@
-"""The routes of `quorate watch`: the page, its data, questions, Alertmanager's webhook and the metrics."""
+"""The routes of `quorate watch`: the page, its data, questions, and Alertmanager's webhook."""
 
 from collections.abc import Callable, Iterator
 from importlib import resources
@@ -9,7 +9,6 @@ from urllib.parse import quote
 import orjson
 
 from quorate.edge.page_server import TEXT, PageRequest, RequestError, Route, RouteServer
-from quorate.observe.metrics import CONTENT_TYPE
 from quorate.watch.overview import Overview
 from quorate.watch.what_if import Answer, Event, Question, QuestionError
 
@@ -38,7 +37,6 @@ class PageServer:
         *,
         what_if: Callable[[Question], Answer] | None = None,
         receive: Callable[[bytes], None] | None = None,
-        metrics: Callable[[], bytes] | None = None,
     ) -> None:
         routes = {
             **dict(_files(resources.files("quorate.watch.page"), "/")),
@@ -47,8 +45,6 @@ class PageServer:
             "/api/alerts": Route(lambda r: _receive(receive, r), TEXT, "POST", max_body=MAX_ALERTS_BYTES),
             "/livez": Route(lambda _: b"ok\n", TEXT, public=True),
         }
-        if metrics is not None:
-            routes["/metrics"] = Route(lambda _: metrics(), CONTENT_TYPE)
         self._server = RouteServer(host, port, token, routes)
         self.url = self._server.url
         self.login_url = f"{self.url}/#token={quote(token, safe='')}"

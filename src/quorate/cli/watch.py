@@ -11,29 +11,7 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
 
-SUBCOMMANDS: tuple[str, ...] = (
-    # objectives
-    "init",
-    "rules",
-
-    # indicators
-    "indicators",
-
-    # tests
-    "test",
-
-    # routing
-    "routes", "silence",
-
-    # dashboards
-    "dashboards",
-
-    # notifications
-    "notify",
-
-    # questions
-    "what-if",
-)  # fmt: skip
+SUBCOMMANDS = ("test", "init", "rules", "routes", "silence", "dashboards", "indicators", "notify", "what-if")
 """Each is the function `name` of the module `watch_name`."""
 
 EPILOG = """\

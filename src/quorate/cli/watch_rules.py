@@ -55,7 +55,7 @@ def rules(
     label: options.Labels = None,
     no_check: NoCheck = False,
 ) -> None:
-    """Print the rules for Prometheus: recordings, error budgets, burn-rate alerts, and the alerts of `quorate rules`."""
+    """Print all rules for Prometheus, with those of error budgets."""
     from quorate.assemble.objectives import ObjectiveError, check_queries
     from quorate.observe.slo.limits import warnings_about
     from quorate.observe.slo.objective import DEFAULT

@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable
 
+from quorate.diagnosis.controllers import LEASES
 from quorate.edge.cluster_client import ClusterClient, Lines, Obj, StatusError
 from quorate.edge.reflector import Reflector
 from quorate.kernel.clock import Instant
@@ -19,20 +20,21 @@ class CachedClient(ClusterClient):
         self.reads_logs, self.fresh = True, FRESH
         self.narrow: Callable[[str, list[Obj]], list[Obj]] | None = None
         """Filters the reflector's lists of single namespaces."""
-        self._reflector = reflector
+        self._reflector, self._now = reflector, 0
         self._lists: dict[tuple[str, str], tuple[float, list[Obj] | StatusError]] = {}
 
     @property
     def now(self) -> Instant:
-        return self._reflector.now()
+        """That of the beginning: on a fast clock, a Lease that was read a moment ago would else look expired."""
+        return self._now
 
     def begin(self) -> None:
         super().begin()
-        now = time.monotonic()
+        self._now, now = self._reflector.now(), time.monotonic()
         self._lists = {
             key: (at, result)
             for key, (at, result) in self._lists.items()
-            if now - at < (REFUSED if isinstance(result, StatusError) else self.fresh)
+            if now - at < (REFUSED if isinstance(result, StatusError) else 0 if key[0] == LEASES else self.fresh)
         }
 
     def log(self, namespace: str, pod: str, container: str, previous: bool) -> Lines:

@@ -47,6 +47,8 @@ class Tracker:
         self.service.observe(group, at, unsure_since)
 
     def take(self, diagnosis: Diagnosis, context: str) -> None:
+        if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
+            return  # It has recovered while it was diagnosed.
         same = self.problem is not None and self.problem.cause == (diagnosis.first.cause if diagnosis.first else "")
         problem = problem_of(diagnosis, self.service.short_since)
         if problem is not None and self.problem is not None and same:

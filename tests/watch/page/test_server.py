@@ -39,7 +39,7 @@ def overview() -> ScriptedOverview:
 
 @pytest.fixture(scope="module")
 def server(overview: ScriptedOverview) -> Iterator[PageServer]:
-    server = PageServer(overview, "127.0.0.1", 0, TOKEN, what_if=answer, receive=receive, metrics=lambda: b"up 1\n")
+    server = PageServer(overview, "127.0.0.1", 0, TOKEN, what_if=answer, receive=receive)
     server.start()
     yield server
     server.stop()
@@ -63,7 +63,7 @@ def next_event(stream: HTTPResponse) -> Any:
 
 
 @pytest.mark.parametrize(
-    "path", ["events", "workloads", "timeline", "past?at=1", "points", "what-if", "alerts", "/metrics"]
+    "path", ["events", "workloads", "timeline", "past?at=1", "points", "what-if", "alerts"]
 )
 def test_data_needs_the_token_in_the_header(server: PageServer, path: str) -> None:
     body = b"" if path in ("what-if", "alerts") else None
@@ -86,7 +86,7 @@ def test_other_sites_are_refused_but_prometheus_may_use_the_name_of_a_service(se
     for other in ({"Origin": "http://127.0.0.1:1"}, {"Origin": "null"}, {"Sec-Fetch-Site": "same-site"}):
         assert call(server, "/api/workloads", headers=BEARER | other)[0] == 403
     assert call(server, "/api/workloads", headers=BEARER | {"Origin": server.url})[0] == 200
-    assert call(server, "/metrics", headers=BEARER | {"Host": "quorate.monitoring.svc:9747"}) == (200, b"up 1\n")
+    assert call(server, "/api/workloads", headers=BEARER | {"Host": "quorate.monitoring.svc:9747"})[0] == 200
 
 
 def test_events_bring_everything_then_changes_then_heartbeats(server: PageServer, overview: ScriptedOverview) -> None:

@@ -127,7 +127,7 @@ def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     """No object shows that a dashboard has the right figures."""
     names = sorted({alert.name for alert in covering_alerts(workload)})
     seen = f"{names[0]} reads its metrics; " if names else ""
-    command = f"quorate metrics -n {workload.ref.namespace} --once"
+    command = f"quorate watch indicators -n {workload.ref.namespace}"
     yield ItemEntry(
         "needs a person", f"{seen}see that a dashboard shows ready members, replication lag and latency", (command,)
     )
