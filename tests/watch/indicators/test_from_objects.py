@@ -58,7 +58,9 @@ def cluster() -> Iterator[Cluster]:
 
 
 def run(cluster: Cluster, *words: str) -> Any:
-    return CliRunner().invoke(app, ["watch", "indicators", "--kubeconfig", str(cluster.kubeconfig), *words])
+    return CliRunner().invoke(
+        app, ["watch", "indicators", "--kubeconfig", str(cluster.kubeconfig), *words], env={"COLUMNS": None}
+    )
 
 
 def test_every_indicator_is_measured_or_says_by_what(cluster: Cluster) -> None:

@@ -62,9 +62,7 @@ def next_event(stream: HTTPResponse) -> Any:
     return orjson.loads(data.removeprefix(b"data: "))
 
 
-@pytest.mark.parametrize(
-    "path", ["events", "workloads", "timeline", "past?at=1", "points", "what-if", "alerts"]
-)
+@pytest.mark.parametrize("path", ["events", "workloads", "timeline", "past?at=1", "points", "what-if", "alerts"])
 def test_data_needs_the_token_in_the_header(server: PageServer, path: str) -> None:
     body = b"" if path in ("what-if", "alerts") else None
     for headers in ({}, {"Authorization": "Bearer a b+é"}, {"Authorization": "Bearer "}, {"Cookie": f"token={TOKEN}"}):
