@@ -146,7 +146,7 @@ def test_the_cluster_s_size(rehearse) -> None:
         (["-"], "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {prots: []}\n",
          '<stdin>:1: Service a: unknown field "spec.prots"'),
         ([ETCD, "--drill", "nap"], None, "no such drill: nap (there are node-drain, node-crash, "),
-        ([ETCD, "-o", "xml"], None, "no such output format: xml (there are table, json, yaml, markdown, junit, sarif)"),
+        ([ETCD, "-o", "xml"], None, "no such output format: xml (table, json, yaml, markdown, junit, sarif)"),
         (["--list", "-o", "xml"], None, "no such output format: xml"),
         ([ETCD, "--quorum", "9"], None, "examples/etcd.yaml:27: StatefulSet etcd: a quorum of 9 is not possible with 3 replicas"),
         ([ETCD, "--trace", "/nowhere/trace"], None, "cannot write the trace /nowhere/trace: No such file or directory"),

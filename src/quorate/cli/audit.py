@@ -7,9 +7,10 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import audit_accepted, audit_checks, audit_fix, audit_input, audit_policies
+from quorate.cli import audit_accepted, audit_checks, audit_fix, audit_input, audit_policies, cluster_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 
 EPILOG = """\
 "Played" means tried in a simulated cluster, without and with the fix; your cluster is only read. A finding is an error
@@ -79,8 +80,8 @@ def audit(
     namespace: audit_input.Namespace = None,
     everywhere: audit_input.Everywhere = False,
     dump: audit_input.Dump = None,
-    kubeconfig: audit_input.Kubeconfig = None,
-    context: audit_input.Context = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     kubernetes_version: audit_input.KubernetesVersion = "",
     prometheus: audit_input.Prometheus = None,
     alertmanager: audit_input.Alertmanager = None,
@@ -114,7 +115,7 @@ def audit(
     from quorate.cli.progress import shown_progress
     from quorate.cli.signals import exit_on_signals
 
-    audit_output.check_format(output)
+    check_format(output, audit_output.FORMATS)
     threshold = audit_output.threshold(fail_on)
     checks = audit_checks.chosen_checks(only or (), skip or ())
     if explain is not None:

@@ -40,10 +40,6 @@ Dump = Annotated[
     list[Path] | None,
     typer.Option(help="Read this folder, archive or file instead of a cluster (repeatable); - is standard input."),
 ]
-Kubeconfig = Annotated[Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")]
-Context = Annotated[
-    str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-]
 KubernetesVersion = Annotated[
     str, typer.Option(help="The version of Kubernetes to judge by, e.g. 1.36; by default the cluster's.", metavar="X.Y")
 ]

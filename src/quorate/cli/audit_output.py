@@ -17,17 +17,11 @@ from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.report.report import Report
 from quorate.cli.audit_input import Source
 from quorate.cli.errors import UsageError
-from quorate.cli.rehearse_output import as_unicode, print_data
+from quorate.cli.output_format import as_unicode, print_data
 
 FORMATS = ("table", "json", "yaml", "sarif", "junit", "markdown", "html")
 SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
 """The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""
-
-
-def check_format(output: str, formats: Sequence[str] = FORMATS) -> None:
-    """Raises UsageError if the format does not exist."""
-    if output not in formats:
-        raise UsageError(f"no such output format: {output} (there are {', '.join(formats)})")
 
 
 def check_files(reports: Sequence[Path], others: Sequence[Path | str | None]) -> None:

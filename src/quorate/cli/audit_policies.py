@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import print_data
 
 if TYPE_CHECKING:
     from quorate.audit.checks import Check
@@ -37,7 +38,6 @@ def print_policies(checks: "Sequence[Check]", are_named: bool, enforce: bool, na
     """Print them with their bindings. Raises UsageError if a check that the user has named has none."""
     from quorate.audit.checks import load
     from quorate.audit.policies.admission import admission_objects, has_policy
-    from quorate.cli.rehearse_output import print_data
     from quorate.objects import go_yaml
 
     objects = admission_objects(checks, enforce=enforce, namespace=namespace)

@@ -1,14 +1,12 @@
 """Shows a change of a live workload: the plan as it went in a copy of the cluster, the question, and the steps as they happen."""
 
-import sys
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-import orjson
 from rich.console import Console
 from rich.markup import escape
 
-from quorate.objects import go_yaml
+from quorate.cli.output_format import print_data
 from quorate.objects.ages import human_duration
 
 if TYPE_CHECKING:
@@ -69,10 +67,8 @@ class ChangePrinter:
 
     def end(self, document: dict[str, Any]) -> None:
         """Print the result; `document` is that of -o json."""
-        if self.output == "json":
-            sys.stdout.write(orjson.dumps(document, option=orjson.OPT_INDENT_2).decode() + "\n")
-        elif self.output == "yaml":
-            sys.stdout.write(go_yaml.dump(document))
+        if self.output in ("json", "yaml"):
+            print_data(document, self.output)
         colour = {
             "done": "green",
             "planned": "dim",

@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from quorate.cli import audit_accepted, audit_input
+from quorate.cli import audit_accepted, audit_input, cluster_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format, print_data
 
 if TYPE_CHECKING:
     from quorate.audit.audit_input import AuditInput
@@ -44,8 +45,8 @@ def checklist(
     release: audit_input.Release = None,
     namespace: audit_input.Namespace = None,
     dump: audit_input.Dump = None,
-    kubeconfig: audit_input.Kubeconfig = None,
-    context: audit_input.Context = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     prometheus: audit_input.Prometheus = None,
     alertmanager: audit_input.Alertmanager = None,
     config: audit_accepted.ConfigFile = None,
@@ -62,12 +63,11 @@ def checklist(
     from quorate.audit.report.report import subject_of
     from quorate.cli import audit_output
     from quorate.cli.progress import shown_progress
-    from quorate.cli.rehearse_output import print_data
     from quorate.cli.signals import exit_on_signals
 
     if name not in NAMES:
         raise UsageError(f"no such checklist: {name} (there are {', '.join(NAMES)})")
-    audit_output.check_format(output, FORMATS)
+    check_format(output, FORMATS)
     source = audit_input.Source(
         tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release, namespace,
         dump=tuple(dump or ()), kubeconfig=kubeconfig, context=context, command=f"checklist {name}", prometheus=prometheus,

@@ -1,14 +1,14 @@
 """quorate claims: which PersistentVolumeClaims nobody uses, whose they were, what they cost; and how to get rid of them."""
 
 import sys
-from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from quorate.cli import diagnose_complete
+from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 
 EPILOG = """\
 Examples:
@@ -49,12 +49,8 @@ def claims(
             autocompletion=diagnose_complete.namespace,
         ),
     ] = None,
-    kubeconfig: Annotated[
-        Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
-    ] = None,
-    context: Annotated[
-        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-    ] = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="With delete: do not ask.")] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="With delete: only show what would be lost.")] = False,
     output: Annotated[
@@ -77,8 +73,7 @@ def claims(
 
     verb, *rest = names if names and names[0] in VERBS else ["", *(names or ())]
     wanted = [name.rpartition("/")[2] for name in rest]  # also pvc/NAME
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} ({', '.join(FORMATS)})")
+    check_format(output, FORMATS)
     if verb and not wanted:
         raise UsageError(f"say which claims: quorate claims {verb} NAME...")
     if wanted and all_namespaces:

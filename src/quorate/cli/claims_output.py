@@ -5,12 +5,11 @@ import sys
 from collections.abc import Sequence
 from typing import Any
 
-import orjson
-
 from quorate.change.claims import Claim, Inventory, released_volumes
+from quorate.cli.output_format import print_data
 from quorate.kernel.clock import Instant
 from quorate.nodes.csi.snapshotter.names import SNAPSHOTS, status_of
-from quorate.objects import go_yaml, quantity
+from quorate.objects import quantity
 from quorate.objects.ages import human_duration
 from quorate.objects.claims import capacity, storage_class_name
 from quorate.objects.times import parse_time, time_text
@@ -28,10 +27,8 @@ def print_claims(
     rows = [claim_row(c, price) for c in claims if everything or not c.users]
     released = [_volume_row(v, price) for v in released_volumes(seen, namespace)]
     document = {"claims": rows, "releasedVolumes": released, "notes": _notes(seen, rows)}
-    if output == "json":
-        sys.stdout.write(orjson.dumps(document, option=orjson.OPT_INDENT_2).decode() + "\n")
-    elif output == "yaml":
-        sys.stdout.write(go_yaml.dump(document))
+    if output in ("json", "yaml"):
+        print_data(document, output)
     elif output == "csv":
         writer = csv.DictWriter(sys.stdout, list((rows + released or [{}])[0]), lineterminator="\n")
         writer.writeheader()

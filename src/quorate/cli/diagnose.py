@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from quorate.cli import diagnose_complete
+from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 
 if TYPE_CHECKING:
     from quorate.assemble.diagnosing import DiagnosisRequest
@@ -90,12 +91,8 @@ def diagnose(
         Path | None,
         typer.Option(help="A folder of your own playbooks and phrases of logs; they precede the built-in ones."),
     ] = None,
-    kubeconfig: Annotated[
-        Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
-    ] = None,
-    context: Annotated[
-        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-    ] = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     requests: Annotated[
         int, typer.Option(help="Most requests to a live cluster; with more it reads more logs.", metavar="N", min=20)
     ] = 25,
@@ -151,8 +148,7 @@ def diagnose(
     from quorate.edge.alerts import InputError
     from quorate.edge.dump import DumpError
 
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} ({', '.join(FORMATS)})")
+    check_format(output, FORMATS)
     if watch and (dump or output != "text"):
         raise UsageError("--watch follows a cluster on the terminal: it cannot be combined with --dump or -o")
     from quorate.cli.diagnose_fix import FixOptions, check, fix_request, run_fix

@@ -3,12 +3,12 @@
 import sys
 from typing import TYPE_CHECKING
 
-import orjson
 from rich.console import Console
 from rich.markup import escape
 from rich.text import Text
 
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import print_data
 from quorate.kernel.dataclass import dataclass
 from quorate.objects import go_yaml
 
@@ -110,10 +110,7 @@ def _duration(text: str) -> int:
 def _print(results: "list[FixResult]", output: str) -> None:
     from quorate.diagnosis.fixing.result import report_all
 
-    if output == "json":
-        sys.stdout.write(orjson.dumps(report_all(results), option=orjson.OPT_INDENT_2).decode() + "\n")
-    else:
-        sys.stdout.write(go_yaml.dump(report_all(results)))
+    print_data(report_all(results), output)
 
 
 class _FixPrinter:

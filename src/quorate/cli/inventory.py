@@ -5,8 +5,9 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import audit_input
+from quorate.cli import audit_input, cluster_options
 from quorate.cli.complete import one_of
+from quorate.cli.output_format import check_format, print_data
 
 EPILOG = """\
 Examples:
@@ -30,8 +31,8 @@ def inventory(
     namespace: audit_input.Namespace = None,
     everywhere: audit_input.Everywhere = False,
     dump: audit_input.Dump = None,
-    kubeconfig: audit_input.Kubeconfig = None,
-    context: audit_input.Context = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     output: Annotated[
         str,
         typer.Option(
@@ -50,9 +51,8 @@ def inventory(
     from quorate.audit.report.report import subject_of
     from quorate.cli import audit_output
     from quorate.cli.progress import shown_progress
-    from quorate.cli.rehearse_output import print_data
 
-    audit_output.check_format(output, FORMATS)
+    check_format(output, FORMATS)
     source = audit_input.Source(
         tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release, namespace,
         everywhere, tuple(dump or ()), kubeconfig, context, command="inventory",

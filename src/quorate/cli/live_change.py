@@ -19,6 +19,7 @@ from quorate.change.run import MANAGER, Judge
 from quorate.change.view import SetView, listed_if_allowed, ordinals, read_view
 from quorate.cli.change_output import FORMATS, ChangePrinter
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 from quorate.cli.progress import shown_progress
 from quorate.diagnosis.fixing.cluster_writer import RequestError
 from quorate.diagnosis.target import TargetError, parse_target
@@ -39,8 +40,7 @@ GOOD = ("done", "planned", "unneeded", "paused", "under way")
 
 def check_options(output: str, *, yes: bool, dry_run: bool) -> None:
     """Raise UsageError if the common options cannot be used."""
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} ({', '.join(FORMATS)})")
+    check_format(output, FORMATS)
     if yes and dry_run:
         raise UsageError("--yes and --dry-run exclude each other")
     if not (yes or dry_run or sys.stdin.isatty()):

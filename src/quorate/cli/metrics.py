@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import diagnose_complete
+from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.errors import UsageError
 
 EPILOG = """\
@@ -25,9 +25,7 @@ def metrics(
         Path | None,
         typer.Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount."),
     ] = None,
-    context: Annotated[
-        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-    ] = None,
+    context: cluster_options.Context = None,
     namespace: Annotated[
         str,
         typer.Option(

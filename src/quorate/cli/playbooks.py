@@ -10,6 +10,7 @@ import typer
 from quorate.cli import diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 
 EPILOG = """\
 Examples:
@@ -35,8 +36,7 @@ def playbooks(
     ] = "text",
 ) -> None:
     """List the playbooks of quorate diagnose, or the checks that they can use."""
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} ({', '.join(FORMATS)})")
+    check_format(output, FORMATS)
     if verify is not None:
         _verify(verify)
     elif checks:

@@ -10,6 +10,7 @@ import typer
 from quorate.cli import rehearse_cluster, rehearse_fixes, rehearse_input, rehearse_software
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 from quorate.cli.rehearse_alerts import CommandWithAlerts
 
 EPILOG = """\
@@ -132,7 +133,7 @@ def rehearse(
     from quorate.cli.rehearse_alerts import alert_judge, taken_as_rules
     from quorate.cli.rehearse_drills import chosen_drills, print_schema
     from quorate.cli.rehearse_output import (
-        check_format,
+        FORMATS,
         failing_verdicts,
         page_content,
         print_drills,
@@ -145,7 +146,7 @@ def rehearse(
     from quorate.rehearsal.ports import RehearsalError
     from quorate.rehearsal.trial import Recording
 
-    check_format(output)
+    check_format(output, FORMATS)
     failing = failing_verdicts(fail_on)
     if drill_schema:
         print_schema()

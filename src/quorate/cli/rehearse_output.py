@@ -1,15 +1,14 @@
 """The output of quorate rehearse: report, drills and progress."""
 
 import os
-import re
 import sys
 from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
-from typing import Any
 
 import orjson
 
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import print_data
 from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.rehearse import Report
 from quorate.rehearsal.report.data import report_data
@@ -19,12 +18,6 @@ FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
 """The verdicts that make the exit code 1, by the value of --fail-on."""
 DEFAULT_WIDTH = 160
 """Columns of a report without a terminal: in a file, a pipe, a CI log."""
-
-
-def check_format(output: str) -> None:
-    """Raises UsageError if the format does not exist."""
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} (there are {', '.join(FORMATS)})")
 
 
 def failing_verdicts(fail_on: str) -> tuple[str, ...]:
@@ -92,22 +85,3 @@ def _escaped(text: str) -> str:
     from rich.markup import escape
 
     return escape(text)
-
-
-def as_unicode(data: Any) -> Any:
-    """Return the data with U+FFFD for the bytes of file names that are not UTF-8, which JSON and YAML cannot hold."""
-    if isinstance(data, dict):
-        return {as_unicode(key): as_unicode(value) for key, value in data.items()}
-    if isinstance(data, list | tuple):
-        return [as_unicode(item) for item in data]
-    return re.sub(r"[\ud800-\udfff]", "\ufffd", data) if isinstance(data, str) and not data.isascii() else data
-
-
-def print_data(data: Any, output: str) -> None:
-    data = as_unicode(data)
-    if output == "json":
-        print(orjson.dumps(data, option=orjson.OPT_INDENT_2).decode())
-        return
-    from quorate.objects import go_yaml
-
-    print(go_yaml.dump(data), end="")

@@ -3,12 +3,11 @@
 import sys
 from collections.abc import Sequence
 from functools import partial
-from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from quorate.cli import diagnose_complete
+from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
@@ -78,12 +77,8 @@ def resize(
             autocompletion=diagnose_complete.namespace,
         ),
     ] = None,
-    kubeconfig: Annotated[
-        Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
-    ] = None,
-    context: Annotated[
-        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-    ] = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
     output: Annotated[

@@ -1,11 +1,8 @@
 """What quorate drill restore does: plan, ask, restore, check, note the result, remove everything."""
 
-import sys
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
-
-import orjson
 
 from quorate.assemble.changing import copy_of, rehearse
 from quorate.assemble.diagnosing import ClusterError, TargetError, diagnose_cluster
@@ -20,6 +17,7 @@ from quorate.change.run import MANAGER, Show
 from quorate.change.view import SetView, read_view
 from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import interrupted_by_signals, place_of
+from quorate.cli.output_format import print_data
 from quorate.cli.progress import shown_progress
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Ref
@@ -30,7 +28,6 @@ from quorate.edge.cluster_client import ClusterClient
 from quorate.edge.user_checks import UserChecks
 from quorate.kernel.clock import SECOND, Duration
 from quorate.kernel.dataclass import dataclass
-from quorate.objects import go_yaml
 from quorate.objects.ages import human_duration
 from quorate.observe.restore_drills import HISTORY
 
@@ -204,9 +201,7 @@ def show_results(cluster: ClusterClient, namespace: str, name: str, output: str)
     results = past_results(live_writer(cluster, MANAGER), namespace)
     rows = [{"name": n, **line} for n, lines in results.items() if name in ("", n) for line in lines]
     if output != "text":
-        sys.stdout.write(
-            orjson.dumps(rows, option=orjson.OPT_INDENT_2).decode() + "\n" if output == "json" else go_yaml.dump(rows)
-        )
+        print_data(rows, output)
         return 0
     for row in rows:
         print(f"{row['at']}  statefulset/{row['name']}  {row['summary']}")

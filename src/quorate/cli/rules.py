@@ -7,6 +7,7 @@ import typer
 
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 
 if TYPE_CHECKING:
     from quorate.observe.alerting import Rule
@@ -37,7 +38,7 @@ Output = Annotated[
         "-o",
         help="prometheus (a rule file) or operator (a PrometheusRule).",
         metavar="FORMAT",
-        autocompletion=one_of("prometheus", "operator"),
+        autocompletion=one_of(*FORMATS),
     ),
 ]
 Select = Annotated[
@@ -80,8 +81,7 @@ class RuleFile:
     labels: list[str]
 
     def __post_init__(self) -> None:
-        if self.output not in FORMATS:
-            raise UsageError(f"no such output format: {self.output} ({', '.join(FORMATS)})")
+        check_format(self.output, FORMATS)
         if self.output == "prometheus" and (self.namespace or self.labels or self.name != "quorate"):
             raise UsageError("--name, --namespace and --label are for -o operator")
         if self.runbooks and not self.runbooks.startswith(("https://", "http://")):

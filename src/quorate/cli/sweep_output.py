@@ -8,6 +8,7 @@ from types import TracebackType
 from typing import Any
 
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format, print_data
 from quorate.cli.signals import exit_on_signals
 from quorate.rehearsal.sweep.replay_command import ReplayCommand
 from quorate.rehearsal.sweep.summary import SweepReport
@@ -18,15 +19,13 @@ PLOTS = (".html", ".svg")
 
 def check_output(output: str, plot: Path | None) -> None:
     """Raises UsageError if a format does not exist."""
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} (there are {', '.join(FORMATS)})")
+    check_format(output, FORMATS)
     if plot is not None and plot.suffix not in PLOTS:
         raise UsageError(f"--plot {plot}: the name must end with {' or '.join(PLOTS)}")
 
 
 def print_report(report: SweepReport, replay: ReplayCommand, output: str) -> None:
     """Print the report on stdout and warnings on stderr."""
-    from quorate.cli.rehearse_output import print_data
     from quorate.rehearsal.sweep.report import csv_text, markdown_lines, sweep_data, terminal_lines
 
     for warning in report.warnings:

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import diagnose_complete, slo_options
+from quorate.cli import cluster_options, diagnose_complete, slo_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
@@ -46,9 +46,7 @@ def watch(
             help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.", metavar="FILE"
         ),
     ] = None,
-    context: Annotated[
-        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-    ] = None,
+    context: cluster_options.Context = None,
     slo: slo_options.Slo = None,
     period: slo_options.Period = "30d",
     notify: Annotated[

@@ -8,6 +8,7 @@ import typer
 
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 
 EPILOG = """\
 Examples:
@@ -20,6 +21,7 @@ Examples:
 
 The dashboards read kube-state-metrics, the rules of quorate watch rules, and quorate metrics. See docs/dashboards.md.
 """
+FORMATS = ("json", "configmap")
 PROVIDER = "quorate.yaml"
 _QUERY = "Its series need the labels namespace and pod, unless it uses $namespace or $statefulset."
 
@@ -42,7 +44,7 @@ def dashboards(
         str,
         typer.Option(
             "--output", "-o", help="json, or configmap for the sidecar of Grafana's chart.", metavar="FORMAT",
-            autocompletion=one_of("json", "configmap"),
+            autocompletion=one_of(*FORMATS),
         ),
     ] = "json",
     schema: Annotated[
@@ -66,8 +68,7 @@ def dashboards(
     from quorate.objects import go_yaml
     from quorate.observe import dashboards as shipped
 
-    if output not in ("json", "configmap"):
-        raise UsageError(f"no such output format: {output} (json, configmap)")
+    check_format(output, FORMATS)
     if schema not in shipped.SCHEMAS:
         raise UsageError(f"no such schema: {schema} ({', '.join(shipped.SCHEMAS)})")
     if output == "json" and (namespace or label):

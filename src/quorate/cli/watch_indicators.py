@@ -3,14 +3,14 @@
 import re
 import sys
 from collections.abc import Sequence
-from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from quorate.cli import diagnose_complete
+from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format, print_data
 
 EPILOG = """\
 Examples:
@@ -43,12 +43,8 @@ def indicators(
         list[str] | None,
         typer.Option(help="Your own PromQL for an indicator; times in seconds. Repeatable.", metavar="ID=EXPR"),
     ] = None,
-    kubeconfig: Annotated[
-        Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
-    ] = None,
-    context: Annotated[
-        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-    ] = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     output: Annotated[
         str,
         typer.Option("--output", "-o", help="table, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
@@ -56,8 +52,7 @@ def indicators(
 ) -> None:
     """Measure the indicators M1 to M15 against their targets."""
     from quorate.assemble.measuring import measure_cluster, measure_prometheus
-    from quorate.cli.audit_output import check_format, terminal_width
-    from quorate.cli.rehearse_output import print_data
+    from quorate.cli.audit_output import terminal_width
     from quorate.edge.alerts import InputError
     from quorate.edge.cluster_client import ClusterError
     from quorate.edge.connect import connect

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import audit_input, slo_options
+from quorate.cli import audit_input, cluster_options, slo_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 
@@ -45,8 +45,8 @@ def init(
     namespace: audit_input.Namespace = None,
     everywhere: audit_input.Everywhere = False,
     dump: audit_input.Dump = None,
-    kubeconfig: audit_input.Kubeconfig = None,
-    context: audit_input.Context = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     form: Format = "sloth",
     objective: Target = None,
     period: slo_options.Period = "30d",

@@ -1,14 +1,12 @@
 """What `quorate watch` prints: the timeline as it grows, or the state once."""
 
-import sys
 from collections.abc import Sequence
 
-import orjson
 from rich.console import Console
 from rich.text import Text
 
+from quorate.cli.output_format import print_data
 from quorate.kernel.clock import Instant
-from quorate.objects import go_yaml
 from quorate.objects.times import time_text
 from quorate.watch import report
 from quorate.watch.overview import Entry
@@ -25,10 +23,7 @@ def print_entry(entry: Entry) -> None:
 def print_state(name: str, workloads: Sequence[Workload], now: Instant, output: str) -> None:
     """The workloads are the worst first."""
     if output != "text":
-        data = report.as_data(name, workloads, now)
-        sys.stdout.write(
-            go_yaml.dump(data) if output == "yaml" else orjson.dumps(data, option=orjson.OPT_INDENT_2).decode() + "\n"
-        )
+        print_data(report.as_data(name, workloads, now), output)
         return
     console = Console(highlight=False, markup=False, emoji=False, soft_wrap=True)
     console.print(report.summary(workloads), style="bold")

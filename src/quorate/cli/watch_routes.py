@@ -9,6 +9,7 @@ import typer
 
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format
 
 EPILOG = """\
 Examples:
@@ -70,8 +71,7 @@ def routes(
     from quorate.observe.routing.receivers import MailServer, receiver, watch_receiver
     from quorate.observe.routing.routes import configuration, gaps, operator_secret
 
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} ({', '.join(FORMATS)})")
+    check_format(output, FORMATS)
     if output != "operator" and (namespace or name != SECRET):
         raise UsageError("--name and --namespace are for -o operator")
     if watch_token_file and not watch:

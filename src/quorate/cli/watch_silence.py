@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from quorate.cli import diagnose_complete
+from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
 from quorate.cli.errors import UsageError
 
@@ -61,12 +61,8 @@ def silence(
             autocompletion=diagnose_complete.namespace,
         ),
     ] = None,
-    kubeconfig: Annotated[
-        Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
-    ] = None,
-    context: Annotated[
-        str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-    ] = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
 ) -> None:
     """Silence the alerts of StatefulSets while a command runs, such as a drain."""
     import asyncio

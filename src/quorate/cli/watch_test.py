@@ -10,6 +10,7 @@ import typer
 from quorate.cli import rehearse_input
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format, print_data
 
 FORMATS = ("table", "json", "yaml", "markdown", "junit")
 EPILOG = """\
@@ -86,7 +87,6 @@ def test(
     """Test alerts: each must fire in its drill, and stay silent in good changes."""
     from quorate.assemble import alert_tests
     from quorate.cli.progress import shown_progress
-    from quorate.cli.rehearse_output import print_data
     from quorate.cli.signals import exit_on_signals
     from quorate.edge.api_connection import ClusterError
     from quorate.edge.manifests import ManifestError
@@ -94,8 +94,7 @@ def test(
     from quorate.watch.alert_tests.expectations import AlertTestError
     from quorate.watch.alert_tests.report import count, report_data
 
-    if output not in FORMATS:
-        raise UsageError(f"no such output format: {output} (there are {', '.join(FORMATS)})")
+    check_format(output, FORMATS)
     if list_drills:
         _print_drills(output)
         return
@@ -131,7 +130,6 @@ def test(
 
 
 def _print_drills(output: str) -> None:
-    from quorate.cli.rehearse_output import print_data
     from quorate.watch.alert_tests.drills import alert_drills
     from quorate.watch.alert_tests.formats import drill_list
     from quorate.watch.alert_tests.report import drill_data

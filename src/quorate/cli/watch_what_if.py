@@ -5,9 +5,10 @@ from typing import Annotated
 
 import typer
 
-from quorate.cli import audit_input, diagnose_complete
+from quorate.cli import audit_input, cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.output_format import check_format, print_data
 
 EPILOG = """\
 Examples:
@@ -52,8 +53,8 @@ def what_if(
     ] = None,
     story: Annotated[bool, typer.Option("--story", help="List every affected workload, with what happens when.")] = False,
     dump: audit_input.Dump = None,
-    kubeconfig: audit_input.Kubeconfig = None,
-    context: audit_input.Context = None,
+    kubeconfig: cluster_options.Kubeconfig = None,
+    context: cluster_options.Context = None,
     output: Annotated[
         str, typer.Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
     ] = "text",
@@ -64,12 +65,11 @@ def what_if(
     from quorate.assemble.what_if_reading import read_cluster, read_dump
     from quorate.cli import audit_output
     from quorate.cli.progress import shown_progress
-    from quorate.cli.rehearse_output import print_data
     from quorate.watch.questions.targets import event_named
     from quorate.watch.questions.text import answer_data, answer_text
     from quorate.watch.what_if import Question, QuestionError
 
-    audit_output.check_format(output, FORMATS)
+    check_format(output, FORMATS)
     source = audit_input.Source(namespace=namespace, dump=tuple(dump or ()), kubeconfig=kubeconfig, context=context)
     source.check()
     try:

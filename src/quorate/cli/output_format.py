@@ -1,0 +1,34 @@
+"""The option -o: checking its value, and printing a result as JSON or YAML."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from quorate.cli.errors import UsageError
+
+
+def check_format(output: str, formats: Sequence[str]) -> None:
+    """Raise UsageError if the format is not one of these."""
+    if output not in formats:
+        raise UsageError(f"no such output format: {output} ({', '.join(formats)})")
+
+
+def print_data(data: Any, output: str) -> None:
+    """Print JSON if `output` is "json", and else YAML."""
+    if output == "json":
+        import orjson
+
+        print(orjson.dumps(as_unicode(data), option=orjson.OPT_INDENT_2).decode())
+    else:
+        from quorate.objects import go_yaml
+
+        print(go_yaml.dump(as_unicode(data)), end="")
+
+
+def as_unicode(data: Any) -> Any:
+    """Return the data with U+FFFD for the bytes of file names that are not UTF-8, which JSON and YAML cannot hold."""
+    if isinstance(data, dict):
+        return {as_unicode(key): as_unicode(value) for key, value in data.items()}
+    if isinstance(data, list | tuple):
+        return [as_unicode(item) for item in data]
+    return re.sub(r"[\ud800-\udfff]", "\ufffd", data) if isinstance(data, str) and not data.isascii() else data
