@@ -1,14 +1,16 @@
 """Which pods form a stateful workload: those of a StatefulSet, and those with claims of a Deployment or an operator."""
 
 from collections.abc import Iterable, Mapping
+from itertools import takewhile
 
 from quorate.contract.plan import Obj
+from quorate.diagnosis.events import instant
 from quorate.kernel.clock import MINUTE, Instant
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.api_resources import by_kind
 from quorate.objects.indexer import Indexer
 from quorate.objects.owners import controller_of
-from quorate.objects.pod import is_finished, is_ready
+from quorate.objects.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.watch.workload import workload_id
 
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
@@ -23,7 +25,11 @@ Gone = Mapping[str, tuple[Obj, Instant]]
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """The objects of a workload. `owner` is None for an operator's pods; `missing` are names of pods that should be there."""
+    """The objects of a workload. `owner` is None for an operator's pods; `missing` are names of pods that should be there.
+
+    surplus   the number of ready pods outside the set's ordinals: they serve, but stand in for no member
+    leaving   the number of the last members that an operator may be removing for good
+    """
 
     kind: str
     namespace: str
@@ -32,6 +38,8 @@ class Group:
     wanted: int
     pods: tuple[Obj, ...]
     missing: tuple[str, ...] = ()
+    surplus: int = 0
+    leaving: int = 0
 
     @property
     def ready(self) -> int:
@@ -39,10 +47,21 @@ class Group:
         return sum(map(is_ready, self.pods))
 
     @property
+    def idle(self) -> int:
+        """The number of pods that run and are not ready. Only such a one can stand by."""
+        return sum(_runs(pod) and not is_ready(pod) for pod in self.pods)
+
+    @property
     def template(self) -> Obj:
         if self.owner is not None:
             return self.owner["spec"].get("template") or {}
         return {"metadata": self.pods[0]["metadata"], "spec": self.pods[0]["spec"]} if self.pods else {}
+
+
+def _runs(pod: Obj) -> bool:
+    containers = (pod.get("status") or {}).get("containerStatuses") or ()
+    is_running = phase(pod) == "Running" and all("running" in (c.get("state") or {}) for c in containers)
+    return is_running and not is_terminating(pod)
 
 
 def parts_of(id: str) -> tuple[str, str, str]:
@@ -84,12 +103,16 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
     """Return None if there is no such workload. `owner` is its StatefulSet or Deployment."""
     kind, namespace, name = parts_of(id)
     pods = tuple(objects.indexed("pods", INDEX, id))
+    # A namespace that is deleted loses its pods before their owners.
+    ends = is_terminating(objects.get("namespaces", "", namespace) or {"metadata": {}})
     if kind not in OWNERS:
-        return _of_operator(objects, Group(kind, namespace, name, None, 0, pods), gone, now)
+        found = Group(kind, namespace, name, None, 0, pods)
+        return (found if pods else None) if ends else _of_operator(objects, found, gone, now)
     if owner is None:
         return None
     spec = owner["spec"]
-    wanted = 0 if owner["metadata"].get("deletionTimestamp") and not pods else spec.get("replicas", 1)
+    takes_pods = "foregroundDeletion" in (owner["metadata"].get("finalizers") or ())
+    wanted = 0 if ends or (is_terminating(owner) and (takes_pods or not pods)) else spec.get("replicas", 1)
     if kind == "Deployment":
         if not own_claims((spec.get("template") or {}).get("spec") or {}):
             return None
@@ -97,7 +120,12 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
     start, present = (spec.get("ordinals") or {}).get("start", 0), {pod["metadata"]["name"] for pod in pods}
     # Somebody may ask for a million replicas by mistake.
     names = (f"{name}-{ordinal}" for ordinal in range(start, start + min(wanted, len(pods) + 100)))
-    return Group(kind, namespace, name, owner, wanted, pods, tuple(n for n in names if n not in present))
+    surplus = sum(is_ready(pod) and not start <= _ordinal(pod) < start + wanted for pod in pods)
+    return Group(kind, namespace, name, owner, wanted, pods, tuple(n for n in names if n not in present), surplus)
+
+
+def _ordinal(pod: Obj) -> int:
+    return ordinal_of(pod["metadata"]["name"]) or 0
 
 
 def _of_operator(objects: Indexer, found: Group, gone: Gone, now: Instant) -> Group | None:
@@ -109,9 +137,19 @@ def _of_operator(objects: Indexer, found: Group, gone: Gone, now: Instant) -> Gr
     )
     if not present and not missing:
         return None
-    # Without any pod it may have been deleted or put to sleep; that must not wake anybody.
-    missing = missing if present else ()
-    return Group(found.kind, found.namespace, found.name, None, len(present) + len(missing), found.pods, missing)
+    last_first = sorted((*found.pods, *(gone[name][0] for name in missing)), key=_ordinal, reverse=True)
+    leaving = len([*takewhile(lambda pod: _may_be_removed(pod, pod["metadata"]["name"] in present, now), last_first)])
+    if not present and leaving == len(missing):  # It may have been deleted or put to sleep; that must not wake anybody.
+        return found
+    return Group(found.kind, found.namespace, found.name, None, len(last_first), found.pods, missing, leaving=leaving)
+
+
+def _may_be_removed(pod: Obj, is_present: bool, now: Instant) -> bool:
+    """Whether it was deleted as an operator does that: not evicted, and not stuck."""
+    if (condition(pod, "DisruptionTarget") or {}).get("status") == "True":
+        return False
+    deadline = instant(pod["metadata"].get("deletionTimestamp"))
+    return not is_present or (deadline is not None and now < deadline + MINUTE)
 
 
 def _has_claims(objects: Indexer, pod: Obj) -> bool:

@@ -13,11 +13,12 @@ from quorate.diagnosis.unfinished_change import LABEL
 from quorate.kernel.clock import Duration, Instant
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.ages import human_duration
-from quorate.objects.indexer import Indexer
+from quorate.objects.indexer import Indexer, key_of
 from quorate.objects.pod import condition, is_ready, is_terminating
 from quorate.objects.selector_index import SelectorIndex
 from quorate.objects.selectors import selector
 from quorate.observe.slo.objective import DEFAULT_PERIOD, Objective
+from quorate.observe.slo.windows import LONGEST
 from quorate.watch import groups
 from quorate.watch.entries import entries_between
 from quorate.watch.groups import CLAIMS, DEPLOYMENTS, OWNERS, SETS, Group, parts_of, workloads_of_pod
@@ -26,11 +27,11 @@ from quorate.watch.outages import Outage, Outages
 from quorate.watch.overview import Entry, Node
 from quorate.watch.own_alerts import ATTACHMENTS, volume_of_attachment
 from quorate.watch.service import Service, ready_changed_at
-from quorate.watch.tracker import Tracker
+from quorate.watch.tracker import SLOW_TICK, Tracker
 from quorate.watch.workload import Alert, DisruptionBudget, Workload, workload_id
 
 BUDGETS = "poddisruptionbudgets.policy"
-RESOURCES = (SETS, DEPLOYMENTS, "pods", CLAIMS, BUDGETS, "nodes", ATTACHMENTS, "configmaps", "services")
+RESOURCES = (SETS, DEPLOYMENTS, "pods", CLAIMS, BUDGETS, "nodes", ATTACHMENTS, "configmaps", "services", "namespaces")
 RECORD = "quorate-change-"
 """Prefix of the ConfigMap that `quorate rollout` and `quorate resize` keep while they run."""
 
@@ -78,19 +79,28 @@ class Monitor:
         self._due: dict[str, Instant] = {}
         self._budgets: dict[str, SelectorIndex] = {}
         self._step, self._is_first = Step(), True
+        self.failures: dict[str, str] = {}
+        """The workloads and objects that it has stumbled over, each with the error. The others are watched all the same."""
 
     def step(self, changes: Iterable[Change], since: Instant, now: Instant) -> Step:
         """Apply changes that happened between `since` and `now`; those of one resource are in their order."""
         step = self._step
         # Pods last: a set that is scaled down or deleted explains why its pods end.
         for resource, old, new in sorted(changes, key=lambda change: change[0] == "pods"):
-            self.objects.apply(resource, self._present(resource, old or new), new, 0)
-            if resource == "pods":
-                self._on_pod(old, new, since, now)
-            else:
-                step.touched.update(self._concerned(resource, old, new, now))
+            namespace, name = key_of(new or old or {})
+            label = f"{resource} {namespace}/{name}"
+            self.failures.pop(label, None)
+            try:
+                self._apply(resource, self.objects.get(resource, namespace, name), new, since, now)
+            except Exception as error:
+                self.failures |= {label: repr(error)} if new is not None else {}
         for id in sorted(step.touched | {id for id, due in self._due.items() if due <= now}):
-            self._look_at(id, since, now)
+            self.failures.pop(id, None)
+            try:
+                self._look_at(id, since, now)
+            except Exception as error:
+                self.failures[id] = repr(error)
+                self._give_up(id, now)
         step.touched &= self._trackers.keys()
         if step.nodes is not None:
             step.nodes = tuple(map(node_of, self.objects.list("nodes")))
@@ -110,11 +120,20 @@ class Monitor:
             if tracker.received != (alerts := received.get(id, ())):
                 tracker.received, self._due[id] = alerts, 0
 
+    def unmatched(self, namespace: str = "") -> list[str]:
+        """Return the sets that an objective names and that do not exist, in this namespace or in any."""
+        return [id for id in self._objectives if id not in self._trackers and namespace in ("", parts_of(id)[1])]
+
     # -- changes
 
-    def _present(self, resource: str, obj: Obj | None) -> Obj | None:
-        assert obj is not None
-        return self.objects.get(resource, obj["metadata"].get("namespace", ""), obj["metadata"]["name"])
+    def _apply(self, resource: str, old: Obj | None, new: Obj | None, since: Instant, now: Instant) -> None:
+        is_same = old == new  # A new list repeats every object.
+        if old is not None or new is not None:
+            self.objects.apply(resource, old, new, 0)
+        if resource == "pods" and not is_same:
+            self._on_pod(old, new, since, now)
+        elif not is_same:
+            self._step.touched.update(self._concerned(resource, old, new, now))
 
     def _on_pod(self, old: Obj | None, new: Obj | None, since: Instant, now: Instant) -> None:
         """Outages begin and end here, by the pod's own time: between two steps of a fast clock lie minutes."""
@@ -133,7 +152,9 @@ class Monitor:
                 if self._is_drained(pod):
                     tracker.service.plan(f"{pod['spec']['nodeName']} is drained", now)
             elif ready and not was_ready and (kind := self._change_of(id)):
-                tracker.service.plan(f"quorate {kind} runs", now)
+                if pod["metadata"]["name"] not in tracker.restarted:  # To crash and recover is no progress.
+                    tracker.service.plan(f"quorate {kind} runs", now)
+                tracker.restarted.add(pod["metadata"]["name"])
             if ready != was_ready and (group := self._group(tracker, now)) is not None:
                 self._observe(tracker, group, at, since)
 
@@ -176,7 +197,10 @@ class Monitor:
             id = workload_id("StatefulSet", namespace, name.removeprefix(RECORD))
             if id in self._trackers and new is not None and (kind := self._change_of(id)):
                 self._trackers[id].service.plan(f"quorate {kind} runs", now)
+                self._trackers[id].restarted.clear()
             yield id
+        elif resource == "namespaces" and (new is None or is_terminating(new)):
+            yield from (id for id in self._trackers if id.startswith(f"{name}/"))
 
     def _of_pods(self, index: str, value: str, *, only_unready: bool = False) -> Iterator[str]:
         for pod in self.objects.indexed("pods", index, value):
@@ -196,7 +220,7 @@ class Monitor:
     def _group(self, tracker: Tracker, now: Instant) -> Group | None:
         kind, namespace, name = parts_of(tracker.id)
         owner = self.objects.get(OWNERS[kind], namespace, name) if kind in OWNERS else None
-        if owner is not None or not self._change_of(tracker.id):  # A resize deletes the set for a moment.
+        if owner is not None or self._change_of(tracker.id) != "resize":  # A resize deletes the set for a moment.
             tracker.owner = owner
         tracker.gone = {name: gone for name, gone in tracker.gone.items() if now - gone[1] < groups.REMEMBERED}
         return groups.group_of(self.objects, tracker.id, tracker.owner, tracker.gone, now)
@@ -212,7 +236,7 @@ class Monitor:
             self._step.entries.append(Entry(at, tracker.id, "recovered", text))
 
     def _look_at(self, id: str, since: Instant, now: Instant) -> None:
-        step, is_new = self._step, id not in self._trackers
+        is_new = id not in self._trackers
         tracker = self._trackers.get(id) or Tracker(id, self._objectives.get(id, self._default))
         self._due.pop(id, None)
         if (group := self._group(tracker, now)) is None:
@@ -222,26 +246,41 @@ class Monitor:
         if is_new:
             tracker.service = Service(Outages(self._earlier.pop(id, ())))
             self._trackers[id] = tracker
+            if (kind := self._change_of(id)) and (
+                record := self.objects.get("configmaps", group.namespace, RECORD + group.name)
+            ):
+                tracker.service.plan(f"quorate {kind} runs", instant(record["metadata"].get("creationTimestamp")) or 0)
         self._observe(tracker, group, now, since)
         service = tracker.service
         all_serving = service.short_since is None and not any(map(is_terminating, group.pods))
         if all_serving and not self._change_of(id):
             service.planned, service.planned_until = "", 0
-        shown = tracker.workload(self.objects, group, self._budget_of(group), now)
-        if shown != tracker.shown:
-            step.changed.append(shown)
-            step.entries += entries_between(tracker.shown, shown, now)
-            tracker.shown = shown
+        self._show(tracker, tracker.workload(self.objects, group, self._budget_of(group), now), now)
         if (due := tracker.requeue_at(now)) is not None:
             self._due[id] = due
         self._note_outages(tracker)
 
+    def _show(self, tracker: Tracker, shown: Workload, now: Instant) -> None:
+        if shown != tracker.shown:
+            self._step.changed.append(shown)
+            self._step.entries += entries_between(tracker.shown, shown, now)
+            tracker.shown = shown
+
+    def _give_up(self, id: str, now: Instant) -> None:
+        if id not in self._trackers:
+            service = Service(Outages(self._earlier.pop(id, ())))
+            self._trackers[id] = Tracker(id, self._objectives.get(id, self._default), service)
+        self._show(self._trackers[id], self._trackers[id].unjudged(self.failures[id], now), now)
+        self._due[id] = now + SLOW_TICK
+
     def _remove(self, tracker: Tracker, since: Instant, now: Instant) -> None:
         tracker.service.end(now, since)
         self._note_outages(tracker)
+        self._earlier = {id: known for id, known in self._earlier.items() if known and now - known[-1].end < LONGEST}
         if outages := tracker.service.outages.since(0):
             self._earlier[tracker.id] = outages  # To delete a set and create it again does not renew its budget.
         del self._trackers[tracker.id]
+        self._budgets.pop(parts_of(tracker.id)[1], None)
         self._step.removed.append(tracker.id)
         self._step.entries.append(Entry(now, tracker.id, "member", "deleted"))
 

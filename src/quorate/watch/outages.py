@@ -30,6 +30,10 @@ class Outages:
     def last_end(self) -> Instant:
         return self._all[-1].end if self._all else 0
 
+    @property
+    def last(self) -> Outage | None:
+        return self._all[-1] if self._all else None
+
     def since(self, start: Instant) -> list[Outage]:
         """Return those that start at this time or later."""
         first = len(self._all)

@@ -16,7 +16,7 @@ from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.workload import Alert, AlertSeverity, Member, Problem, Workload
 
 ATTACHMENTS = "volumeattachments.storage.k8s.io"
-BURN = "QuorateErrorBudgetBurn"
+BURN, BLIND = "QuorateErrorBudgetBurn", "QuorateWatchBlind"
 RULES: dict[str, tuple[AlertSeverity, Duration]] = {
     "QuorateQuorumLost": ("critical", 3 * MINUTE),
     "QuorateMemberOnLostNode": ("critical", 5 * MINUTE),
@@ -40,10 +40,11 @@ def volume_of_attachment(attachment: Obj) -> Iterable[str]:
 def conditions(objects: Indexer, group: Group, members: Iterable[Member], service: Service) -> Iterator[Condition]:
     """Yield what holds now; an alert may come once for each member."""
     ready = f"{group.ready} of {group.wanted} members are ready"
+    beyond = f", {group.surplus} of them beyond its replicas" if group.surplus else ""
     if service.down_since is not None and service.has_quorum_to_lose:
         yield "QuorateQuorumLost", service.down_since, f"{ready}; it needs {service.needed}"
     if service.short_since is not None:
-        yield "QuorateMemberMissing", service.short_since, ready
+        yield "QuorateMemberMissing", service.short_since, ready + beyond
     for member in members:
         node = objects.get("nodes", "", member.node)
         # A Deployment replaces such a pod by itself.
@@ -109,5 +110,5 @@ def blind_cluster(name: str, problem: str, now: Instant) -> Workload:
         return Workload("cluster", "Cluster", "", name, "healthy", 0, 0, 0)
     summary = f"nothing is watched: {problem}"
     found = Problem(now, summary, commands=("kubectl get --raw '/readyz?verbose'",))
-    alerts = (Alert("QuorateWatchBlind", "critical", now, summary),)
+    alerts = (Alert(BLIND, "critical", now, summary),)
     return Workload("cluster", "Cluster", "", name, "problem", 0, 0, 0, since=now, problem=found, alerts=alerts)

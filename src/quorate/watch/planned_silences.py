@@ -21,7 +21,11 @@ class PlannedSilences:
         found, until = {}, {}
         for workload in workloads:
             key = workload.namespace, workload.name
-            if workload.kind != "StatefulSet" or (workload.state == "down" and workload.wanted >= 3):
+            is_paged = any(
+                a.name == BURN and a.source == "quorate" and a.severity == "critical" and not a.silenced
+                for a in workload.alerts
+            )
+            if workload.kind != "StatefulSet" or (workload.state == "down" and (workload.wanted >= 3 or is_paged)):
                 continue
             is_well = workload.state == "healthy"
             is_burning = any(a.name == BURN and a.silenced and a.severity == "critical" for a in workload.alerts)

@@ -4,7 +4,7 @@ from dataclasses import field
 
 from quorate.contract.plan import Obj
 from quorate.diagnosis.events import instant
-from quorate.kernel.clock import MINUTE, Instant
+from quorate.kernel.clock import MINUTE, SECOND, Instant
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.pod import condition, is_ready
 from quorate.observe.slo.objective import Needs
@@ -16,6 +16,8 @@ TIME_TO_START = 15 * MINUTE
 """What a set has to start, wake up or grow, as in the rule quorate:members_wanted:min15m."""
 PLANNED_FOR = 20 * MINUTE
 """How long a change counts as planned after its last progress. To replace a node takes a quarter of an hour."""
+LATE = 30 * SECOND
+"""How much later than its outage the news of a change may come."""
 
 
 def ready_changed_at(obj: Obj) -> Instant | None:
@@ -39,7 +41,8 @@ class Service:
     counted      the number of members by which it is judged: what it wants, once it has served with that or had the time to
     down_since   None while it serves, starts or is stopped
     short_since  since when a member has been missing
-    standbys     members that are not ready by design
+    standbys     members that are not ready by design, beside `leaders` that are
+    leaving      members that are not counted, as an operator may be removing them
     """
 
     outages: Outages = field(default_factory=Outages)
@@ -50,15 +53,22 @@ class Service:
     down_since: Instant | None = None
     short_since: Instant | None = None
     standbys: int = 0
+    leaders: int = 0
+    leaving: int = 0
     planned: str = ""
     planned_until: Instant = 0
     changed_at: Instant | None = None
     _seen_at: Instant | None = None
     _ready: int = 0
+    _known_until: Instant = 0
+    """The end of the outages that an earlier run has seen."""
+    _none_ready: tuple[Instant, Instant] = (0, 0)
+    """The last time without any ready member."""
 
     @property
     def needed(self) -> int:
-        return members_needed("one" if self.standbys else self.needs, self.counted)
+        counted = max(0, self.counted - self.leaving)
+        return members_needed(self.needs, min(counted, self.leaders) if self.standbys else counted)
 
     @property
     def has_quorum_to_lose(self) -> bool:
@@ -66,19 +76,26 @@ class Service:
         return self.counted >= 3
 
     def plan(self, what: str, at: Instant) -> None:
-        self.planned, self.planned_until = what, at + PLANNED_FOR
+        """An outage that was there before the change does not become planned by it."""
+        if self.down_since is None or at - self.down_since <= LATE or at < self.planned_until:
+            self.planned, self.planned_until = what, at + PLANNED_FOR
 
     def observe(self, group: Group, at: Instant, unsure_since: Instant) -> None:
         """Take the state that it has had since `at`. Changes after `unsure_since` may still be on their way."""
         is_first = self._seen_at is None
         if is_first:
-            created = instant((group.owner or {}).get("metadata", {}).get("creationTimestamp"))
+            objects = group.pods if group.owner is None else (group.owner,)
+            created = min((instant(obj["metadata"].get("creationTimestamp")) or 0 for obj in objects), default=0)
             self.wanted, self.grew_at = group.wanted, created or at - TIME_TO_START
+            self._known_until, last = self.outages.last_end, self.outages.last
+            if last is not None and last.planned and not self.planned and group.ready < group.wanted:
+                self.plan("a planned change goes on", last.start)
         elif self.down_since is not None:
             self._count(self.down_since, at)
         shrinks = group.wanted < self.wanted
         self._resize(group, at)
-        is_down, is_short = group.ready < self.needed, group.ready + self.standbys < group.wanted
+        is_down = group.ready < self.needed
+        is_short = group.ready - group.surplus + min(self.standbys, group.idle) < group.wanted
         if is_down and self.down_since is None:
             began = short_since(group, self.needed) if is_first else None
             self.down_since = self.changed_at = (
@@ -93,14 +110,21 @@ class Service:
             began = (short_since(group, group.wanted) if is_first else None) or at
             self.short_since = began if is_short else None
             self.changed_at = self.down_since or began
+        if not group.ready and (is_first or self._ready):
+            self._none_ready = (short_since(group, 1) if is_first else None) or at, at
+        elif not is_first and not self._ready:
+            self._none_ready = self._none_ready[0], at
         self._seen_at, self._ready = at, group.ready
 
-    def accept_standbys(self, count: int) -> None:
-        """Its members that are not ready stand by: what was counted as an outage was none."""
-        if self.down_since is not None and self._ready:
-            self.outages.cut(self.down_since)
-            self.down_since = None
-        self.standbys, self.short_since, self.changed_at = count, None, None
+    def accept_standbys(self, count: int, leaders: int) -> None:
+        """Its members that are not ready stand by: what was counted as an outage was none, while one was ready."""
+        if not self._ready or (self.standbys, self.leaders, self.short_since) == (count, leaders, None):
+            return
+        if self.down_since is not None:
+            self.outages.cut(max(self.down_since, self._known_until))
+            self._count(max(self.down_since, self._none_ready[0]), self._none_ready[1])
+        self.standbys, self.leaders = count, leaders
+        self.down_since = self.short_since = self.changed_at = None
 
     def end(self, at: Instant, unsure_since: Instant) -> None:
         """It was deleted."""
@@ -108,9 +132,13 @@ class Service:
             self.outages.cut(self.down_since if self.down_since >= unsure_since else at)
 
     def _resize(self, group: Group, at: Instant) -> None:
-        if group.wanted > self.wanted and self.counted == self.wanted:
+        if (
+            not self.wanted and group.owner is None
+        ):  # The pods of an operator that return within minutes have not slept.
+            self.grew_at = at - TIME_TO_START
+        elif group.wanted > self.wanted and self.counted == self.wanted:
             self.grew_at = at
-        self.wanted = group.wanted
+        self.wanted, self.leaving = group.wanted, group.leaving if self.down_since is None else 0
         if group.ready >= members_needed(self.needs, group.wanted) or at >= self.grew_at + TIME_TO_START:
             self.counted = group.wanted
         self.counted = min(self.counted, group.wanted)
@@ -118,6 +146,7 @@ class Service:
             self.standbys = 0
 
     def _count(self, start: Instant, end: Instant) -> None:
-        if self.planned and not self.has_quorum_to_lose:
+        """A change explains an outage only where the restart of one member is one."""
+        if self.planned and self.counted - self.standbys <= self.needed:
             self.outages.add(start, min(end, self.planned_until), planned=True)
         self.outages.add(start, end, planned=False)

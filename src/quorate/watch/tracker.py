@@ -11,7 +11,7 @@ from quorate.objects.indexer import Indexer
 from quorate.observe.slo.objective import Objective
 from quorate.software.entry import Software
 from quorate.watch import own_alerts
-from quorate.watch.groups import Group
+from quorate.watch.groups import Group, parts_of
 from quorate.watch.members import members_of, revisions_of
 from quorate.watch.needs import needs_of, software_of
 from quorate.watch.problem import in_context, problem_of
@@ -24,13 +24,17 @@ TICK, SLOW_TICK = 5 * SECOND, 5 * MINUTE
 
 @dataclass(slots=True)
 class Tracker:
-    """`objectives` are those that name it, or the default one; the strictest is shown, and all alert. `gone`: see `groups.Gone`."""
+    """`objectives` are those that name it, or the default one; the strictest is shown, and all alert. `gone`: see `groups.Gone`.
+
+    restarted   the pods that have become ready since the record of a change was last written
+    """
 
     id: str
     objectives: Sequence[Objective]
     service: Service = field(default_factory=Service)
     owner: Obj | None = None
     gone: dict[str, tuple[Obj, Instant]] = field(default_factory=dict)
+    restarted: set[str] = field(default_factory=set)
     received: tuple[Alert, ...] = ()
     problem: Problem | None = None
     is_progressing: bool = False
@@ -58,7 +62,7 @@ class Tracker:
         self.problem, self.is_progressing = problem and in_context(problem, context), diagnosis.verdict == "progressing"
         reach = diagnosis.blast_radius
         if diagnosis.verdict == "healthy" and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
-            self.service.accept_standbys(reach.desired - reach.ready)
+            self.service.accept_standbys(reach.desired - reach.ready, reach.ready)
 
     def workload(self, objects: Indexer, group: Group, budget: DisruptionBudget | None, now: Instant) -> Workload:
         service, members = self.service, members_of(objects, group)
@@ -76,17 +80,34 @@ class Tracker:
         software = self._software_of(group)
         shown = Workload(
             self.id, group.kind, group.namespace, group.name, "healthy", group.wanted, group.ready, service.needed,
-            "one" if service.standbys else service.needs, "" if software.id == "unknown" else software.name, service.changed_at,
+            "one" if service.standbys and service.leaders == 1 else service.needs,
+            "" if software.id == "unknown" else software.name, service.changed_at,
             members, revisions_of(group), budget, planned, self.problem,
             service.outages.budget(max(objectives, key=lambda objective: objective.target), now),
             tuple(sorted(alerts, key=lambda alert: (alert.severity != "critical", alert.since, alert.name))),
         )  # fmt: skip
         return replace(shown, state=self._state(shown))
 
+    def unjudged(self, reason: str, now: Instant) -> Workload:
+        """Return what to show if `workload` fails: the last state must not pass for the present one."""
+        shown = self.shown or Workload(self.id, *parts_of(self.id), "problem", 0, 0, 0)
+        pages = (alert for alert in shown.alerts if alert.severity == "critical")
+        since = next((alert.since for alert in shown.alerts if alert.name == own_alerts.BLIND), now)
+        summary = f"quorate watch cannot judge {self.id}: {reason}"
+        alerts = (*pages, Alert(own_alerts.BLIND, "warning", since, summary))
+        state: State = "down" if shown.state == "down" else "problem"
+        return replace(shown, state=state, problem=Problem(since, summary), alerts=alerts)
+
     def requeue_at(self, now: Instant) -> Instant | None:
         """Return when time alone may change what is shown."""
         service = self.service
-        is_active = self._pending or self.gone or service.counted < service.wanted or now < service.planned_until
+        is_active = (
+            self._pending
+            or self.gone
+            or service.leaving
+            or service.counted < service.wanted
+            or now < service.planned_until
+        )
         if is_active or now - service.outages.last_end < 6 * HOUR + TICK:
             return now + TICK
         return now + SLOW_TICK if service.outages.last_end else None
