@@ -43,6 +43,8 @@ def test_destinations(text: str, label: str, routes: str) -> None:
         ("env:https://chat.example/s3cret", "", "the name of a variable"),
         ("env:NOTHING", "", "it is not set"),
         ("file:nothing", "", "No such file"),
+        ("file:~no-such-user/hook", "", "No such file"),
+        ("file:https://chat.example/s3cret", "", "the path of a file"),
         ("a@b.example", "", "write mailto:a@b.example"),
         ("mailto:a@b\nBcc: c@d", "", "takes an address"),
         ("mailto:a@b", "", "set QUORATE_SMTP_URL"),

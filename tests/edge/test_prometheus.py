@@ -141,6 +141,14 @@ def test_errors_say_what_to_do(tmp_path: Path) -> None:
         Prometheus("prometheus:9090", {})
 
 
+def test_no_error_quotes_a_secret() -> None:
+    Prometheus("http://prometheus", {"PROMETHEUS_TOKEN": "s3cret\n"})  # as a Secret made from a file has it
+    for url, token in (("me:s3cret@prometheus", ""), ("http://prometheus", "s3cret\nmore")):
+        with pytest.raises(InputError) as raised:
+            Prometheus(url, {"PROMETHEUS_TOKEN": token})
+        assert "s3cret" not in str(raised.value)
+
+
 def test_the_queries_for_the_statistics_of_volumes_are_accepted(server: tuple[str, int]) -> None:
     found = {field: Prometheus(server[0], {}).vector(query) for field, query in stats_queries("shop").items()}
     assert [series["value"][1] for series in found["used"] + found["capacity"]] == ["98", "100"]

@@ -65,8 +65,13 @@ def _read(source: str) -> str:
     kind, _, name = source.partition(":")
     if kind == "env" and not re.fullmatch(r"[A-Za-z_]\w*", name):
         raise ValueError("env: takes the name of a variable, not its value, e.g. env:SLACK_URL")
+    if kind == "file" and re.match(r"(slack:)?https?:", name):
+        raise ValueError("file: takes the path of a file with the URL, not the URL, e.g. file:/run/secrets/hook")
     try:
-        value = os.environ.get(name, "") if kind == "env" else Path(name).expanduser().read_text(errors="replace")
+        if kind == "env":
+            value = os.environ.get(name, "")
+        else:  # Path.expanduser raises RuntimeError for a user who does not exist.
+            value = Path(os.path.expanduser(name)).read_text(errors="replace")
     except OSError as error:
         raise ValueError(f"{source}: {error.strerror}") from None
     if not value.strip():
@@ -89,9 +94,9 @@ def _parse_literal(text: str) -> Destination:
     # Slack refuses any other format.
     is_slack = address != text or (url.hostname == "hooks.slack.com" and url.path.startswith("/services/"))
     host = url.netloc.rpartition("@")[2]
-    return Destination("slack", f"Slack at {host}", url=address) if is_slack else Destination(
-        "webhook", f"webhook at {host}", url=address
-    )  # fmt: skip
+    if is_slack:
+        return Destination("slack", f"Slack at {host}", url=address)
+    return Destination("webhook", f"webhook at {host}", url=address)
 
 
 def _split(text: str) -> SplitResult | None:

@@ -32,7 +32,8 @@ class MonitoringServer:
         self.url, self.prefix = url.rstrip("/"), self.NAME.upper()
         self.label = f"--{self.NAME.lower()} {re.sub('//[^/]*@', '//', self.url, count=1)}"
         if not self.url.startswith(("http://", "https://")):
-            raise InputError(f"--{self.NAME.lower()}: write the address with http:// or https://, not {url!r}")
+            host = url.rpartition("@")[2]  # What stands before it is a login.
+            raise InputError(f"--{self.NAME.lower()}: write the address with http:// or https://, not {host!r}")
         self._headers = {"User-Agent": USER_AGENT, "Accept": "application/json", **_login(self.prefix, environment)}
         self._pool = pool_manager(self.url, "")
 
@@ -74,12 +75,14 @@ def json_of(response: urllib3.BaseHTTPResponse) -> Any:
 
 
 def _login(prefix: str, environment: Mapping[str, str]) -> dict[str, str]:
-    token, file = environment.get(f"{prefix}_TOKEN", ""), environment.get(f"{prefix}_TOKEN_FILE")
+    token, file = environment.get(f"{prefix}_TOKEN", "").strip(), environment.get(f"{prefix}_TOKEN_FILE")
     if not token and file:
         try:
-            token = Path(file).read_text(encoding="utf-8").strip()
+            token = Path(file).read_text("utf-8", "replace").strip()
         except OSError as error:
             raise InputError(f"{prefix}_TOKEN_FILE: {file}: {error.strerror}") from None
+    if not (token.isascii() and token.isprintable()):  # The error of http.client would quote it.
+        raise InputError(f"{prefix}_TOKEN or {prefix}_TOKEN_FILE: a token is one line of ASCII characters")
     if token:
         return {"Authorization": f"Bearer {token}"}
     user = environment.get(f"{prefix}_USER")
