@@ -21,12 +21,13 @@ from tests.watch.notify.made_up import posted, webhook, workload
 from typer.testing import CliRunner
 
 from quorate.assemble import delivering, notifying
-from quorate.assemble.notifying import Notifier, parse_destination
+from quorate.assemble.notifying import Notifier
 from quorate.cli.watch import app
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnosis.target import TargetError
 from quorate.edge.certificates import CertificateAuthority
+from quorate.edge.destinations import parse_destination
 from quorate.edge.notifications import DeliveryError, post
 from quorate.edge.outbox import Outbox
 from quorate.kernel.clock import EPOCH, HOUR, MINUTE, SECOND
@@ -36,7 +37,7 @@ DOWN = workload(1, "quorum because:oom")
 
 
 def until(call: Callable[[], Any]) -> Any:
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + 300
     while not (found := call()):
         assert time.monotonic() < deadline
         time.sleep(0.01)

@@ -87,7 +87,7 @@ def test_a_forbidden_list_is_no_pass(cluster: Cluster) -> None:
 
 
 def test_all_namespaces_need_the_right_to_list_them(cluster: Cluster) -> None:
-    with pytest.raises(ClusterError, match="in all namespaces: forbidden; audit one with -n"):
+    with pytest.raises(ClusterError, match="in all namespaces: forbidden; choose one with -n"):
         input_of_cluster(connect(cluster.kubeconfig_of("reader", "prod")), None)
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from quorate.assemble.objectives import ObjectiveError, read_objectives
+from quorate.assemble.objectives import read_objectives
 from quorate.assemble.rehearsing import prepare
 from quorate.contract.plan import Obj
 from quorate.edge.manifests import Manifest
@@ -15,6 +15,7 @@ from quorate.edge.parallel import ParallelMap, WorkerError
 from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.edge.rule_files import RuleFileError, read_rules
 from quorate.kernel.dataclass import dataclass
+from quorate.observe.slo.objective import ObjectiveError
 from quorate.observe.slo.rules import all_groups
 from quorate.rehearsal.deploy import DeployedWorld, deploy
 from quorate.rehearsal.ports import RehearsalError

@@ -33,7 +33,7 @@ def input_of_cluster(
         reader.read(listing)
         if listing.resource == SETS and namespace is None and reader.unread:
             raise ClusterError(
-                f"{cluster.source}: cannot list {SETS} in all namespaces: {reader.unread[0].message}; audit one with -n NAMESPACE"
+                f"{cluster.source}: cannot list {SETS} in all namespaces: {reader.unread[0].message}; choose one with -n NAMESPACE"
             )
     if not version and reader.so_far.needs_version():
         with suppress(StatusError):

@@ -63,12 +63,12 @@ class Sender:
 
     @property
     def warning(self) -> str:
-        counts = [
-            f"{count} {what}" for count, what in ((len(self._waiting), "waiting"), (self._dropped, "dropped")) if count
-        ]
-        return self._error and f"{self.destination.label}: {self._error}" + (
-            f" ({', '.join(counts)})" if counts else ""
-        )
+        """The last error, with the numbers of waiting and dropped messages; "" while the destination works."""
+        if not (error := self._error):
+            return ""
+        numbers = {"waiting": len(self._waiting), "dropped": self._dropped}
+        counts = ", ".join(f"{number} {word}" for word, number in numbers.items() if number)
+        return f"{self.destination.label}: {error}" + (f" ({counts})" if counts else "")
 
     def add(self, notifications: Sequence[Obj]) -> None:
         with self._changed:
@@ -113,12 +113,11 @@ class Sender:
             deliver(self.destination, due)
         except PartlyDeliveredError as partly:
             error = str(partly)
-        except Exception as unexpected:
-            failure = (
-                unexpected
-                if isinstance(unexpected, DeliveryError)
-                else DeliveryError(type(unexpected).__name__, 0, True)
-            )
+        except Exception as raised:
+            if isinstance(raised, DeliveryError):
+                failure = raised
+            else:  # Its text may quote the URL.
+                failure = DeliveryError(type(raised).__name__, is_refused=True)
             error = str(failure)
             self._failures, self._refusals = self._failures + 1, self._refusals + failure.is_refused
             if self._refusals < MAX_REFUSALS:

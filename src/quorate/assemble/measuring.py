@@ -21,10 +21,7 @@ MAX_REQUESTS = 200
 def measure_cluster(cluster: ClusterClient, namespace: str) -> tuple[Measurement, ...]:
     """`namespace` "": all. Raises ClusterError, also if the StatefulSets cannot be read."""
     cluster.max_requests = MAX_REQUESTS
-    try:
-        given = input_of_cluster(cluster, namespace or None)
-    except ClusterError as error:
-        raise ClusterError(str(error).replace("; audit one with", "; measure one with")) from None
+    given = input_of_cluster(cluster, namespace or None)
     unread = {resource.resource: resource.message for resource in given.evidence.unread}
     if SETS in unread:
         raise ClusterError(f"{cluster.source}: {SETS}: {unread[SETS]} (kubectl auth can-i list {SETS} -n {namespace})")

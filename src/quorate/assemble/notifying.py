@@ -18,7 +18,7 @@ from quorate.assemble.receiving import Inbox
 from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnosis.target import TargetError
 from quorate.edge.cluster_client import ClusterError
-from quorate.edge.destinations import Destination, parse_destination
+from quorate.edge.destinations import Destination
 from quorate.edge.outbox import Outbox
 from quorate.kernel.clock import SECOND, Instant, monotonic_microseconds, wall_microseconds
 from quorate.watch.notify.incident import load_incident
@@ -199,6 +199,3 @@ class Notifier:
         if error != self._error:
             self._log(error)
         self._error = error
-
-
-__all__ = ["Destination", "Notifier", "parse_destination"]

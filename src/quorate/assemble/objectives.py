@@ -11,8 +11,6 @@ from quorate.observe.slo.files import objectives_in
 from quorate.observe.slo.objective import Objective, ObjectiveError
 from quorate.observe.slo.rules import slo_groups
 
-__all__ = ["ObjectiveError", "check_queries", "read_objectives"]
-
 
 def read_objectives(paths: Iterable[Path | str], period: Duration | None = None) -> tuple[Objective, ...]:
     """Return the objectives in these files and folders; none for no path. Raises ObjectiveError.

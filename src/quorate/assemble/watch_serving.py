@@ -5,12 +5,13 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack, closing
 
-from quorate.assemble.notifying import Destination, Notifier
+from quorate.assemble.notifying import Notifier
 from quorate.assemble.silencing import Silencer
 from quorate.assemble.watch_page import PageServer
 from quorate.assemble.watching import INTERVAL, Watcher
 from quorate.assemble.what_if import WhatIf
 from quorate.edge.alertmanager import Alertmanager
+from quorate.edge.destinations import Destination
 from quorate.edge.watch_history import HistoryError
 from quorate.kernel.dataclass import dataclass
 from quorate.watch.monitor import Step

@@ -30,7 +30,8 @@ Period = Annotated[
 
 def objectives_of(slo: list[Path] | None, period: str = "30d") -> tuple["Objective", ...]:
     """Read the files. Raises UsageError."""
-    from quorate.assemble.objectives import ObjectiveError, read_objectives
+    from quorate.assemble.objectives import read_objectives
+    from quorate.observe.slo.objective import ObjectiveError
 
     try:
         return read_objectives(slo or (), period_of(period))

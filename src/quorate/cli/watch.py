@@ -98,11 +98,7 @@ def watch(
 ) -> None:
     """Serve a live page of a cluster's stateful workloads: what is wrong, since when, and the remedy."""
     if (name := command.invoked_subcommand) is not None:
-        if any(
-            command.params[p.name] not in (p.default, None, (), [])
-            for p in command.command.params
-            if p.name in command.params
-        ):
+        if _has_options(command):
             raise UsageError(f"write the options after the command: quorate watch {name} OPTIONS")
         return
     if output not in FORMATS or (output != "text" and not once):
@@ -134,6 +130,12 @@ def watch(
     token, is_new = watch_input.token_of(token_file)
     serving = watch_run.serving_options(token, listen, port, page_url, notify or [], alertmanager, cluster_label)
     watch_run.serve(kubeconfig, context, options, serving, shows_token=is_new)
+
+
+def _has_options(command: typer.Context) -> bool:
+    """Whether an option of `watch` itself differs from its default."""
+    defaults = {parameter.name: parameter.default for parameter in command.command.params}
+    return any(value not in (defaults[name], None, (), []) for name, value in command.params.items())
 
 
 for _name in SUBCOMMANDS:

@@ -11,20 +11,19 @@ from quorate.kernel.clock import HOUR, Duration
 from quorate.objects.times import parse_duration
 
 TOKEN_VARIABLE = "QUORATE_WATCH_TOKEN"
-SHORTEST_TOKEN = 16
+MIN_TOKEN_LENGTH = 16
 
 
 def token_of(file: Path | None) -> tuple[str, bool]:
     """Return the token, and whether it is a new one. Raises UsageError."""
     if file is None and not os.environ.get(TOKEN_VARIABLE):
         return secrets.token_urlsafe(24), True
-    token = (
-        os.environ[TOKEN_VARIABLE] if file is None else _read("--token-file", file).decode(errors="replace")
-    ).strip()
-    if len(token) < SHORTEST_TOKEN or not (token.isascii() and token.isprintable()) or " " in token:
+    text = os.environ[TOKEN_VARIABLE] if file is None else _read("--token-file", file).decode(errors="replace")
+    token = text.strip()
+    if len(token) < MIN_TOKEN_LENGTH or not (token.isascii() and token.isprintable()) or " " in token:
         where = TOKEN_VARIABLE if file is None else f"--token-file {file}"
         raise UsageError(
-            f"{where}: a token is one word of at least {SHORTEST_TOKEN} characters; make one with: openssl rand -hex 16"
+            f"{where}: a token is one word of at least {MIN_TOKEN_LENGTH} characters; make one with: openssl rand -hex 16"
         )
     return token, False
 

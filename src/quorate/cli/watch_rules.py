@@ -56,9 +56,9 @@ def rules(
     no_check: NoCheck = False,
 ) -> None:
     """Print all rules for Prometheus, with those of error budgets."""
-    from quorate.assemble.objectives import ObjectiveError, check_queries
+    from quorate.assemble.objectives import check_queries
     from quorate.observe.slo.limits import warnings_about
-    from quorate.observe.slo.objective import DEFAULT
+    from quorate.observe.slo.objective import DEFAULT, ObjectiveError
     from quorate.observe.slo.rules import all_groups
 
     file = options.RuleFile(output, runbooks, name, namespace, label or [])

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from pathlib import Path
 
-from quorate.assemble.notifying import parse_destination
 from quorate.assemble.watch_serving import ServingOptions, WatchService
 from quorate.assemble.watching import Watcher, WatchOptions
 from quorate.cli.errors import UsageError
@@ -16,6 +15,7 @@ from quorate.edge.alertmanager import Alertmanager
 from quorate.edge.alerts import InputError
 from quorate.edge.cluster_client import ClusterError
 from quorate.edge.connect import connect
+from quorate.edge.destinations import parse_destination
 from quorate.edge.running import RunningWorldError
 from quorate.edge.serve import ListenError
 from quorate.edge.watch_history import HistoryError

@@ -25,11 +25,10 @@ class Outbox:
 
     def __init__(self, path: Path) -> None:
         self._path, self._lock = path, threading.Lock()
-        if str(path) != ":memory:":
-            path.parent.mkdir(parents=True, exist_ok=True)
-            # Messages quote logs. The file must not be opened if it exists: closing it would release SQLite's locks.
-            with contextlib.suppress(FileExistsError):
-                os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
+        path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        # Messages quote logs. The file must not be opened if it exists: closing it would release SQLite's locks.
+        with contextlib.suppress(FileExistsError):
+            os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
         try:
             self._db = sqlite3.connect(path, check_same_thread=False)
         except sqlite3.Error as error:

@@ -66,7 +66,7 @@ def next_event(stream: HTTPResponse) -> Any:
 def test_data_needs_the_token_in_the_header(server: PageServer, path: str) -> None:
     body = b"" if path in ("what-if", "alerts") else None
     for headers in ({}, {"Authorization": "Bearer a b+é"}, {"Authorization": "Bearer "}, {"Cookie": f"token={TOKEN}"}):
-        assert call(server, path if path[0] == "/" else f"/api/{path}", body, headers)[0] == 401
+        assert call(server, f"/api/{path}", body, headers)[0] == 401
 
 
 def test_files_need_no_token_and_may_load_nothing_from_elsewhere(server: PageServer) -> None:
