@@ -1,6 +1,7 @@
 """The watcher on a served cluster: threads, history, the command."""
 
 import json
+import os
 import time
 from collections.abc import Callable, Iterator
 from contextlib import closing
@@ -13,8 +14,10 @@ from quorate.assemble import watch_diagnoser, watching
 from quorate.assemble.watching import Watcher, WatchOptions
 from quorate.cli.main import main
 from quorate.edge.connect import connect
+from quorate.edge.lossy_output import LossyOutput
 from quorate.edge.watch_history import History, HistoryError
 from quorate.kernel.clock import HOUR, MINUTE
+from quorate.observe.slo.objective import Availability, Objective
 from quorate.testing.cluster import Cluster
 from quorate.watch.workload import Workload
 
@@ -79,6 +82,40 @@ def test_a_cluster_that_does_not_respond_is_not_shown_as_well(
         assert shown.stale_since is not None and shown.warnings
 
 
+def test_a_clock_that_is_set_back_does_not_stop_the_alerts(
+    cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    options = WatchOptions(
+        objectives=[Objective("up", availability=Availability("default", "ectd"))], data_dir=tmp_path
+    )
+    with closing(Watcher(connect(cluster.kubeconfig), options, pytest.fail)) as found:
+        with monkeypatch.context() as patch:
+            patch.setattr(found.reflector, "now", lambda: found.now + 48 * HOUR)
+            found.step()
+        assert [entry.text for entry in found.step().entries] == ["the clock of the cluster was set back"]
+        cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137)
+        cluster.advance("4m")
+        assert until(found, lambda w: len(w.alerts) >= 2).error_budget.outage < HOUR
+        (warning,) = found.overview.update(0, 0).cluster.warnings
+        assert warning.endswith("do not exist: default/ectd")
+
+
+def test_output_that_nobody_reads_holds_up_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("quorate.edge.lossy_output.PATIENCE", 0)
+    reading, writing = os.pipe()
+    with open(writing, "w") as stream:
+        say = LossyOutput(stream)
+        for _ in range(2000):
+            say("x" * 1000)
+        os.read(reading, 1 << 21)
+        say("again")
+        assert os.read(reading, 1 << 21).endswith(b" lines could not be written)\nagain\n")
+        os.close(reading)
+        say("to nobody")
+        with pytest.raises(BrokenPipeError):
+            LossyOutput(stream, outlives=False)("to nobody")
+
+
 def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
     cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -118,6 +155,7 @@ def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, caps
 
     code, text = once()
     assert code == 0 and text.startswith("Nothing is wrong with default/etcd.") and "+++" in text
+    assert once("-n", "defualt") == (2, "")
     cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
     cluster.advance("3m")
     code, text = once("-o", "json")

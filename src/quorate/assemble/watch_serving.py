@@ -2,6 +2,7 @@
 
 import threading
 import time
+import traceback
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack, closing
 
@@ -43,7 +44,8 @@ class WatchService:
         self._watcher, self._stop = watcher, threading.Event()
         self._notifier: Notifier | None = None
         self._blind_since: float | None = None
-        self._is_blind = False
+        self._is_blind, self._log, self._failure = False, log, ""
+        watcher.more_warnings.append(lambda: [self._failure])
         with ExitStack() as stack:
             what_if = stack.enter_context(closing(WhatIf(watcher.objects, watcher.namespace)))
             self.page = PageServer(
@@ -84,7 +86,17 @@ class WatchService:
                 show(entry)
             if self._stop.wait(INTERVAL):
                 return
-            step = self._watcher.step()
+            step = self._next_step()
+
+    def _next_step(self) -> Step:
+        """Outlive a fault of its own: if it lasts, that pages as blindness does."""
+        try:
+            step, self._failure = self._watcher.step(), ""
+        except Exception as error:
+            if not self._failure:
+                self._log(traceback.format_exc())
+            step, self._failure = Step(), f"quorate watch has failed: {error!r}"
+        return step
 
     def stop(self) -> None:
         self._stop.set()
@@ -100,7 +112,7 @@ class WatchService:
         if self._notifier is None:
             return
         watcher, changed = self._watcher, step.changed
-        problem = watcher.problem()
+        problem = watcher.problem() or self._failure
         self._blind_since = (self._blind_since or time.monotonic()) if problem else None
         is_blind = self._blind_since is not None and time.monotonic() - self._blind_since >= BLIND_AFTER
         if is_blind != self._is_blind:

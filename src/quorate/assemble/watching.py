@@ -1,10 +1,11 @@
 """Watch a live cluster: `quorate watch`. It only reads the cluster."""
 
 import hashlib
+import sys
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
@@ -17,8 +18,9 @@ from quorate.edge.cluster_client import ClusterClient, ClusterError, StatusError
 from quorate.edge.reflector import Reflector
 from quorate.edge.running import state_folder
 from quorate.edge.watch_history import History, HistoryError
-from quorate.kernel.clock import HOUR, MINUTE, Duration, Instant
+from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_microseconds
 from quorate.kernel.dataclass import dataclass
+from quorate.objects.indexer import key_of
 from quorate.observe.slo.objective import DEFAULT_PERIOD, Objective
 from quorate.observe.slo.windows import LONGEST
 from quorate.watch import monitor
@@ -35,6 +37,9 @@ FOR_DIAGNOSES = (
 NEEDED = (SETS, "pods")
 INTERVAL, HEARTBEAT, PATIENCE, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
 """In seconds: between steps; between signs of life of the server; how late a change or a sign may be; for the first lists."""
+SET_BACK = 10 * SECOND
+"""If the cluster's clock goes back by more, the watching begins again. Smaller steps are waited out."""
+MAX_NAMED = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,10 +91,7 @@ class Watcher:
 
     def _begin(self) -> None:
         self.now = now = self.reflector.now()
-        if self._options.writes:
-            self._history.forget_after(now)
-        known = {id: [Outage(*row) for row in rows] for id, rows in self._history.outages().items()}
-        self.monitor = Monitor(self._options.objectives, known, self._options.period)
+        self.monitor = Monitor(self._options.objectives, self._outages_until(now), self._options.period)
         self.overview = LiveOverview(self._history, self._cluster)
         self._writer = StateWriter(self._history, now, 5 * MINUTE)
         self._first, self._forgotten_at = self._history.first_time(), 0
@@ -100,6 +102,27 @@ class Watcher:
         self._has_begun = False
         self._was_stale = False
 
+    def _outages_until(self, now: Instant) -> dict[str, list[Outage]]:
+        if self._options.writes:
+            self._history.forget_after(now)
+        return {id: [Outage(*row) for row in rows] for id, rows in self._history.outages().items()}
+
+    def _begin_again(self, now: Instant) -> Step:
+        """Return a first step with the present objects. Else no alert could begin until the clock has caught up."""
+        known: dict[str, list[Outage]] = {}
+        with suppress(HistoryError):
+            known = self._outages_until(now)
+            self._writer = StateWriter(self._history, now, 5 * MINUTE)
+        objects, self.monitor = self.monitor.objects, Monitor(self._options.objectives, known, self._options.period)
+        self._notes.append(Entry(now, "", "watch", "the clock of the cluster was set back"))
+        self.now, self._first, self._forgotten_at = now, min(self._first or now, now), 0
+        self._times = deque([(time.monotonic(), now)])
+        self._results.clear()
+        present = [(resource, None, obj) for resource in monitor.RESOURCES for obj in objects.list(resource)]
+        step = self.monitor.step(_latest([*present, *self._take_changes()]), now, now)
+        step.removed = sorted({w.id for w in self.overview.workloads()} - {w.id for w in step.changed})
+        return step
+
     def close(self) -> None:
         self._stop.set()
         self.diagnoser.stop()
@@ -107,27 +130,34 @@ class Watcher:
 
     def step(self) -> Step:
         """Apply what has happened since the last step. While the cluster cannot be read, everything stays as it was."""
-        changes = [self._changes.popleft() for _ in range(len(self._changes))]
-        self.now = now = max(self.now, self.reflector.now())
+        arrived, clock = (
+            len(self._changes),
+            self.reflector.now(),
+        )  # In this order: none of them is later than the clock.
+        self.now = now = max(self.now, clock)
         if not self._has_begun:  # The history has states from this time on, not from the construction.
             self._has_begun, self._first = True, self._first or now
             self._notes.append(Entry(now, "", "watch", "the watching begins"))
         problem = self.problem()
+        if problem or self._was_stale:
+            self._changes.extendleft(reversed(_latest(self._take_changes())))
+            self._results.clear()
         if bool(problem) != self._was_stale:
             self._notes.append(Entry(now, "", "watch", problem or "the cluster can be read again"))
             self._was_stale = bool(problem)
         if problem:
-            self._changes.extendleft(reversed(changes))
             step = Step()
+        elif clock < now - SET_BACK:
+            step = self._begin_again(clock)
         else:
             while self._results:
                 self.monitor.take_diagnosis(*self._results.popleft(), self.context)
-            step = self.monitor.step(changes, self._times[0][1], now)
+            step = self.monitor.step(self._take_changes(arrived), self._times[0][1], now)
             self._times.append((time.monotonic(), now))
-            while self._times[0][0] < self._times[-1][0] - PATIENCE and len(self._times) > 2:
+            while self._times[1][0] < self._times[-1][0] - PATIENCE:
                 self._times.popleft()
         step.entries[:0], self._notes = self._notes, []
-        self._remember(step, now)
+        self._remember(step, self.now)
         self.overview.publish(step)
         self.diagnoser.update(step)
         return step
@@ -147,6 +177,12 @@ class Watcher:
             return self._unreachable or "the cluster does not respond"
         return self._unread()
 
+    def absence(self) -> str:
+        """Return a sentence if the watched namespace does not exist; "" if it does, or may."""
+        is_known = self.namespace and "namespaces" not in self.reflector.unread
+        is_absent = is_known and self.monitor.objects.get("namespaces", "", self.namespace) is None
+        return f"there is no namespace {self.namespace}: see kubectl get namespaces" if is_absent else ""
+
     def objects(self) -> tuple[dict[str, list[Obj]], Instant]:
         """Return the objects for a copy by resource, and the cluster's time. Every thread may call it. Raises QuestionError."""
         if problem := self.problem():
@@ -158,21 +194,25 @@ class Watcher:
         unread = self.reflector.unread.copy()
         return next((f"cannot read {resource}: {unread[resource]}" for resource in NEEDED if resource in unread), "")
 
+    def _take_changes(self, at_most: int = sys.maxsize) -> list[Change]:
+        return [self._changes.popleft() for _ in range(min(at_most, len(self._changes)))]
+
     def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if resource in monitor.RESOURCES:
             self._changes.append((resource, old, new))
 
     def _check_server(self) -> None:
         """A watch that is silent may be dead. So something is requested."""
+        answered = wall_microseconds()  # Unlike the monotonic clock, it goes on while a laptop sleeps.
         while not self._stop.wait(HEARTBEAT):
             try:
                 self.reflector.check_connection()
-            except ClusterError as error:
+            except Exception as error:
                 self._unreachable = str(error)
                 continue
-            if time.monotonic() - self._answered > PATIENCE:
+            if abs(wall_microseconds() - answered) > PATIENCE * SECOND:
                 self.reflector.renew_watches()
-            self._answered, self._unreachable = time.monotonic(), ""
+            self._answered, answered, self._unreachable = time.monotonic(), wall_microseconds(), ""
 
     def _remember(self, step: Step, now: Instant) -> None:
         if not self._options.writes:
@@ -183,13 +223,22 @@ class Watcher:
                 self._forgotten_at = now
                 self._history.forget(now - self._options.keep, now - LONGEST)
                 self._history_error = ""
-        except HistoryError as error:  # A full disk must not end the paging.
+        except Exception as error:  # A full disk must not end the paging.
             self._history_error = f"the history has gaps: {error}"
 
     def _cluster(self) -> Cluster:
         (real, last), problem = self._times[-1], self.problem()
         unread = {} if problem else self.reflector.unread.copy()
-        warnings = [problem, self._history_error, *(line for more in self.more_warnings for line in more())]
+        warnings = [
+            problem,
+            self.absence(),
+            self._history_error,
+            *(line for more in self.more_warnings for line in more()),
+        ]
+        if unmatched := self.monitor.unmatched(self.namespace):
+            warnings.append(f"objectives name StatefulSets that do not exist: {_some(unmatched)}")
+        if failures := self.monitor.failures.copy():
+            warnings.append(f"cannot judge {_some([f'{what} ({error})' for what, error in failures.items()])}")
         for reason in sorted(set(unread.values())):
             warnings.append(f"cannot read {', '.join(sorted(r for r in unread if unread[r] == reason))}: {reason}")
         is_stale = bool(problem) or time.monotonic() - real > PATIENCE
@@ -198,6 +247,15 @@ class Watcher:
             self.name, self._options.namespace, self.now, kept_since, last if is_stale else None,
             tuple(filter(None, warnings)), self._options.tested,
         )  # fmt: skip
+
+
+def _latest(changes: Iterable[Change]) -> list[Change]:
+    """Keep the last change of each object. A list that was refused for a while has "deleted" all of them in between."""
+    return [*{(resource, key_of(new or old or {})): (resource, old, new) for resource, old, new in changes}.values()]
+
+
+def _some(names: Sequence[str]) -> str:
+    return ", ".join(names[:MAX_NAMED]) + (f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else "")
 
 
 def _identity(cluster: ClusterClient, namespace: str) -> str:

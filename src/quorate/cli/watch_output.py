@@ -15,9 +15,8 @@ from quorate.watch.workload import Workload
 STYLES = {"down": "bold red", "problem": "red", "degraded": "yellow", "changing": "cyan", "healthy": "green"}
 
 
-def print_entry(entry: Entry) -> None:
-    line = f"{time_text(entry.at)}  {entry.workload}{': ' if entry.workload else ''}{entry.text}"
-    print(_printable(line), flush=True)
+def entry_line(entry: Entry) -> str:
+    return _printable(f"{time_text(entry.at)}  {entry.workload}{': ' if entry.workload else ''}{entry.text}")
 
 
 def print_state(name: str, workloads: Sequence[Workload], now: Instant, output: str) -> None:

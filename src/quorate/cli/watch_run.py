@@ -1,7 +1,7 @@
 """quorate watch without a subcommand: serve the page, or print the state once."""
 
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from pathlib import Path
 
@@ -10,12 +10,13 @@ from quorate.assemble.watching import Watcher, WatchOptions
 from quorate.cli.errors import UsageError
 from quorate.cli.progress import shown_progress
 from quorate.cli.signals import exit_on_signals
-from quorate.cli.watch_output import print_entry, print_state
+from quorate.cli.watch_output import entry_line, print_state
 from quorate.edge.alertmanager import Alertmanager
 from quorate.edge.alerts import InputError
 from quorate.edge.cluster_client import ClusterError
 from quorate.edge.connect import connect
 from quorate.edge.destinations import parse_destination
+from quorate.edge.lossy_output import LossyOutput
 from quorate.edge.running import RunningWorldError
 from quorate.edge.serve import ListenError
 from quorate.edge.watch_history import HistoryError
@@ -48,11 +49,14 @@ def serving_options(
 
 def print_once(kubeconfig: Path | None, context: str | None, options: WatchOptions, output: str) -> int:
     """Return the exit code. Raises UsageError."""
-    with _watching(kubeconfig, context, options) as watcher:
+    log = LossyOutput(sys.stderr)
+    with _watching(kubeconfig, context, options, log) as watcher:
         with shown_progress() as show:
             show("diagnosing")
             workloads = report.worst_first(watcher.first_step(DIAGNOSES_OF_ONCE).changed)
-        _warn(watcher)
+        if problem := watcher.problem() or watcher.absence():
+            raise UsageError(problem)
+        _warn(watcher, log)
         print_state(watcher.name, workloads, watcher.now, output)
     return int(any(workload.state in report.WRONG for workload in workloads))
 
@@ -61,38 +65,37 @@ def serve(
     kubeconfig: Path | None, context: str | None, options: WatchOptions, serving: ServingOptions, *, shows_token: bool
 ) -> None:
     """Serve until a signal ends it. A token of the user's is not printed: the output may go to a log. Raises UsageError."""
+    log, say = LossyOutput(sys.stderr), LossyOutput(sys.stdout, outlives=bool(serving.destinations))
     try:
         with (
             exit_on_signals(),
-            _watching(kubeconfig, context, options) as watcher,
-            closing(WatchService(watcher, serving, _log)) as service,
+            _watching(kubeconfig, context, options, log) as watcher,
+            closing(WatchService(watcher, serving, log)) as service,
         ):
             url = service.page.login_url if shows_token else f"{service.page.url}/#token=YOUR-TOKEN"
-            print(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n", flush=True)
-            _warn(watcher)
-            print(report.summary(report.worst_first(watcher.overview.workloads())), flush=True)
-            service.run(print_entry)
+            say(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n")
+            _warn(watcher, log)
+            say(report.summary(report.worst_first(watcher.overview.workloads())))
+            service.run(lambda entry: say(entry_line(entry)))
     except SystemExit:
-        _log("Stopped.")
+        log("Stopped.")
 
 
 @contextmanager
-def _watching(kubeconfig: Path | None, context: str | None, options: WatchOptions) -> Iterator[Watcher]:
+def _watching(
+    kubeconfig: Path | None, context: str | None, options: WatchOptions, log: Callable[[str], None]
+) -> Iterator[Watcher]:
     try:
         cluster = connect(kubeconfig, context)
         with shown_progress() as show:
             show(f"reading {cluster.source}")
-            watcher = Watcher(cluster, options, _log)
+            watcher = Watcher(cluster, options, log)
         with closing(watcher):
             yield watcher
     except (ClusterError, HistoryError, ListenError, RunningWorldError) as error:
         raise UsageError(str(error)) from None
 
 
-def _warn(watcher: Watcher) -> None:
+def _warn(watcher: Watcher, log: Callable[[str], None]) -> None:
     for line in watcher.overview.update(0, 0).cluster.warnings:
-        _log(f"warning: {line}")
-
-
-def _log(line: str) -> None:
-    print(line, file=sys.stderr, flush=True)
+        log(f"warning: {line}")

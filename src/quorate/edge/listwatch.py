@@ -68,6 +68,14 @@ class ListWatch:
             # A simulated world tells its time exactly, and may run faster than this machine's clock.
             self._has_clock = b'"quorate-' in response.data
 
+    def check_storage(self, kind: APIResource) -> None:
+        """Check that the server can read objects. One that has lost etcd still tells its version, and keeps its watches open."""
+        try:
+            self._request(path_of(kind, self.namespace), {"limit": "1"}, _accept(kind, "List"))
+        except StatusError as error:
+            if error.code >= 500:
+                raise ClusterError(f"{self.cluster.source}: {error}") from None
+
     def list(self, kind: APIResource) -> tuple[list[Obj], str]:
         """Return all objects of a kind, and the resourceVersion from which to watch."""
         found: list[Obj] = []

@@ -1,7 +1,7 @@
 """Keeps a copy of a live cluster's objects: lists each resource once, then watches it. It never writes.
 
-Each resource has its own thread. A watch that ends is resumed. A resource that is forbidden or not served is reported once
-and retried now and then.
+Each resource has its own thread. A watch that ends is resumed. After a failure it lists again: the server may have come back
+with other data. A resource that is forbidden or not served is reported once and retried now and then.
 """
 
 import threading
@@ -103,8 +103,9 @@ class Reflector:
         return self.read(lambda objects: [*objects.list(resource, namespace or None if kind.namespaced else None)])
 
     def check_connection(self) -> None:
-        """Raises ClusterError if the server does not respond or rejects the credentials."""
+        """Raises ClusterError if the server does not respond, rejects the credentials, or cannot read the first resource."""
         self._source.check_connection()
+        self._source.check_storage(self._resources[0])
 
     def now(self) -> Instant:
         """Return the cluster's time."""
@@ -133,11 +134,11 @@ class Reflector:
                     self._on_failure(kind, error.message)
                     self._replace(kind, ())
                 else:
-                    delay = backoff
+                    version, delay = version if error.code == 429 else "", backoff
                     self._on_failure(kind, error.message)
-            except ClusterError as error:
-                delay = backoff
-                self._on_failure(kind, str(error))
+            except Exception as error:  # If this thread ended, the copy would be old and nobody would know.
+                version, delay = "", backoff
+                self._on_failure(kind, str(error) if isinstance(error, ClusterError) else repr(error))
             if delay >= backoff:
                 backoff = BACKOFF.next_delay(backoff)
             self._stop.wait(delay / SECOND)
