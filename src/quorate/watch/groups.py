@@ -7,10 +7,9 @@ from quorate.contract.plan import Obj
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import MINUTE, Instant
 from quorate.kernel.dataclass import dataclass
-from quorate.objects.api_resources import by_kind
 from quorate.objects.indexer import Indexer
-from quorate.objects.owners import controller_of
 from quorate.objects.pod import condition, is_finished, is_ready, is_terminating, phase
+from quorate.watch.pod_owner import ordinal_of, owner_of
 from quorate.watch.workload import workload_id
 
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
@@ -70,11 +69,6 @@ def parts_of(id: str) -> tuple[str, str, str]:
     return kind[0] if kind else "StatefulSet", namespace, name
 
 
-def ordinal_of(pod: str) -> int | None:
-    suffix = pod.rpartition("-")[2]
-    return int(suffix) if suffix.isdecimal() and str(int(suffix)) == suffix else None
-
-
 def own_claims(pod_spec: Obj) -> list[str]:
     """Return the claims that outlive the pod."""
     volumes = pod_spec.get("volumes") or ()
@@ -83,20 +77,13 @@ def own_claims(pod_spec: Obj) -> list[str]:
 
 def workloads_of_pod(pod: Obj) -> Iterable[str]:
     """Return the id of its workload, if it has one. It is the function of the index `INDEX`."""
-    meta, owner = pod["metadata"], controller_of(pod)
-    namespace, labels = meta["namespace"], meta.get("labels") or {}
-    if owner is None:  # A resize leaves the pods without an owner for a moment.
-        is_member = "statefulset.kubernetes.io/pod-name" in labels and ordinal_of(meta["name"]) is not None
-        return (workload_id("StatefulSet", namespace, meta["name"].rpartition("-")[0]),) if is_member else ()
-    kind, name = owner["kind"], owner["name"]
-    if by_kind(owner["apiVersion"], kind) is None:
-        is_member = ordinal_of(meta["name"]) is not None and pod["spec"].get("restartPolicy") != "Never"
-        # Others have a kind StatefulSet, too.
-        kind = f"{kind}.{owner['apiVersion'].partition('/')[0]}" if kind in OWNERS else kind
-        return (workload_id(kind, namespace, name),) if is_member and own_claims(pod["spec"]) else ()
-    if kind == "ReplicaSet" and "pod-template-hash" in labels and own_claims(pod["spec"]):
-        return (workload_id("Deployment", namespace, name.rpartition("-")[0]),)
-    return (workload_id(kind, namespace, name),) if kind == "StatefulSet" else ()
+    meta, owner = pod["metadata"], owner_of(pod)
+    has_claims = bool(own_claims(pod["spec"]))
+    if owner.is_custom:
+        is_member = has_claims and ordinal_of(meta["name"]) is not None
+    else:
+        is_member = owner.kind == "StatefulSet" or (owner.kind == "Deployment" and has_claims)
+    return (workload_id(owner.kind, meta["namespace"], owner.name),) if is_member else ()
 
 
 def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Instant) -> Group | None:

@@ -2,12 +2,12 @@
 
 from quorate.contract.plan import Obj
 from quorate.objects.indexer import Indexer
+from quorate.objects.node_labels import ZONE
 from quorate.objects.pod import condition, is_ready, is_terminating, phase
-from quorate.watch.groups import CLAIMS, Group, ordinal_of, own_claims
+from quorate.watch.groups import CLAIMS, Group, own_claims
 from quorate.watch.overview import Node
+from quorate.watch.pod_owner import ordinal_of
 from quorate.watch.workload import Member, MemberState, Revisions, Volume
-
-ZONE = "topology.kubernetes.io/zone"
 
 
 def node_of(node: Obj) -> Node:

@@ -25,11 +25,13 @@ def worst_first(workloads: Iterable[Workload]) -> list[Workload]:
 def summary(workloads: Sequence[Workload]) -> str:
     """Return one sentence. The workloads are the worst first."""
     wrong = [workload for workload in workloads if workload.state in WRONG]
+    if not workloads:
+        return "There are no stateful workloads."
     if not wrong:
-        return f"Nothing is wrong with the {len(workloads)} stateful workloads." if len(workloads) > 1 else (
-            f"Nothing is wrong with {workloads[0].id}." if workloads else "There are no stateful workloads."
-        )  # fmt: skip
-    first, more = wrong[0], f" Something is wrong with {len(wrong) - 1} more." if len(wrong) > 1 else ""
+        subject = f"the {len(workloads)} stateful workloads" if len(workloads) > 1 else workloads[0].id
+        return f"Nothing is wrong with {subject}."
+    first = wrong[0]
+    more = f" Something is wrong with {len(wrong) - 1} more." if len(wrong) > 1 else ""
     state = "has a problem" if first.state == "problem" else f"is {first.state}"
     return f"{first.id} {state}: {first.ready} of {first.wanted} members are ready.{more}"
 

@@ -15,10 +15,9 @@ from quorate.objects.pod import condition, is_ready
 from quorate.objects.pod_resources import amounts, pod_requests
 from quorate.objects.times import time_text
 from quorate.rehearsal.pod_data import claims_of
+from quorate.watch.pod_owner import POD_NAME, REPLICATED
 from quorate.watch.questions.owners import (
     BUDGETS,
-    POD_NAME,
-    REPLICATED,
     REVISION,
     SETS,
     LiveCluster,

@@ -10,7 +10,8 @@ from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.unavailability import join_words
 from quorate.software.recognition import Recognised
 from quorate.watch.needs import members_needed, needs_of
-from quorate.watch.questions.owners import REPLICATED, name_of, node_of
+from quorate.watch.pod_owner import REPLICATED
+from quorate.watch.questions.owners import name_of, node_of
 from quorate.watch.questions.play import PLAYED, Play, Record
 from quorate.watch.questions.software import cautions, fixed_primary, software_of_owner
 from quorate.watch.questions.targets import Target

@@ -8,11 +8,10 @@ from statistics import median_low
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
 from quorate.nodes.simulated.annotations import is_unreachable
-from quorate.objects.api_resources import by_kind
-from quorate.objects.owners import controller_of
 from quorate.objects.pod import condition, is_finished, is_ready, is_terminating
 from quorate.objects.times import parse_time
 from quorate.rehearsal.pod_data import claims_of
+from quorate.watch.pod_owner import REPLICATED, owner_of
 from quorate.watch.workload import workload_id
 
 Objects = Mapping[str, Sequence[Obj]]
@@ -20,9 +19,7 @@ PodKey = tuple[str, str]
 """(namespace, name)."""
 
 SETS, DEPLOYMENTS, BUDGETS = "statefulsets.apps", "deployments.apps", "poddisruptionbudgets.policy"
-REVISION, POD_NAME = "controller-revision-hash", "statefulset.kubernetes.io/pod-name"
-REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "Job")
-"""Kinds that replace a pod as soon as it terminates, by one with another name."""
+REVISION = "controller-revision-hash"
 WITH_THEIR_NODE = ("DaemonSet", "Node")
 """The owners of pods that a drain leaves alone, and that no other node takes."""
 LONGEST_START: Duration = 10 * MINUTE
@@ -163,22 +160,9 @@ def node_of(pod: Obj) -> str:
 
 
 def _owner(pod: Obj) -> Owner:
-    namespace, name = key_of(pod)
-    ref = controller_of(pod)
-    if ref is None and POD_NAME in object_labels(pod):  # a resize leaves the pods without an owner for a moment
-        return Owner("StatefulSet", namespace, name.rpartition("-")[0], is_operator=True)
-    if ref is None:
-        return Owner("Pod", namespace, name)
-    if by_kind(ref.get("apiVersion", ""), ref["kind"]) is None:
-        if pod["spec"].get("restartPolicy") == "Never":  # a task, not a member
-            return Owner("Pod", namespace, name)
-        is_ambiguous = ref["kind"] in ("StatefulSet", *REPLICATED)
-        kind = f"{ref['kind']}.{ref.get('apiVersion', '').partition('/')[0]}" if is_ambiguous else ref["kind"]
-        return Owner(kind, namespace, ref["name"], is_operator=True)
-    suffix = f"-{object_labels(pod).get('pod-template-hash')}"
-    if ref["kind"] == "ReplicaSet" and ref["name"].endswith(suffix):
-        return Owner("Deployment", namespace, ref["name"].removesuffix(suffix))
-    return Owner(ref["kind"], namespace, ref["name"], is_operator=ref["kind"] == "StatefulSet")
+    """Return the owner as it is if its object was not read."""
+    owner = owner_of(pod)
+    return Owner(owner.kind, key_of(pod)[0], owner.name, is_operator=owner.is_custom or owner.kind == "StatefulSet")
 
 
 def _is_dead(node: Obj) -> bool:

@@ -11,8 +11,9 @@ from quorate.objects.pod import condition, is_ready, is_terminating
 from quorate.rehearsal.not_ready_reason import shorten
 from quorate.rehearsal.ports import World
 from quorate.rehearsal.steps.nodes import EVICTION_RETRY, refusal_text
+from quorate.watch.pod_owner import REPLICATED
 from quorate.watch.questions.copies import label_of, start_of
-from quorate.watch.questions.owners import REPLICATED, LiveCluster, Owner, key_of, name_of, node_of, object_labels
+from quorate.watch.questions.owners import LiveCluster, Owner, key_of, name_of, node_of, object_labels
 from quorate.watch.questions.pods import NEVER_READY, OWNER, template_of, uid_of
 from quorate.watch.questions.selection import Selection, priority_of
 from quorate.watch.questions.targets import Target

@@ -6,8 +6,9 @@ from dataclasses import replace
 from quorate.contract.plan import Obj
 from quorate.objects.taints import OUT_OF_SERVICE, tolerated
 from quorate.rehearsal.unavailability import join_words
+from quorate.watch.pod_owner import REPLICATED
 from quorate.watch.questions.effects import stuck_pods
-from quorate.watch.questions.owners import REPLICATED, LiveCluster, key_of, name_of, node_of
+from quorate.watch.questions.owners import LiveCluster, key_of, name_of, node_of
 from quorate.watch.questions.play import Play, Record
 from quorate.watch.questions.selection import Selection
 from quorate.watch.questions.targets import Target
