@@ -79,6 +79,7 @@ class Taking(BaseHTTPRequestHandler):
 def stack(monkeypatch: pytest.MonkeyPatch) -> Iterator[ExitStack]:
     monkeypatch.setattr(delivering, "FIRST_BACKOFF", 0.01)
     monkeypatch.setattr(notifying, "STALLED", HOUR)  # on a busy machine, too, only the tests move the clock
+    monkeypatch.setattr("quorate.edge.notifications.TIMEOUT", 300)
     with ExitStack() as stack:
         yield stack
 

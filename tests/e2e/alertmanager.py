@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 import yaml
-from tests.e2e.prometheus import ALERTMANAGER, free_port, running
+from tests.e2e.prometheus import ALERTMANAGER, free_port, running, webhooks
 
 NOWHERE = {"route": {"receiver": "nobody"}, "receivers": [{"name": "nobody"}]}
 needs_alertmanager = pytest.mark.skipif(
@@ -64,3 +64,14 @@ def alertmanager_with(
     ]  # fmt: skip
     with running(command, folder / "alertmanager.log", f"http://{address}/-/ready"):
         yield RunningAlertmanager(f"http://{address}")
+
+
+@contextmanager
+def alertmanager(folder: Path) -> Iterator[tuple[str, list[dict[str, Any]]]]:
+    """Yield the address of an Alertmanager and the webhooks that it has sent, one for each alert."""
+    timing = {"group_wait": "1s", "group_interval": "1s", "repeat_interval": "1h"}
+    route = {"receiver": "hook", "group_by": ["..."], **timing}
+    with webhooks() as (hook, posted):
+        receivers = [{"name": "hook", "webhook_configs": [{"url": hook}]}]
+        with alertmanager_with(folder, {"route": route, "receivers": receivers}) as server:
+            yield server.url.removeprefix("http://"), posted

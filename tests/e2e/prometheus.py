@@ -8,7 +8,7 @@ import threading
 import time
 import urllib.request
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -152,28 +152,3 @@ def webhooks() -> Iterator[tuple[str, list[dict[str, Any]]]]:
         server.shutdown()
         thread.join()
         server.server_close()
-
-
-@contextmanager
-def alertmanager(folder: Path) -> Iterator[tuple[str, list[dict[str, Any]]]]:
-    """Yield the address of an Alertmanager and the webhooks that it has sent, one for each alert."""
-    assert ALERTMANAGER is not None
-    with ExitStack() as stack:
-        hook, posted = stack.enter_context(webhooks())
-        route = {
-            "receiver": "hook",
-            "group_by": ["..."],
-            "group_wait": "1s",
-            "group_interval": "1s",
-            "repeat_interval": "1h",
-        }
-        config = {"route": route, "receivers": [{"name": "hook", "webhook_configs": [{"url": hook}]}]}
-        file = folder / "alertmanager.yaml"
-        file.write_text(yaml.safe_dump(config))
-        address = f"127.0.0.1:{free_port()}"
-        command = [
-            ALERTMANAGER, f"--config.file={file}", f"--storage.path={folder / 'am'}", f"--web.listen-address={address}",
-            "--cluster.listen-address=", "--log.level=warn",
-        ]  # fmt: skip
-        stack.enter_context(running(command, folder / "alertmanager.log", f"http://{address}/-/ready"))
-        yield address, posted

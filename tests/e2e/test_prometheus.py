@@ -19,7 +19,8 @@ from quorate.cli.main import app
 from quorate.observe.alerting import Rule, rule_groups, rules, to_yaml
 from quorate.testing.cluster import Cluster
 
-from .prometheus import ALERTMANAGER, PROMETHEUS, Prometheus, alertmanager, discovers, hurried, prometheus, until
+from .alertmanager import alertmanager
+from .prometheus import ALERTMANAGER, PROMETHEUS, Prometheus, discovers, hurried, prometheus, until
 from .troubles import LASTS, LOST, TROUBLES, Trouble, play
 
 pytestmark = pytest.mark.skipif(PROMETHEUS is None, reason="no prometheus here: tools/prometheus.sh fetches it")
