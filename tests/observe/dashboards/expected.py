@@ -41,7 +41,6 @@ IN_THE_WORLD: dict[tuple[str, str], dict[int, Series]] = {
     ("executive", "Alerts that fire"): {DRAINED: {}, END: {
         **{f"{alert} critical default etcd": minutes(8) for alert in PAGES},
         "QuorateMemberOnLostNode critical other etcd": minutes(8),
-        "QuorateErrorBudgetBurn warning default etcd": minutes(3.5),
     }},
     ("executive", "Objectives"): {END: {
         f"{namespace} etcd {column}": value
@@ -60,7 +59,7 @@ IN_THE_WORLD: dict[tuple[str, str], dict[int, Series]] = {
     ("on-call", "Burn, 1h"): {END: {"": BURN}},
     ("on-call", "Alerts that fire"): {DRAINED: {}, END: {
         "QuorateErrorBudgetBurn critical": minutes(8), "QuorateMemberOnLostNode critical etcd-0": minutes(8),
-        "QuorateQuorumLost critical": minutes(8), "QuorateErrorBudgetBurn warning": minutes(3.5),
+        "QuorateQuorumLost critical": minutes(8),
     }},
     ("on-call", "Members by ordinal"): {
         HEALTHY: members("ready", "ready", "ready"), DRAINED: members("ready", "pending", "ready"),

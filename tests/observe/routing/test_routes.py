@@ -120,7 +120,8 @@ def test_the_waits_make_a_crash_one_page_and_one_update() -> None:
 @needs_alertmanager
 @pytest.mark.parametrize(("drill", "paging"), [("node-crash", {BURN, QUORUM, NODE}), ("crash-during-drain", {NODE})])
 def test_an_incident_is_one_group_of_pages_and_no_ticket(by_day: Routed, drill: str, paging: set[str]) -> None:
-    alerts = alerts_of(drill, namespace=drill)
+    # An earlier slow burn, as the rules raise none after a page.
+    alerts = [*alerts_of(drill, namespace=drill), alert(BURN, "warning", namespace=drill, statefulset="etcd")]
     pages = [labels for labels in alerts if labels["severity"] == "critical"]
     for labels in alerts:  # in their order; each page is sent before the next alert fires
         by_day.server.fire([labels])

@@ -40,7 +40,24 @@ def test_each_window_alerts_and_ends() -> None:
     series = outages(medium=hourly, over="0x549 1x19 0x90", deleted="0x549 1x19 stale", down="0x549 1x110")
     paged, firing = evaluate(slo_groups([]), series, 327, PAGED, FIRING)
     assert paged["medium"] == 1, "the fifth sample in six hours"
-    assert firing == {"critical/medium": 1, "warning/over": 1, "critical/down": 1, "warning/down": 1}
+    assert firing == {"critical/medium": 1, "critical/down": 1}, "and no ticket for what has paged"
+
+
+def test_a_slow_burn_is_a_ticket_unless_it_has_just_paged() -> None:
+    def tickets(objective: Objective) -> dict[str, float]:
+        alerts = [rule for rule in slo_groups([objective], default=None)[0]["rules"] if "alert" in rule]
+        series = {
+            f'quorate:slo_{name}{{slo="db", statefulset="{workload}"}}': values
+            for workload, hour in (("slow", "8x730"), ("paged", "15 8x729"))
+            for name, values in (
+                ("burn:rate_1h", hour), ("burn:rate_3d", "2x730"), ("error:ratio_6h", "0.002x730"), ("error:ratio_5m", "0x730"),
+            )
+        }  # fmt: skip
+        return evaluate([{"rules": alerts}], series, 365, TICKETS)[0]
+
+    objective = Objective("db", availability=Availability("prod", "db"))
+    assert tickets(objective) == {"slow": 731, "paged": approx(10, abs=1)}, "after six hours"
+    assert tickets(replace(objective, pages=False)) == {"slow": 731, "paged": 731}
 
 
 def test_a_week_has_its_own_factors() -> None:

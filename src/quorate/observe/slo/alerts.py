@@ -41,17 +41,25 @@ def burn_alerts(objective: Objective, runbooks: str) -> list[Obj]:
             for window in windows(objective.period)
             if window.severity == severity
         )
+        held = _unless_paged(objective) if severity == "warning" and is_set and objective.pages else ""
         description = (
             f'{subject} spends its error budget at {{{{ $value | printf "%.1f" }}}} times the rate that '
             f"{objective.target:.10g} % in {duration_text(objective.period)} allows."
         )
         annotations = _annotations(BURN_ALERT, f"An error budget burns {pace}.", description, runbooks)
         out.append({
-            "alert": objective.alert, "expr": f"(\n{exceeded}\n){exists}",
+            "alert": objective.alert, "expr": f"(\n{exceeded}\n){exists}{held}",
             "labels": {"severity": severity} | rule_labels(objective) | dict(text.labels),
             "annotations": annotations | dict(text.annotations),
         })  # fmt: skip
     return out
+
+
+def _unless_paged(objective: Objective) -> str:
+    """The slow windows outlast an outage by hours. A ticket would follow each page, and each restart under a silence."""
+    fast, *_, slowest = windows(objective.period)
+    rate = recorded(f"burn:rate_{duration_text(fast.long)}", objective)
+    return f"\nunless max_over_time({rate}[{duration_text(slowest.short)}]) > {fast.factor:g}"
 
 
 def absence_alerts(objective: Objective, measure: ByTime | ByQuery, runbooks: str) -> list[Obj]:
