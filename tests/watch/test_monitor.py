@@ -176,6 +176,20 @@ def test_a_drain_notifies_nobody_but_spends_the_budget(replicas: int) -> None:
     assert (m["db"].error_budget.outage > 3 * MINUTE) == (replicas == 1)
 
 
+def test_a_silence_outlasts_a_drain_until_prometheus_has_seen_its_end() -> None:
+    m, silences, seen = watched(), PlannedSilences(), []
+    cordon_all(m)
+    m.cluster.client.evict(NAMESPACE, "db-0")
+    m.run(MINUTE)
+    assert silenced(m, silences)
+    for number in range(3):
+        m.cluster.client.patch("nodes", "", f"node-{number}", {"spec": {"unschedulable": False}})
+    for _ in range(18):
+        m.run(10 * SECOND)
+        seen.append((m["db"].state, bool(silenced(m, silences))))
+    assert 5 <= seen.count(("healthy", True)) <= 6 and seen[-1] == ("healthy", False)
+
+
 def test_a_drain_that_never_ends_stops_being_planned() -> None:
     m = watched(replicas=1)
     cordon_all(m)

@@ -2,12 +2,15 @@
 
 from collections.abc import Iterable
 
-from quorate.kernel.clock import Instant
+from quorate.kernel.clock import MINUTE, Instant
 from quorate.watch.own_alerts import BURN
 from quorate.watch.silences import SetKey, tail_after_restarts
 from quorate.watch.workload import Workload
 
 AFTERWARDS = "a planned restart has spent error budget"
+LAG = MINUTE
+"""A scrape and an evaluation: so long an alert fires after the last member is back."""
+SETTLING = "a planned change has just ended"
 
 
 class PlannedSilences:
@@ -27,11 +30,12 @@ class PlannedSilences:
             )
             if workload.kind != "StatefulSet" or (workload.state == "down" and (workload.wanted >= 3 or is_paged)):
                 continue
+            tail = tail_after_restarts(workload.wanted)
             is_well = workload.state == "healthy"
             is_burning = any(a.name == BURN and a.silenced and a.severity == "critical" for a in workload.alerts)
             if workload.planned or (is_well and is_burning):
-                found[key], until[key] = workload.planned or AFTERWARDS, now + tail_after_restarts(workload.wanted)
+                found[key], until[key] = workload.planned or AFTERWARDS, now + (tail or LAG)
             elif is_well and now < self._until.get(key, 0):
-                found[key], until[key] = AFTERWARDS, self._until[key]
+                found[key], until[key] = AFTERWARDS if tail else SETTLING, self._until[key]
         self._until = until
         return found
