@@ -19,6 +19,7 @@ from quorate.edge.connect import connect
 from quorate.edge.exporter import Exporter
 from quorate.edge.listwatch import ListWatch, StatusError
 from quorate.edge.serve import ListenError
+from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MILLISECOND
 from quorate.observe.metrics import CONTENT_TYPE
 from quorate.testing.cluster import Cluster
@@ -153,6 +154,26 @@ def test_an_expired_version_is_listed_again(cluster: Cluster, messages: Lines, m
         assert not messages
     finally:
         made.close()
+
+
+@pytest.mark.parametrize("error", [ClusterError("connection refused"), StatusError("too large", 504), KeyError("odd")])
+def test_after_a_failure_it_lists_again(
+    cluster: Cluster, messages: Lines, monkeypatch: pytest.MonkeyPatch, error: Exception
+) -> None:
+    errors, watch = [error], ListWatch.watch
+
+    def fail_once(self: ListWatch, kind: Any, version: str) -> Any:
+        if errors:
+            raise errors.pop()
+        return watch(self, kind, version)
+
+    monkeypatch.setattr(ListWatch, "watch", fail_once)
+    monkeypatch.setattr(reflector, "BACKOFF", Backoff(MILLISECOND, MILLISECOND))
+    made = reflector.Reflector(connect(cluster.kubeconfig, None), ["pods"], messages.append)
+    made.start()
+    until(lambda: made.attempts.watches["pods", "success"])
+    made.stop()
+    assert (made.attempts.lists["pods", "success"], len(messages), made.unread) == (2, 2, {})
 
 
 @pytest.fixture(scope="module")

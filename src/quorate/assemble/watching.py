@@ -28,6 +28,7 @@ from quorate.watch.groups import DEPLOYMENTS, SETS
 from quorate.watch.monitor import Change, Monitor, Step
 from quorate.watch.outages import Outage
 from quorate.watch.overview import Cluster, Entry
+from quorate.watch.service import ready_changed_at
 from quorate.watch.what_if import QuestionError
 
 FOR_DIAGNOSES = (
@@ -37,8 +38,8 @@ FOR_DIAGNOSES = (
 NEEDED = (SETS, "pods")
 INTERVAL, HEARTBEAT, PATIENCE, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
 """In seconds: between steps; between signs of life of the server; how late a change or a sign may be; for the first lists."""
-SET_BACK = 10 * SECOND
-"""If the cluster's clock goes back by more, the watching begins again. Smaller steps are waited out."""
+SET_BACK = 2 * MINUTE
+"""If the cluster's clock goes back by more, the watching begins again. Less may be a slow response, and is waited out."""
 MAX_NAMED = 5
 
 
@@ -250,8 +251,12 @@ class Watcher:
 
 
 def _latest(changes: Iterable[Change]) -> list[Change]:
-    """Keep the last change of each object. A list that was refused for a while has "deleted" all of them in between."""
-    return [*{(resource, key_of(new or old or {})): (resource, old, new) for resource, old, new in changes}.values()]
+    """Keep the last change of each object: a list that was refused for a while has "deleted" all of them in between.
+
+    A new list has its pods by name; an outage is timed by the order in which they have changed.
+    """
+    last = {(resource, key_of(new or old or {})): (resource, old, new) for resource, old, new in changes}
+    return sorted(last.values(), key=lambda c: (c[0] == "pods" and c[2] and ready_changed_at(c[2])) or sys.maxsize)
 
 
 def _some(names: Sequence[str]) -> str:

@@ -109,8 +109,6 @@ def watch(
         raise UsageError("--cluster-label is for --notify and --alertmanager: give one of them, too")
     if namespace and all_namespaces:
         raise UsageError("give either -n or -A")
-    if page_url and not page_url.startswith(("http://", "https://")):
-        raise UsageError(f"--page-url: write the address with http:// or https://, not {page_url!r}")
 
     from quorate.assemble.watching import WatchOptions
     from quorate.cli import watch_input, watch_run

@@ -20,6 +20,7 @@ from quorate.edge.lossy_output import LossyOutput
 from quorate.edge.running import RunningWorldError
 from quorate.edge.serve import ListenError
 from quorate.edge.watch_history import HistoryError
+from quorate.observe.routing.receivers import is_url
 from quorate.watch import report
 
 DIAGNOSES_OF_ONCE = 60.0
@@ -30,6 +31,8 @@ def serving_options(
     token: str, listen: str, port: int, page_url: str, notify: Sequence[str], alertmanager: str, cluster_label: str
 ) -> ServingOptions:
     """Raises UsageError."""
+    if page_url and not is_url(page_url):
+        raise UsageError("--page-url: write the address as https://HOST[:PORT][/PATH]")
     try:
         destinations = [parse_destination(text) for text in notify]
         return ServingOptions(

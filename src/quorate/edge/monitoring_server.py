@@ -11,6 +11,7 @@ import urllib3
 
 from quorate.edge.alerts import InputError
 from quorate.edge.api_connection import USER_AGENT, pool_manager
+from quorate.observe.routing.receivers import is_url
 
 TIMEOUT = urllib3.Timeout(connect=5.0, read=15.0)
 
@@ -34,6 +35,8 @@ class MonitoringServer:
         if not self.url.startswith(("http://", "https://")):
             host = url.rpartition("@")[2]  # What stands before it is a login.
             raise InputError(f"--{self.NAME.lower()}: write the address with http:// or https://, not {host!r}")
+        if not is_url(self.url):
+            raise InputError(f"{self.label}: this address has no valid host or port")
         self._headers = {"User-Agent": USER_AGENT, "Accept": "application/json", **_login(self.prefix, environment)}
         self._pool = pool_manager(self.url, "")
 

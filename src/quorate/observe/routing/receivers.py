@@ -48,7 +48,7 @@ def receiver(name: str, destinations: Iterable[str], mail: MailServer) -> Obj:
 
 def watch_receiver(url: str, token_file: str) -> Obj:
     """Return the receiver for the `quorate watch` at this address. Raises ValueError."""
-    if not _is_url(url) or _has_secret(url):
+    if not is_url(url) or _has_secret(url):
         raise ValueError("write the address as http://HOST:9747, without the token")
     if not token_file:
         raise ValueError("add --watch-token-file FILE, from which Alertmanager reads the token")
@@ -63,7 +63,7 @@ def watch_receiver(url: str, token_file: str) -> Obj:
 def _integration(text: str, name: str, mail: MailServer) -> tuple[str, Obj]:
     kind, _, rest = text.partition(":")
     match kind:
-        case "http" | "https" if _is_url(text):
+        case "http" | "https" if is_url(text):
             if urlsplit(text).hostname == "hooks.slack.com":
                 raise ValueError("Slack's address is a secret: put it into a file, and write slack:/FILE")
             if _has_secret(text):
@@ -90,7 +90,11 @@ def _integration(text: str, name: str, mail: MailServer) -> tuple[str, Obj]:
 
 
 def _mail(server: MailServer) -> Obj:
-    if not _SERVER.fullmatch(server.address) or not _ADDRESS.fullmatch(server.sender):
+    if (
+        not _SERVER.fullmatch(server.address)
+        or not is_url(f"http://{server.address}")
+        or not _ADDRESS.fullmatch(server.sender)
+    ):
         raise ValueError("mailto: needs --smtp HOST:PORT and --smtp-from ADDRESS")
     if bool(server.user) != bool(server.password_file):
         raise ValueError("--smtp-user and --smtp-password-file need each other")
@@ -107,7 +111,8 @@ def _file(path: str, secret: str) -> str:
     return path
 
 
-def _is_url(text: str) -> bool:
+def is_url(text: str) -> bool:
+    """Whether it is an address of HTTP with a host, and with a valid port, if any."""
     try:
         url = urlsplit(text)
         return url.scheme in ("http", "https") and bool(url.hostname) and url.port != 0 and len(text.split()) == 1
