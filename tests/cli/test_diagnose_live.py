@@ -395,5 +395,5 @@ def test_an_invalid_kubeconfig(run: Run, tmp_path: Path, text: str, message: str
     assert message in err
     assert run(Path("~no-such-user/config"))[2].startswith("quorate: no kubeconfig at ~no-such-user/config: ")
     assert run(tmp_path / "absent") == (
-        2, "", f"quorate: no kubeconfig at {tmp_path}/absent: give --kubeconfig FILE or --dump PATH\n"
+        2, "", f"quorate: no kubeconfig at {tmp_path}/absent: set KUBECONFIG, or give --kubeconfig FILE\n"
     )  # fmt: skip

@@ -41,7 +41,7 @@ def test_in_a_pod(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("KUBERNETES_SERVICE_PORT", "443")
     with pytest.raises(ClusterError, match=r"^this pod's service account: "):
         connect()
-    with pytest.raises(ClusterError, match=r"no kubeconfig at .*/absent: give --kubeconfig FILE or --dump PATH"):
+    with pytest.raises(ClusterError, match=r"no kubeconfig at .*/absent: set KUBECONFIG, or give --kubeconfig FILE"):
         connect(tmp_path / "absent")
 
 

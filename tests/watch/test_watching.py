@@ -12,6 +12,7 @@ import pytest
 
 from quorate.assemble import watch_diagnoser, watching
 from quorate.assemble.watching import Watcher, WatchOptions
+from quorate.cli import watch_input
 from quorate.cli.main import main
 from quorate.edge.connect import connect
 from quorate.edge.lossy_output import LossyOutput
@@ -179,6 +180,12 @@ def test_bad_options_are_refused_before_anything_is_read(
     with pytest.raises(SystemExit) as ended:
         main(["watch", *words])
     assert ended.value.code == 2 and message in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("passed", [True, False])
+def test_the_result_of_a_test_tells_whether_it_failed(passed: bool, tmp_path: Path) -> None:
+    (tmp_path / "tested.json").write_text(json.dumps({"summary": "1 alert", "passed": passed}))
+    assert watch_input.tested_of(tmp_path / "tested.json") == ("1 alert", not passed)
 
 
 def test_the_history_forgets_the_old_but_knows_how_things_stood(tmp_path: Path) -> None:

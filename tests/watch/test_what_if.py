@@ -278,6 +278,12 @@ def test_pods_of_an_operator_come_back_without_what_they_refer_to() -> None:
     assert any(text.startswith("No operator runs") for text in answer.assumed)
 
 
+def test_a_target_may_be_written_as_kubectl_prints_it() -> None:
+    world = cluster(stateful_set(replicas=1))
+    assert answer_to(world, "node-dies", "node/node-2").question.target == "node-2"
+    assert answer_to(world, "pod-deleted", "pod/db-0").question.target == "default/db-0"
+
+
 @pytest.mark.parametrize(
     ("event", "target", "message"),
     [

@@ -53,6 +53,7 @@ class WatchOptions:
     data_dir: Path | None = None
     keep: Duration = 24 * HOUR
     tested: str = ""
+    test_failed: bool = False
     writes: bool = True
 
 
@@ -246,7 +247,7 @@ class Watcher:
         kept_since = max(self._first or self.now, self.now - self._options.keep)
         return Cluster(
             self.name, self._options.namespace, self.now, kept_since, last if is_stale else None,
-            tuple(filter(None, warnings)), self._options.tested,
+            tuple(filter(None, warnings)), self._options.tested, self._options.test_failed,
         )  # fmt: skip
 
 

@@ -38,7 +38,7 @@ Release = Annotated[
     str | None, typer.Option(help="With --chart: the release's name; by default the chart's.", metavar="NAME")
 ]
 FromCluster = Annotated[
-    bool, typer.Option("--from-cluster", help="Rehearse what runs in a namespace of kubectl's current cluster.")
+    bool, typer.Option("--from-cluster", help="Take what runs in a namespace of kubectl's current cluster.")
 ]
 Namespace = Annotated[
     str | None,

@@ -10,6 +10,7 @@ from quorate.cli import cluster_options, diagnose_complete, slo_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
+from quorate.cli.output_format import check_format
 
 SUBCOMMANDS = ("test", "init", "rules", "routes", "silence", "dashboards", "indicators", "notify", "what-if")
 """Each is the function `name` of the module `watch_name`."""
@@ -20,9 +21,11 @@ Examples:
   quorate watch                             the live page of kubectl's current cluster
   quorate watch -n prod --slo slos.yaml     one namespace, with your objectives
   quorate watch --notify env:SLACK_URL      page from this process, with cause and remedy
-  quorate watch --once                      print the state and exit; exit code 1 if something is wrong
+  quorate watch --once                      print the state and exit
 
 It lists and watches, and never writes to the cluster. docs/watch.md has more.
+
+Exit code of --once: 0 nothing is wrong, 1 something is, 2 it cannot tell.
 """
 PORT = 9747
 FORMATS = ("text", "json", "yaml")
@@ -60,8 +63,8 @@ def watch(
     cluster_label: Annotated[
         str,
         typer.Option(
-            help="The label cluster of this cluster in Alertmanager's alerts, if several clusters share it.",
-            metavar="NAME",
+            help="The label `cluster` of this cluster's alerts in Alertmanager, if several clusters share it.",
+            metavar="VALUE",
         ),
     ] = "",
     alertmanager: Annotated[
@@ -101,8 +104,9 @@ def watch(
         if _has_options(command):
             raise UsageError(f"write the options after the command: quorate watch {name} OPTIONS")
         return
-    if output not in FORMATS or (output != "text" and not once):
-        raise UsageError(f"-o takes {', '.join(FORMATS)}, and is for --once")
+    check_format(output, FORMATS)
+    if output != "text" and not once:
+        raise UsageError("-o is for --once: give that, too")
     if once and (notify or alertmanager):
         raise UsageError("--once only prints: leave out --notify and --alertmanager")
     if cluster_label and not (notify or alertmanager):
@@ -120,8 +124,8 @@ def watch(
         slo_options.period_of(period),
         data_dir,
         watch_input.kept_for(keep),
-        watch_input.tested_of(tested),
-        not once,
+        *watch_input.tested_of(tested),
+        writes=not once,
     )
     if once:
         raise typer.Exit(watch_run.print_once(kubeconfig, context, options, output))

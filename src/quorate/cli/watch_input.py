@@ -28,15 +28,18 @@ def token_of(file: Path | None) -> tuple[str, bool]:
     return token, False
 
 
-def tested_of(file: Path | None) -> str:
-    """Return the summary of a result of `quorate watch test`. Raises UsageError."""
+def tested_of(file: Path | None) -> tuple[str, bool]:
+    """Return the summary of a result of `quorate watch test`, and whether it has failed. Raises UsageError."""
+    if file is None:
+        return "", False
     try:
-        summary = "" if file is None else orjson.loads(_read("--tested", file))["summary"]
+        result = orjson.loads(_read("--tested", file))
+        summary, passed = result["summary"], result["passed"]
     except (ValueError, KeyError, TypeError):
-        summary = None
-    if not isinstance(summary, str):
+        summary = passed = None
+    if not (isinstance(summary, str) and isinstance(passed, bool)):
         raise UsageError(f"--tested {file}: this is not what quorate watch test -o json prints")
-    return summary
+    return summary, not passed
 
 
 def kept_for(text: str) -> Duration:

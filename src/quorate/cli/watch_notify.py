@@ -12,7 +12,7 @@ Examples:
   quorate watch notify env:SLACK_URL                       a test ticket, and its end
   quorate watch notify page=mailto:oncall@example.com      a test page, through $QUORATE_SMTP_URL
 
-Exit code 1 if a destination did not take it. docs/notify.md has more.
+Exit code: 0 sent, 1 a destination did not take it, 2 one is written wrongly. docs/notify.md has more.
 """
 
 
@@ -21,7 +21,7 @@ def notify(
         list[str],
         typer.Argument(
             help="As for --notify: a URL, slack:URL, mailto:ADDRESS, env:NAME, file:PATH or -.",
-            metavar="DESTINATION...",
+            metavar="DESTINATION",
         ),
     ],
 ) -> None:

@@ -75,7 +75,7 @@ def serve(
             _watching(kubeconfig, context, options, log) as watcher,
             closing(WatchService(watcher, serving, log)) as service,
         ):
-            url = service.page.login_url if shows_token else f"{service.page.url}/#token=YOUR-TOKEN"
+            url = service.page.login_url if shows_token else f"{service.page.url}/  (it asks for your token once)"
             say(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n")
             _warn(watcher, log)
             say(report.summary(report.worst_first(watcher.overview.workloads())))

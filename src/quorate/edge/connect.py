@@ -20,7 +20,7 @@ def connect(kubeconfig: Path | None = None, context: str | None = None) -> Clust
     if not files and kubeconfig is None and os.environ.get("KUBERNETES_SERVICE_HOST"):
         return _in_cluster()
     if not files:
-        raise ClusterError(f"no kubeconfig at {name}: give --kubeconfig FILE or --dump PATH")
+        raise ClusterError(f"no kubeconfig at {name}: set KUBECONFIG, or give --kubeconfig FILE")
     config = load_kubeconfig(files)
     chosen = _context(config, context, name)
     cluster = _referred(config.clusters, chosen, "cluster")

@@ -39,6 +39,7 @@ class Cluster:
     stale_since   since when the workloads cannot be read, so that what is shown is old; None while they can
     warnings      what cannot be read or sent, a line each
     tested        the result of `quorate watch test` in one line; "" if none was given
+    test_failed   whether that test has failed
     """
 
     name: str
@@ -48,6 +49,7 @@ class Cluster:
     stale_since: Instant | None = None
     warnings: tuple[str, ...] = ()
     tested: str = ""
+    test_failed: bool = False
 
 
 @dataclass(frozen=True, slots=True)

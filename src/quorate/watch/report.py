@@ -12,9 +12,9 @@ from quorate.objects.times import time_text
 from quorate.watch.workload import State, Workload
 
 WRONG = ("down", "problem", "degraded")
-COLUMNS = ("WORKLOAD", "STATE", "READY", "NEEDED", "MEMBERS", "EVICTIONS", "ERROR BUDGET")
-_SIGNS = {"ready": "+", "not-ready": "!", "pending": "?", "terminating": "x", "missing": "_"}
-LEGEND = "members by ordinal: " + ", ".join(f"{sign} {state}" for state, sign in _SIGNS.items())
+COLUMNS = ("WORKLOAD", "STATE", "READY", "NEEDED", "MEMBERS", "DISRUPTION BUDGET", "ERROR BUDGET")
+_SIGNS = {"ready": "+", "not-ready": "!", "pending": "~", "terminating": "x", "missing": "?"}
+LEGEND = "members by ordinal: " + ", ".join(f"{sign} {state.replace('-', ' ')}" for state, sign in _SIGNS.items())
 _DURATIONS = ("period", "outage", "allowed")
 
 
@@ -41,7 +41,7 @@ def row(workload: Workload) -> tuple[str, ...]:
     return (
         workload.id, workload.state, f"{workload.ready}/{workload.wanted}", str(workload.needed),
         "".join(_SIGNS[member.state] for member in workload.members[:12]) + "..." * (len(workload.members) > 12),
-        str(workload.budget.allowed) if workload.budget else "no budget",
+        f"allows {workload.budget.allowed}" if workload.budget else "none",
         f"{budget.left:.1%} left".replace("%", " %") if budget else "",
     )  # fmt: skip
 

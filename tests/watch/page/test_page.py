@@ -200,6 +200,24 @@ def test_the_past_is_marked_and_the_tab_keeps_the_present(tab: Tab) -> None:
         tab_to(tab, "Back to live")
         tab.press("Enter", 13)
         until(tab, "h1", "prod/db is down")
+        click(tab, "#timeline button", "04:06:00")
+        until(tab, "h1", "At 04:06:00")
+        tab.press("Escape", 27)
+        tab.wait_for("document.body.dataset.shows === 'live'")
+
+
+def test_a_failed_test_stands_out_and_enter_opens_what_was_found(tab: Tab) -> None:
+    overview = ScriptedOverview([workload("db"), workload("queue")])
+    overview.change(tested="All 2 alerts fire")
+    with served(overview) as server:
+        visit(tab, server.login_url)
+        assert texts(tab, ".tested.soft") == ["All 2 alerts fire"]
+        overview.change(tested="1 fires in a good change", test_failed=True)
+        until(tab, ".tested .badge", "failed")
+        tab.press("/", 191)
+        tab.call("Input.insertText", text="que")
+        tab.press("Enter", 13)
+        until(tab, "dialog h2", "prod/queue")
 
 
 def test_hostile_text_stays_text_and_fits_a_phone(tab: Tab) -> None:

@@ -95,7 +95,7 @@ def detect(case: Case) -> Finding | None:
             f"--requests=memory={more}",
             log_command(case, pod),
         ),
-        "the change restarts all pods, one after the other",
+        "the change restarts all pods, also those that still serve; one whose node has no room for the request stays Pending",
         ()
         if pod.init
         else (RemedyRef("resources", case.label, (("resource", "memory"), ("container", pod.container)), to_set),),

@@ -13,6 +13,7 @@ from quorate.watch.alert_tests.verdicts import Verdict, seconds_text
 Row = tuple[str, ...]
 Section = tuple[str, list[str]]
 HEADER = ("DRILL", "ALERT", "AFTER", "EXPECTED", "ALSO IN")
+NOISE_ADVICE = "In a good change: a longer `for`, or leave out sets that start. docs/watch-test.md shows how."
 
 
 def text(result: Result) -> str:
@@ -59,7 +60,7 @@ def _rows(result: Result) -> list[Row]:
 
 
 def _sections(result: Result) -> list[Section]:
-    """Return what the table does not say. What fails comes last, where a terminal shows it."""
+    """Return what the table does not say. What fails and what helps come last, where a terminal shows it."""
     quiet = [verdict for verdict in result.verdicts if not verdict.faults]
     sections = [
         ("Played on", [_setting(result), *skipped_drills(result)]),
@@ -75,6 +76,7 @@ def _sections(result: Result) -> list[Section]:
             *(f"{v.rule.title} ({v.rule.definition.source}): {fault}" for v in result.verdicts for fault in v.faults),
             *(f"{gap.played.drill.name}: {gap_text(gap, result)}" for gap in result.gaps),
         ]),
+        ("What helps", [NOISE_ADVICE] * any(v.status == "noisy" for v in result.verdicts)),
     ]  # fmt: skip
     return [(title, lines) for title, lines in sections if lines]
 

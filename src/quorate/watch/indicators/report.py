@@ -63,7 +63,8 @@ def _details(measurement: Measurement) -> Iterator[str]:
     if measurement.values:
         worst = measurement.missed or measurement.values[: 1 if indicator.good else NAMED]
         named = _some([f"{value.subject} {number_text(value.number, indicator.unit)}" for value in worst], ", ")
-        yield f"{indicator.measures}: {named}"
+        is_sample = not measurement.missed and len(worst) < len(measurement.values)
+        yield f"{indicator.measures}: {named}" + f" (the worst of {len(measurement.values)})" * is_sample
     if measurement.gaps:
         advice = f"; needs {measurement.advice}" if measurement.advice else ""
         yield ("not measured: " if measurement.values else "") + _some(measurement.gaps, "; ") + advice

@@ -3,8 +3,9 @@
 import { connect, offerToken } from "./connection.js";
 import { drawDetails } from "./details.js";
 import { h, patch } from "./dom.js";
-import { notice } from "./past.js";
+import { notice, showLive } from "./past.js";
 import { problemsView } from "./problems.js";
+import { badge } from "./signs.js";
 import { change, drawWith, staleSince, state } from "./state.js";
 import { clock, dayOf, hourOf, zoneOf } from "./time.js";
 import { timelineView } from "./timeline.js";
@@ -14,14 +15,20 @@ import { workloadsView } from "./workloads.js";
 
 const SECTIONS = { workloads: "Workloads", "what-if": "What if", timeline: "Timeline" };
 
-function header({ name, namespace, now, tested }) {
+function testResult({ tested, test_failed }) {
+  if (test_failed) return h("p", { class: "tested failed" }, badge("problem", "The test of the alerts failed"), " ", tested);
+  return h("p", { class: "tested soft" },
+    tested || ["Alerts: not tested. Give ", h("code", null, "--tested"), " the result of ", h("code", null, "quorate watch test -o json"), "."]);
+}
+
+function header(cluster) {
+  const { name, namespace, now } = cluster;
   return [
     h("div", { class: "line" },
       h("p", null, h("b", null, name), namespace && `, namespace ${namespace}`,
         h("span", { class: "soft" }, " · ", clock(now, true, `${dayOf(now)} ${hourOf(now, true)} ${zoneOf(now)}`))),
       h("nav", { "aria-label": "Sections" }, Object.entries(SECTIONS).map(([id, title]) => h("a", { href: `#${id}` }, title)))),
-    h("p", { class: "tested soft" },
-      tested || ["Alerts: not tested. ", h("code", null, "quorate watch test"), " plays every rule in a drill."]),
+    testResult(cluster),
   ];
 }
 
@@ -59,6 +66,8 @@ function readAddress() {
 addEventListener("hashchange", readAddress);
 addEventListener("resize", () => state.opened && change());
 addEventListener("keydown", (event) => {
+  // In the details and in the search field, Escape has its usual meaning.
+  if (event.key === "Escape" && state.past && !state.opened && event.target.id !== "find") showLive();
   if (event.key !== "/" || event.ctrlKey || event.metaKey || event.target.matches("input, select") || state.opened) return;
   event.preventDefault();
   document.getElementById("find")?.focus();

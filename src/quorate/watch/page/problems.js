@@ -97,7 +97,7 @@ function card([workload, ...others], index) {
       h("h3", null, workload.id, others.length > 0 && ` and ${others.length} more`), " ", badge(workload.state), " ",
       h("span", { class: "soft" }, since(troubledSince(workload), shownTime())), " ",
       h("span", { class: "gist" }, reasonFor(workload))),
-    h("p", { class: "quorum" }, members(workload), h("span", null, quorum(workload)), h("span", null, "Details: ", linkTo(workload.id))),
+    h("p", { class: "quorum" }, members(workload), h("span", null, quorum(workload)), h("span", null, "Members and history: ", linkTo(workload.id))),
     findings(workload, "h4"),
     others.length > 0 && h("details", { class: "others" },
       h("summary", null, `${count(others.length, "more workload")} with ${alike}; open one for its own commands`),

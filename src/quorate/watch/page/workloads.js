@@ -63,12 +63,20 @@ async function showAll() {
   document.querySelectorAll("#workloads tbody a")[FIRST_ROWS].focus();
 }
 
+async function openFirst(event) {
+  if (event.key !== "Enter") return;
+  event.preventDefault();
+  await change(); // the rows may be a keystroke behind
+  document.querySelector("#workloads tbody a")?.click();
+}
+
 export function workloadsView() {
   const all = shownWorkloads();
   const found = matching(all);
   const options = (names) => [["", "All"], ...names.map((name) => [name, name])];
   const namespaces = sortedNames([filter.namespace, ...all.map((workload) => workload.namespace)]);
   const search = { type: "search", value: filter.text, oninput: keepIn(filter, "text"), placeholder: "name, software, node, zone" };
+  search.onkeydown = openFirst;
   return section("workloads", "Workloads",
     h("div", { class: "controls", role: "search" },
       field("Find", h("input", { ...search, id: "find", "aria-keyshortcuts": "/" })),

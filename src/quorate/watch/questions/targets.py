@@ -44,6 +44,7 @@ def target_of(question: Question, cluster: LiveCluster, namespace: str = "") -> 
         raise QuestionError("no nodes were read, and a copy needs them (kubectl auth can-i list nodes)")
     name = question.target
     if question.event == "pod-deleted":
+        name = name if "pod" in namespaces else name.removeprefix("pod/")  # as kubectl prints it
         key = _pod(f"{namespace}/{name}" if namespace and "/" not in name else name, cluster)
         return Target(Question(question.event, "/".join(key)), frozenset(), frozenset({key}))
     if question.event == "zone-dies":
@@ -53,11 +54,12 @@ def target_of(question: Question, cluster: LiveCluster, namespace: str = "") -> 
         nodes = frozenset(node for node, zone in zones.items() if zone == name)
         if not nodes:
             raise _unknown("zone", name, set(zones.values()))
-    elif name in cluster.nodes:
+    elif (name := name.removeprefix("node/")) in cluster.nodes:
         nodes = frozenset({name})
     else:
         raise _unknown("node", name, cluster.nodes)
-    return Target(question, nodes, frozenset(key for key, pod in cluster.pods.items() if node_of(pod) in nodes))
+    pods = frozenset(key for key, pod in cluster.pods.items() if node_of(pod) in nodes)
+    return Target(Question(question.event, name), nodes, pods)
 
 
 def _pod(name: str, cluster: LiveCluster) -> PodKey:
