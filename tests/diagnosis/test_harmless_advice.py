@@ -51,6 +51,37 @@ def test_scaling_down_to_the_zones_is_advised_only_if_it_removes_the_waiting_pod
     assert commands(cluster, "anti-affinity") == []
 
 
+def test_a_new_template_reaches_the_broken_member_before_one_that_the_majority_needs(cluster: ScenarioCluster) -> None:
+    cluster.statefulset(podManagementPolicy="Parallel", container={"resources": {"limits": {"memory": "1Gi"}}})
+    fault = cluster.world.inject("pod-crashing", pod="db-2", namespace=NAMESPACE, exit_code=137)
+    cluster.run(2 * MINUTE)
+    assert "OnDelete" not in commands(cluster, "crash-out-of-memory")[-1], "the update begins with db-2 anyway"
+    cluster.world.undo(fault)
+    cluster.inject("pod-crashing", pod="db-0", namespace=NAMESPACE, exit_code=137)
+    cluster.run(6 * MINUTE)
+    hold, change, deletion, wait, resume = commands(cluster, "crash-out-of-memory")[-1].split(" && ")
+    assert "OnDelete" in hold and "memory=2Gi" in change and deletion == f"kubectl delete pod db-0 -n {NAMESPACE}"
+    assert "readyReplicas}'=3" in wait
+    assert (
+        json.loads(resume.split("'")[1])["spec"]["updateStrategy"] == cluster.get(STS, "db")["spec"]["updateStrategy"]
+    )
+
+
+def test_a_deleted_member_comes_back_with_the_new_template(cluster: ScenarioCluster) -> None:
+    cluster.statefulset(
+        updateStrategy={"type": "RollingUpdate"}, container={"resources": {"limits": {"memory": "1Gi"}}}
+    )
+    cluster.inject("pod-crashing", pod="db-0", namespace=NAMESPACE, exit_code=137)
+    cluster.run(2 * MINUTE)
+    _, partition, change, deletion = commands(cluster, "crash-out-of-memory")
+    assert "set resources" in change and "delete pod db-0" in deletion
+    cluster.client.patch(STS, NAMESPACE, "db", json.loads(partition.split("'")[1]))
+    cluster.set_image(STS, "db", "registry.example.com/app:2")
+    cluster.client.delete("pods", NAMESPACE, "db-0")
+    cluster.run(MINUTE)
+    assert cluster.get("pods", "db-0")["spec"]["containers"][0]["image"].endswith(":2")
+
+
 def test_on_delete_advises_to_delete_the_pod_that_serves_nobody_first(cluster: ScenarioCluster) -> None:
     cluster.statefulset(updateStrategy={"type": "OnDelete"})
     cluster.inject("pod-crashing", pod="db-1", namespace=NAMESPACE)

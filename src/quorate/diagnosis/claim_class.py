@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnosis.case import Case
-from quorate.diagnosis.claims import PendingClaim
+from quorate.diagnosis.claims import PendingClaim, pending_claims
 from quorate.diagnosis.commands import recreate_command
 from quorate.diagnosis.finding import Advice
 
@@ -29,12 +29,19 @@ def change_class(case: Case, claim: PendingClaim, other: str, first_choice: str)
         summary += (
             "delete the empty claim, and correct the template by re-creating the StatefulSet without deleting its pods"
         )
-        commands = recreate_command(case, old, new), f"kubectl delete pvc {claim.name} -n {case.namespace}"
+        alike = sorted({claim.name, *(c.name for c in pending_claims(case) if _is_alike(case, c, claim))})
+        commands = recreate_command(case, old, new), f"kubectl delete pvc {' '.join(alike)} -n {case.namespace}"
         risk = (
             "volumeClaimTemplates are immutable, so the StatefulSet is deleted and created again; its pods stay, and a claim that was "
             "never bound holds no data"
         )
     return Advice(summary, (LIST_CLASSES, *(commands if other else ())), risk)
+
+
+def _is_alike(case: Case, other: PendingClaim, claim: PendingClaim) -> bool:
+    """Whether it waits for the same class, and nothing is lost with it."""
+    has_data = other.volume_name or other.obj["spec"].get("dataSource") or other.obj["spec"].get("dataSourceRef")
+    return other.class_name == claim.class_name and not has_data and _is_from_template(case, other)
 
 
 def _is_from_template(case: Case, claim: PendingClaim) -> bool:

@@ -5,12 +5,13 @@ from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.causes import explanations, load
-from quorate.diagnosis.commands import followable
+from quorate.diagnosis.commands import changes_template, followable
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Finding, Subject
 from quorate.diagnosis.kind_names import built_in_resource, find_custom
 from quorate.diagnosis.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_order, rank_findings
 from quorate.diagnosis.source_advice import advise_at_source
+from quorate.diagnosis.update_order import with_broken_first
 from quorate.diagnosis.workload import KINDS, Obj
 
 MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
@@ -100,7 +101,14 @@ def _detect(case: Case) -> tuple[list[Finding], list[str]]:
                 unexamined.append(f"{cause.id}: {type(error).__name__}: {error}")
                 continue
             if finding is not None:
-                finding = replace(finding, advice=followable(case, finding.advice))
-                found.append(advise_at_source(case, calibrated(finding, cause.tells_why, bool(case.evidence.text))))
+                found.append(_advised(case, calibrated(finding, cause.tells_why, bool(case.evidence.text))))
         known[uid] = found, unexamined
     return known[uid]
+
+
+def _advised(case: Case, finding: Finding) -> Finding:
+    """Return the finding with advice that can be followed as it stands."""
+    advice = followable(case, finding.advice)
+    finding = advise_at_source(case, replace(finding, advice=advice))
+    is_update = any(changes_template(case, command) for command in advice.commands)
+    return replace(finding, advice=with_broken_first(case, finding.advice)) if is_update else finding

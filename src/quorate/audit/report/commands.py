@@ -42,8 +42,9 @@ class KubeconfigOptions:
 
 def for_cluster(command: str, options: KubeconfigOptions) -> str:
     """Return the command with the context, so that it cannot reach another cluster after a change of the current one."""
-    command = PROGRAM.sub(lambda m: m[0] + (options.words(CONTEXT_OPTIONS[m[1]]) if m[1] else ""), command)
-    return OWN_COMMAND.sub(lambda m: m[0] + (options.words() if m[1] else ""), command)
+    # Ours first: "kubectl --context quorate rollout" would look like one of them.
+    command = OWN_COMMAND.sub(lambda m: m[0] + (options.words() if m[1] else ""), command)
+    return PROGRAM.sub(lambda m: m[0] + (options.words(CONTEXT_OPTIONS[m[1]]) if m[1] else ""), command)
 
 
 def writes(command: str, ref: ObjectRef) -> bool:

@@ -32,7 +32,8 @@ def detect(case: Case) -> Finding | None:
             domains(case, str(constraint.get("topologyKey")), usable=False),
         )
         min_domains = int(constraint.get("minDomains") or 0)
-        details.append(f"maxSkew {constraint.get('maxSkew', 1)} over {len(domain_values)} {key}")
+        count = f"{len(domain_values)} " if case.evidence.list("nodes") else ""
+        details.append(f"maxSkew {constraint.get('maxSkew', 1)} over {count}{key}")
         if not domain_values and case.evidence.list("nodes"):
             assessment.supports(0.7, f"no node has the label {key}", f"{pod.label} spec.topologySpreadConstraints")
         elif min_domains > len(domain_values) > 0:
@@ -44,9 +45,9 @@ def detect(case: Case) -> Finding | None:
         else:
             assessment.supports(0.2, details[-1], f"{pod.label} spec.topologySpreadConstraints")
     sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
-    advice = advice_with_rollback(
-        case,
-        "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway",
-        "kubectl get nodes -L topology.kubernetes.io/zone",
-    )
+    summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
+    if not case.evidence.list("nodes") and (cordoned := blocked_pods.failure.count("were unschedulable")):
+        sentence += f", and {cordoned} {'node is' if cordoned == 1 else 'nodes are'} cordoned"
+        summary = f"If a node is being drained, wait until it is uncordoned. Otherwise a{summary[1:]}"
+    advice = advice_with_rollback(case, summary, "kubectl get nodes -L topology.kubernetes.io/zone")
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)

@@ -157,6 +157,31 @@ def delete_blocking_pods(case: Case, keep: str = "") -> tuple[Step, ...]:
     )
 
 
+def reached_too_late(case: Case) -> list[PodState]:
+    """Return the broken pods, if a rolling update would reach them only after a pod that the majority needs, or maybe never."""
+    if case.quorum is None or case.ordered or case.strategy != "RollingUpdate" or case.ready > case.quorum:
+        return []
+    unready = [p for p in case.unhealthy_pods if _blocks(case, p) and p.stage != "unseen"]
+    # One that runs beside broken ones may only lack the majority.
+    broken = [p for p in unready if p.stage != "unready"] or unready
+    others = [p for p in (*case.in_stage("ready"), *unready) if p not in broken]
+    is_behind = any(p.ordinal < other.ordinal for p in broken for other in others)
+    has_probe = any(c.get("readinessProbe") for c in (case.template.get("spec") or {}).get("containers") or ())
+    return broken if is_behind or (has_probe and len(broken) > 1 and len(others) + 1 < case.quorum) else []
+
+
+def come_back_unchanged(case: Case) -> list[PodState]:
+    """Return the blocking pods that the controller would create from the old template again.
+
+    Without `rollingUpdate` it does so for the ordinals below status.currentReplicas.
+    """
+    if not case.ordered or case.spec.get("updateStrategy") != {"type": "RollingUpdate"}:
+        return []
+    current = case.status.get("currentRevision")
+    highest = max((p.ordinal for p in case.pods if current and case.hash_of(p) == current), default=0)
+    return [p for p in case.unhealthy_pods if _blocks(case, p) and p.ordinal < highest]
+
+
 def _blocks(case: Case, pod: PodState) -> bool:
     if pod.stage in ("terminating", "lost", "failed"):
         return False

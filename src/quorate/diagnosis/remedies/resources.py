@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.diagnosis.fixing.remedy_context import RemedyContext
-from quorate.diagnosis.fixing.revisions import delete_blocking_pods
+from quorate.diagnosis.fixing.revisions import come_back_unchanged, delete_blocking_pods, reached_too_late
 from quorate.diagnosis.fixing.steps import Fix, MissingValueError, Patch, RemedyError, Step, ref_of
 from quorate.diagnosis.workload import WORKLOADS
 from quorate.objects.quantity import compare
@@ -47,6 +47,10 @@ def plan(context: RemedyContext) -> Fix:
     new = {**present, **({"limits": limits} if limits else {}), **({"requests": requests} if requests else {})}
     if new == present:
         raise RemedyError(f"{container['name']} has these values already")
+    if come_back_unchanged(case) or reached_too_late(case):
+        raise RemedyError(
+            f"an update of {case.label} would not reach its broken pods first: use the commands of the diagnosis"
+        )
     path = f"/spec/template/spec/containers/{index}/resources"
     body = [{"op": "replace" if "resources" in container else "add", "path": path, "value": new}]
     summary = f"give container {container['name']} of {case.label} " + ", ".join(f"{k}={v}" for k, v in amounts.items())
