@@ -59,6 +59,17 @@ def check_manifests(paths: Sequence[str], selection: Selection) -> None:
                 raise AlertTestError(f"{path} has rules, and no workload: write --rules {path}")
 
 
+def untested_rules(manifests: Sequence[Manifest], selection: Selection) -> str:
+    """Return a warning if the manifests bring rules of their own, whose owner would take the verdict to be about them; else ""."""
+    own = next((m.obj for m in manifests if not m.skipped and m.obj.get("kind") == "PrometheusRule"), None)
+    if own is None or selection.rules:
+        return ""
+    return (
+        f"these were Quorate's rules, not PrometheusRule {own['metadata'].get('name')} of the manifests: "
+        "give it with --rules, e.g. helm template ... | quorate watch test --rules - --chart ..."
+    )
+
+
 def read_suite(selection: Selection, *, is_built_in: bool = True) -> Suite:
     """Read and check all that is to be tested. Raises AlertTestError, also if promtool is missing."""
     try:

@@ -114,6 +114,7 @@ def test(
             tell("reading")
             suite = alert_tests.read_suite(selection, is_built_in=is_built_in)
             manifests = None if is_built_in else rehearse_input.read_input(given)
+            untested = alert_tests.untested_rules(manifests or (), selection)
             result = alert_tests.play_suite(suite, manifests, workload or (), tell)
             tell("writing unit tests")
             written = alert_tests.write_unit_tests(result, unit_tests) if unit_tests is not None else None
@@ -123,6 +124,8 @@ def test(
         print_data(report_data(result), output)
     else:
         print({"table": formats.text, "markdown": formats.markdown, "junit": formats.junit}[output](result), end="")
+    if untested:
+        print(f"warning: {untested}", file=sys.stderr)
     if written is not None:
         run = f": promtool test rules {quote(str(unit_tests))}/*.test.yaml" if written else ", as no alert fires"
         print(f"Wrote {count(written, 'unit test')}{run}", file=sys.stderr)
