@@ -4,14 +4,18 @@ import json
 import os
 import time
 from collections.abc import Callable, Iterator
-from contextlib import closing
+from contextlib import closing, suppress
+from dataclasses import astuple
 from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.watch.live_cluster import stateful_set
 
 from quorate.assemble import watch_diagnoser, watching
 from quorate.assemble.watching import Watcher, WatchOptions
+from quorate.assemble.what_if_copy import ask
+from quorate.assemble.what_if_reading import read_cluster
 from quorate.cli import watch_input
 from quorate.cli.main import main
 from quorate.edge.connect import connect
@@ -20,6 +24,7 @@ from quorate.edge.watch_history import History, HistoryError
 from quorate.kernel.clock import HOUR, MINUTE
 from quorate.observe.slo.objective import Availability, Objective
 from quorate.testing.cluster import Cluster
+from quorate.watch.what_if import Question
 from quorate.watch.workload import Workload
 
 ETCD = Path(__file__).parents[2] / "examples" / "etcd.yaml"
@@ -43,6 +48,23 @@ def until(found: Watcher, holds: Callable[[Workload], Any]) -> Workload:
         assert time.monotonic() < end, etcd
         time.sleep(0.02)
     return etcd
+
+
+def test_the_config_map_tells_that_the_members_vote(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    vault = stateful_set("vault", image="hashicorp/vault:1", volumes=[{"name": "c", "configMap": {"name": "config"}}])
+    meta, data = {"name": "config", "namespace": "default"}, {"vault.hcl": 'storage "raft" {\n}\n'}
+    objects = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": data}, vault]
+    (tmp_path / "vault.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
+    with suppress(SystemExit):
+        main(["watch", "init", str(tmp_path / "vault.yaml")])
+    assert "it needs 2" in capsys.readouterr().out
+    with Cluster(tls=False) as served:
+        served.apply(objects)
+        served.advance("2m")
+        with watcher(served, tmp_path) as found:
+            assert until(found, bool).needed == 2
+            for read, now in (found.objects(), astuple(read_cluster(connect(served.kubeconfig)))[:2]):
+                assert ask(Question("pod-deleted", "default/vault-0"), read, now).effects[0].needed == 2
 
 
 def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path) -> None:

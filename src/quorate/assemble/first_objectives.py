@@ -1,5 +1,7 @@
 """Find the StatefulSets that `quorate watch init` writes objectives for."""
 
+from collections.abc import Iterable
+
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.resources import SETS
 from quorate.contract.plan import Obj
@@ -21,13 +23,13 @@ def candidates_in(given: AuditInput, *, is_namespace_given: bool) -> tuple[list[
     guessed = sorted({ref.namespace for ref in given.implicit if ref.kind == "StatefulSet"})
     if guessed and not is_namespace_given:
         warnings.append(f"a StatefulSet names no namespace, so {guessed[0]} is assumed: give the real one with -n")
-    return [_candidate(obj) for obj in sets], warnings
+    return [_candidate(obj, given.evidence.list("configmaps", obj["metadata"]["namespace"])) for obj in sets], warnings
 
 
-def _candidate(stateful_set: Obj) -> Candidate:
+def _candidate(stateful_set: Obj, config_maps: Iterable[Obj]) -> Candidate:
     spec, meta = stateful_set.get("spec") or {}, stateful_set["metadata"]
     wanted = 1 if spec.get("replicas") is None else spec["replicas"]
-    software = software_of({**stateful_set, "spec": {"template": {}, **spec}})
+    software = software_of({**stateful_set, "spec": {"template": {}, **spec}}, config_maps)
     needs = needs_of(software, wanted)
     availability = Availability(meta["namespace"], meta["name"], needs)
     return Candidate(

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
+from quorate.assemble.watch_config_maps import ConfigMapReader
 from quorate.assemble.watch_diagnoser import Diagnoser
 from quorate.assemble.watch_overview import LiveOverview, StateWriter
 from quorate.assemble.what_if import RESOURCES as FOR_QUESTIONS
@@ -68,6 +69,7 @@ class Watcher:
         self._results: deque[tuple[str, Diagnosis]] = deque()
         self._stop, self._history_error, self._unreachable = threading.Event(), "", ""
         self._resources = tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *FOR_QUESTIONS)))
+        self._config_maps = ConfigMapReader(cluster)
         self.reflector = Reflector(
             cluster, self._resources, lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
         )
@@ -75,12 +77,14 @@ class Watcher:
         with ExitStack() as stack:
             stack.callback(self.reflector.stop)
             self._read(cluster)
+            self._config_maps.read(PATIENCE)
             self.data_dir = options.data_dir or state_folder() / "watch" / _identity(cluster, options.namespace)
             self._history = History(self.data_dir / "history.db", writes=options.writes)
             stack.callback(self._history.close)
             self._begin()
             self._stack = stack.pop_all()
         self.diagnoser.start()
+        threading.Thread(target=self._config_maps.run, args=(self._stop,), name="config maps", daemon=True).start()
         threading.Thread(target=self._check_server, name="heartbeat", daemon=True).start()
 
     def _read(self, cluster: ClusterClient) -> None:
@@ -152,6 +156,8 @@ class Watcher:
         elif clock < now - SET_BACK:
             step = self._begin_again(clock)
         else:
+            while self._config_maps.results:
+                self.monitor.take_config_maps(*self._config_maps.results.popleft())
             while self._results:
                 self.monitor.take_diagnosis(*self._results.popleft(), self.context)
             step = self.monitor.step(self._take_changes(arrived), self._times[0][1], now)
@@ -190,7 +196,11 @@ class Watcher:
         if problem := self.problem():
             raise QuestionError(f"there is no present state to copy: {problem}")
         readable = [resource for resource in FOR_QUESTIONS if resource not in self.reflector.unread]
-        return self.reflector.read(lambda objects: {r: [*objects.list(r)] for r in readable}), self.now
+        found = self.reflector.read(lambda objects: {r: [*objects.list(r)] for r in readable})
+        return {
+            **found,
+            "configmaps": [c for of_set in self.monitor.config_maps.copy().values() for c in of_set],
+        }, self.now
 
     def _unread(self) -> str:
         unread = self.reflector.unread.copy()
@@ -200,6 +210,8 @@ class Watcher:
         return [self._changes.popleft() for _ in range(min(at_most, len(self._changes)))]
 
     def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if resource == SETS:
+            self._config_maps.on_change(old, new)
         if resource in monitor.RESOURCES:
             self._changes.append((resource, old, new))
 

@@ -41,7 +41,7 @@ class WhatIf:
         """Raises QuestionError."""
         objects, now = self._read()
         # Other threads get their turn between two objects.
-        encoded = {r: [orjson.dumps(obj) for obj in objects[r]] for r in RESOURCES if r in objects}
+        encoded = {r: [orjson.dumps(obj) for obj in objects[r]] for r in (*RESOURCES, "configmaps") if r in objects}
         try:
             output = self._child.run(pickle.dumps((question, encoded, now)), self._seconds)
         except ChildError as error:

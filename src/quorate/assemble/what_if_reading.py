@@ -1,6 +1,7 @@
 """Reads what a question needs from a cluster or a dump."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from quorate.assemble.dump_evidence import read_repaired
@@ -10,6 +11,7 @@ from quorate.edge.cluster_client import ClusterClient, StatusError
 from quorate.edge.dump import DumpFiles
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
+from quorate.watch.needs import depends_on_config_maps
 from quorate.watch.what_if import QuestionError
 
 
@@ -41,6 +43,11 @@ def read_cluster(cluster: ClusterClient, namespace: str = "") -> Reading:
             if resource in ("pods", "nodes"):
                 check = f"kubectl auth can-i list {resource}" + (f" -n {scope}" if scope else "")
                 raise QuestionError(f"{cluster.source}: cannot list {resource}: {error.message} ({check})") from None
+    sets = filter(depends_on_config_maps, objects.get("statefulsets.apps", ()))
+    for name in sorted({obj["metadata"]["namespace"] for obj in sets}):
+        cluster.begin()
+        with suppress(StatusError):
+            objects.setdefault("configmaps", []).extend(cluster.list("configmaps", name))
     return Reading(objects, cluster.now, only)
 
 
@@ -53,4 +60,4 @@ def read_dump(paths: Sequence[Path]) -> Reading:
             raise QuestionError(
                 f"the dump has no {resource}: make one with kubectl get nodes,pv,pvc,pods,sts,deploy,pdb -A -o json"
             )
-    return Reading(objects, evidence.now)
+    return Reading({**objects, "configmaps": list(evidence.objects.list("configmaps"))}, evidence.now)

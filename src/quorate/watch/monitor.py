@@ -76,6 +76,7 @@ class Monitor:
                 )
         self._earlier = dict(outages or {})
         self._trackers: dict[str, Tracker] = {}
+        self.config_maps: dict[str, tuple[Obj, ...]] = {}
         self._due: dict[str, Instant] = {}
         self._budgets: dict[str, SelectorIndex] = {}
         self._step, self._is_first = Step(), True
@@ -112,6 +113,13 @@ class Monitor:
         """It shows in the next step. `context` is kubectl's name of the cluster."""
         if id in self._trackers:
             self._trackers[id].take(diagnosis, context)
+            self._due[id] = 0
+
+    def take_config_maps(self, id: str, config_maps: tuple[Obj, ...]) -> None:
+        """Take the ConfigMaps of a set with their contents, also before its first step."""
+        self.config_maps[id] = config_maps
+        if id in self._trackers:
+            self._trackers[id].take_config_maps(config_maps)
             self._due[id] = 0
 
     def take_alerts(self, received: Mapping[str, tuple[Alert, ...]]) -> None:
@@ -245,6 +253,7 @@ class Monitor:
             return
         if is_new:
             tracker.service = Service(Outages(self._earlier.pop(id, ())))
+            tracker.take_config_maps(self.config_maps.get(id, ()))
             self._trackers[id] = tracker
             if (kind := self._change_of(id)) and (
                 record := self.objects.get("configmaps", group.namespace, RECORD + group.name)
@@ -280,6 +289,7 @@ class Monitor:
         if outages := tracker.service.outages.since(0):
             self._earlier[tracker.id] = outages  # To delete a set and create it again does not renew its budget.
         del self._trackers[tracker.id]
+        self.config_maps.pop(tracker.id, None)
         self._budgets.pop(parts_of(tracker.id)[1], None)
         self._step.removed.append(tracker.id)
         self._step.entries.append(Entry(now, tracker.id, "member", "deleted"))

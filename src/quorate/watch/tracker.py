@@ -35,6 +35,7 @@ class Tracker:
     owner: Obj | None = None
     gone: dict[str, tuple[Obj, Instant]] = field(default_factory=dict)
     restarted: set[str] = field(default_factory=set)
+    config_maps: tuple[Obj, ...] = ()
     received: tuple[Alert, ...] = ()
     problem: Problem | None = None
     is_progressing: bool = False
@@ -49,6 +50,9 @@ class Tracker:
         # The pods of a Deployment have no names by which they could vote.
         self.service.needs = chosen or ("one" if group.kind == "Deployment" else needs_of(software, group.wanted))
         self.service.observe(group, at, unsure_since)
+
+    def take_config_maps(self, config_maps: tuple[Obj, ...]) -> None:
+        self.config_maps, self._software = config_maps, None
 
     def take(self, diagnosis: Diagnosis, context: str) -> None:
         if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
@@ -134,5 +138,5 @@ class Tracker:
         if self._software is None or (key and self._software[0] != key):
             meta = {"name": group.name, "namespace": group.namespace}
             workload = group.owner or {"metadata": meta, "spec": {"template": template or {"spec": {"containers": []}}}}
-            self._software = key, software_of(workload)
+            self._software = key, software_of(workload, self.config_maps)
         return self._software[1]

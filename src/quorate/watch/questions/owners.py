@@ -40,6 +40,7 @@ class Owner:
     obj: Obj | None = None
     is_operator: bool = False
     pods: list[Obj] = field(default_factory=list)
+    config_maps: Sequence[Obj] = ()
 
     @cached_property
     def id(self) -> str:
@@ -88,7 +89,7 @@ class LiveCluster:
         for resource, kind in ((SETS, "StatefulSet"), (DEPLOYMENTS, "Deployment")):
             for obj in objects.get(resource, ()):
                 if (obj.get("spec") or {}).get("template"):
-                    owner = Owner(kind, *key_of(obj), obj)
+                    owner = Owner(kind, *key_of(obj), obj, config_maps=objects.get("configmaps", ()))
                     self.owners[owner.id] = owner
         for pod in objects.get("pods", ()):
             if pod.get("spec") and not is_finished(pod):

@@ -8,6 +8,7 @@ from quorate.rehearsal.unavailability import join_words
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Loss
 from quorate.software.recognition import Recognised, recognise
+from quorate.watch.needs import config_maps_of
 from quorate.watch.questions.owners import Owner
 
 COPIES_ONLY = r"^\w*REPLICATION_MODE=(?:slave|replica|secondary)"
@@ -15,9 +16,8 @@ COPIES_ONLY = r"^\w*REPLICATION_MODE=(?:slave|replica|secondary)"
 
 def software_of_owner(owner: Owner) -> Recognised:
     """Recognise the software as `needs.software_of` does. The first pod stands for a template that was not read."""
-    return recognise(
-        configuration_of(owner.obj or {"metadata": {"name": owner.name}, "spec": {"template": owner.pods[0]}})
-    )
+    obj = owner.obj or {"metadata": {"name": owner.name}, "spec": {"template": owner.pods[0]}}
+    return recognise(configuration_of(obj, config_maps_of(obj, owner.config_maps)))
 
 
 def fixed_primary(owner: Owner, found: Recognised) -> str:
