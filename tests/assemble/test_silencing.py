@@ -52,6 +52,20 @@ def test_a_silence_covers_its_own_set_but_not_what_no_plan_includes(server: Runn
     assert [labels for labels in others if server.status(labels)["state"] != "active"] == []
 
 
+def test_a_set_is_not_silenced_while_it_pages(server: RunningAlertmanager, clock: list[int]) -> None:
+    burn = {"alertname": "QuorateErrorBudgetBurn", "namespace": "paged"}
+    server.fire(
+        [{**burn, "statefulset": "db", "severity": "critical"}, {**burn, "statefulset": "mq", "severity": "warning"}]
+    )
+    lines: list[str] = []
+    keeper = Silencer(Alertmanager(server.url), lines.append)
+    for _ in range(2):
+        keeper.keep({("paged", "db"): "of db", ("paged", "mq"): "of mq"})
+        clock[0] += RENEWAL
+    assert [silence["comment"] for silence in server.silences("paged")] == ["of mq"]
+    assert len(lines) == 1 and lines[0].startswith("paged/db is not silenced while QuorateErrorBudgetBurn pages")
+
+
 def test_one_silence_is_renewed_when_it_is_due(server: RunningAlertmanager, clock: list[int]) -> None:
     keeper, wanted = silencer(server.url), {("renewed", "db"): "a rollout"}
     keeper.keep(wanted)

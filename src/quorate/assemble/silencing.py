@@ -11,7 +11,7 @@ from quorate.edge.monitoring_server import NoResponseError
 from quorate.kernel.clock import SECOND, Duration, Instant, wall_microseconds
 from quorate.kernel.dataclass import dataclass
 from quorate.objects.ages import human_duration
-from quorate.watch.silences import LENGTH, RENEWAL, RETRY, SetKey, matchers, own_silences
+from quorate.watch.silences import LENGTH, RENEWAL, RETRY, SetKey, alert_labels, matchers, open_page, own_silences
 
 CLUSTER_VARIABLE = "QUORATE_CLUSTER_LABEL"
 TICK = SECOND
@@ -78,7 +78,12 @@ class Silencer:
         for key in {**self._held, **wanted}:
             own = own_silences(silences, self._author, key, self._cluster)
             if key in wanted:
+                is_new = key not in self._held
                 self._held[key] = wanted[key]  # Before the request: its response may get lost.
+                if not own and (alert := open_page(self._alertmanager.active_alerts(alert_labels(key, self._cluster)))):
+                    if is_new:
+                        self._log(f"{'/'.join(key)} is not silenced while {alert} pages, so that its end is not missed")
+                    continue
                 silence = own.pop() if own else {"matchers": matchers(key, self._cluster), "createdBy": self._author}
                 self._alertmanager.write_silence({**silence, "comment": wanted[key]}, now, now + length)
             for needless in own:

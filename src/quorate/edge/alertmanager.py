@@ -1,6 +1,8 @@
 """The routes, the receivers and the silences of an Alertmanager. Silences are all that is written."""
 
+import json
 import time
+from collections.abc import Mapping
 from email.utils import parsedate_to_datetime
 from typing import Any
 from urllib.parse import quote
@@ -12,7 +14,7 @@ from quorate.kernel.clock import SECOND, Instant
 from quorate.objects import go_yaml
 from quorate.objects.times import time_text
 
-SILENCES = "/api/v2/silences"
+SILENCES, ALERTS = "/api/v2/silences", "/api/v2/alerts"
 _SILENCE_KEYS = frozenset({"id", "status", "matchers", "createdBy", "startsAt"})
 
 
@@ -43,6 +45,17 @@ class Alertmanager(MonitoringServer):
         except ValueError:
             now = time.time()
         return int(now) * SECOND, found
+
+    def active_alerts(self, labels: Mapping[str, str]) -> list[Mapping[str, str]]:
+        """Return the labels of the alerts with these that nothing silences or inhibits. Raises InputError, NoResponseError."""
+        filters = [("filter", f"{name}={json.dumps(value)}") for name, value in labels.items()]
+        response = self._request("GET", ALERTS, fields=[("silenced", "false"), ("inhibited", "false"), *filters])
+        found = json_of(response)
+        if not isinstance(found, list) or not all(
+            isinstance(a, dict) and isinstance(a.get("labels"), dict) for a in found
+        ):
+            raise self._other_api(response, ALERTS)
+        return [alert["labels"] for alert in found]
 
     def write_silence(self, silence: Obj, now: Instant, until: Instant) -> None:
         """Create a silence, or change one that `silences` has returned. Raises InputError, NoResponseError."""

@@ -1,6 +1,6 @@
 """The silence of a planned change: which alerts it covers, and for how long."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, Duration
@@ -33,11 +33,25 @@ def sets_on(nodes: Collection[str], pods: Iterable[Obj]) -> set[SetKey]:
     }
 
 
+def alert_labels(key: SetKey, cluster: str) -> dict[str, str]:
+    """Return the labels that the alerts of a set have."""
+    return {**({"cluster": cluster} if cluster else {}), "namespace": key[0], "statefulset": key[1]}
+
+
+def open_page(alerts: Iterable[Mapping[str, str]]) -> str:
+    """Return the name of an alert that pages, and that a silence would cover; "" if there is none.
+
+    Alertmanager does not notice that a silenced alert ends: it would send no "resolved", and no page when the alert comes again.
+    """
+    paging = (labels.get("alertname", "") for labels in alerts if labels.get("severity") in ("critical", "page"))
+    return next((name for name in paging if name not in NEVER_SILENCED), "")
+
+
 def matchers(key: SetKey, cluster: str) -> list[Obj]:
     """Return the matchers of a set's silence, as Alertmanager's API has them. Without `cluster` they match in every cluster."""
-    equal = {"cluster": cluster, "namespace": key[0], "statefulset": key[1]}
+    equal = alert_labels(key, cluster)
     return [
-        *({"name": name, "value": value, "isRegex": False, "isEqual": True} for name, value in equal.items() if value),
+        *({"name": name, "value": value, "isRegex": False, "isEqual": True} for name, value in equal.items()),
         *({"name": "alertname", "value": name, "isRegex": False, "isEqual": False} for name in NEVER_SILENCED),
     ]
 
