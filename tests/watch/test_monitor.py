@@ -235,6 +235,26 @@ def test_a_lost_node_pages_and_the_diagnosis_names_the_context() -> None:
     assert all("kubectl --context 'prod cluster' " in c for c in db.problem.commands if "kubectl" in c)
 
 
+def test_a_member_that_is_ready_between_its_crashes_makes_one_ticket() -> None:
+    m = watched()
+    m.cluster.inject("pod-crashing", pod="db-1", namespace=NAMESPACE, after="1m")
+    m.run(40 * MINUTE, 15 * SECOND)
+    assert [alert for _, _, *alert in m.fired] == [["KubePodCrashLooping", "warning"]]
+
+
+def test_a_cause_of_a_missing_member_must_be_found_twice() -> None:
+    m = watched()
+    m.cluster.inject("write-denied", resource="pods", namespace=NAMESPACE)
+    m.cluster.client.delete("pods", NAMESPACE, "db-2", grace_seconds=0)
+    m.run(MINUTE)
+    late = Monitored(m.cluster)  # As --once does, it has not seen the trouble begin.
+    for watcher in (m, late):
+        diagnose(watcher)
+    assert (m["db"].state, late["db"].state) == ("degraded", "problem")
+    diagnose(m)
+    assert m["db"].problem.cause == late["db"].problem.cause
+
+
 def test_an_objective_sets_what_is_needed_and_how_fast_it_pages() -> None:
     m = watched(Objective("db-up", 99, 7 * DAY, Availability(NAMESPACE, "db", "one")))
     set_ready(m, False, "db-0", "db-1")

@@ -22,6 +22,7 @@ RULES: dict[str, tuple[AlertSeverity, Duration]] = {
     "QuorateMemberOnLostNode": ("critical", 5 * MINUTE),
     "QuorateClaimLost": ("critical", MINUTE),
     "QuorateVolumeNotAttached": ("critical", 10 * MINUTE),
+    "KubePodCrashLooping": ("warning", 15 * MINUTE),
     "QuorateMemberMissing": ("warning", 20 * MINUTE),
 }
 """Name -> (severity, for how long its condition must hold)."""

@@ -1,6 +1,6 @@
 """One workload over time: from its objects, its diagnosis and its past to what the page shows."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import field, replace
 
 from quorate.contract.plan import Obj
@@ -16,10 +16,12 @@ from quorate.watch.members import members_of, revisions_of
 from quorate.watch.needs import needs_of, software_of
 from quorate.watch.problem import in_context, problem_of
 from quorate.watch.service import Service
-from quorate.watch.workload import Alert, DisruptionBudget, Problem, State, Workload
+from quorate.watch.workload import Alert, DisruptionBudget, Member, Problem, State, Workload
 
 TICK, SLOW_TICK = 5 * SECOND, 5 * MINUTE
 """How often a workload is looked at while an alert may begin or end, and while only its budget recovers."""
+BETWEEN_CRASHES = 5 * MINUTE
+"""The range in the rule KubePodCrashLooping."""
 
 
 @dataclass(slots=True)
@@ -40,6 +42,10 @@ class Tracker:
     problem: Problem | None = None
     is_progressing: bool = False
     shown: Workload | None = None
+    _was_healthy: bool = False
+    _suspected: str | None = None
+    _crashing: tuple[str, Instant] | None = None
+    """The last member that waited in a crash loop, and when."""
     _software: tuple[object, Software] | None = None
     _pending: dict[str, Instant] = field(default_factory=dict)
     _burning: dict[str, tuple[Alert, ...]] = field(default_factory=dict)
@@ -59,21 +65,30 @@ class Tracker:
             return  # It has recovered while it was diagnosed.
         same = self.problem is not None and self.problem.cause == (diagnosis.first.cause if diagnosis.first else "")
         problem = problem_of(diagnosis, self.service.short_since)
+        suspected, self._suspected = self._suspected, problem.cause if problem is not None else None
+        if problem is not None and not same and problem.cause != suspected and self._is_between_steps():
+            return
         if problem is not None and self.problem is not None and same:
-            problem = replace(
-                problem, since=min(problem.since, self.problem.since)
-            )  # Events expire, pods are replaced.
+            # Events expire, and pods are replaced.
+            problem = replace(problem, since=min(problem.since, self.problem.since))
         self.problem, self.is_progressing = problem and in_context(problem, context), diagnosis.verdict == "progressing"
         reach = diagnosis.blast_radius
         if diagnosis.verdict == "healthy" and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
             self.service.accept_standbys(reach.desired - reach.ready, reach.ready)
+
+    def _is_between_steps(self) -> bool:
+        """Whether a cause must be found twice. A watcher looks in the very moment before a controller acts, which seems to hang."""
+        shown = self.shown
+        if shown is None or not self._was_healthy or shown.state == "down":
+            return False
+        return bool(shown.planned) or any(member.state == "missing" for member in shown.members)
 
     def workload(self, objects: Indexer, group: Group, budget: DisruptionBudget | None, now: Instant) -> Workload:
         service, members = self.service, members_of(objects, group)
         objectives = self.objectives
         service.outages.forget(now - max(objective.period for objective in objectives))
         planned = service.planned if now < service.planned_until else ""
-        found = own_alerts.conditions(objects, group, members, service)
+        found = [*own_alerts.conditions(objects, group, members, service), *self._crash_loop(members, now)]
         alerts = [*own_alerts.firing(found, self._pending, bool(planned), now)]
         for objective in objectives:
             before = self._burning.get(objective.name, ())
@@ -90,7 +105,16 @@ class Tracker:
             service.outages.budget(max(objectives, key=lambda objective: objective.target), now),
             tuple(sorted(alerts, key=lambda alert: (alert.severity != "critical", alert.since, alert.name))),
         )  # fmt: skip
-        return replace(shown, state=self._state(shown))
+        state = self._state(shown)
+        self._was_healthy |= state == "healthy"
+        return replace(shown, state=state)
+
+    def _crash_loop(self, members: Sequence[Member], now: Instant) -> Iterator[own_alerts.Condition]:
+        """A member that is ready between its crashes is never missing for long."""
+        if pod := next((member.pod for member in members if member.reason == "CrashLoopBackOff"), ""):
+            self._crashing = pod, now
+        if self._crashing is not None and now - self._crashing[1] < BETWEEN_CRASHES:
+            yield "KubePodCrashLooping", None, f"{self._crashing[0]} crashes again and again"
 
     def unjudged(self, reason: str, now: Instant) -> Workload:
         """Return what to show if `workload` fails: the last state must not pass for the present one."""

@@ -33,7 +33,10 @@ export function command(text) {
   const onclick = (event) => copy(text, event.currentTarget.previousSibling);
   const button = h("button", { type: "button", onclick }, copied.text === text ? copied.result : "Copy", spoken(`: ${text}`));
   // Each word is a box, so that a line does not break after the dashes of an option.
-  const words = text.split(/(\s+)/).map((word) => (word.trim() ? h("span", null, word) : word));
+  const words = text.split(/(\s+)/).map((word, i, all) => {
+    if (word.trim()) return h("span", null, word);
+    return all[i - 1] === "&&" ? "\n" : word; // a step on each line; a shell reads that the same way
+  });
   return h("div", { key: text, class: "command" }, h("code", null, words), button);
 }
 
