@@ -160,18 +160,18 @@ def test_an_expired_version_is_listed_again(cluster: Cluster, messages: Lines, m
 def test_after_a_failure_it_lists_again(
     cluster: Cluster, messages: Lines, monkeypatch: pytest.MonkeyPatch, error: Exception
 ) -> None:
-    errors, watch = [error], ListWatch.watch
+    errors, watch, client = [error], ListWatch.watch, connect(cluster.kubeconfig, None)
 
     def fail_once(self: ListWatch, kind: Any, version: str) -> Any:
-        if errors:
+        if errors and self.cluster is client:  # The threads of another test's reflector may still be ending.
             raise errors.pop()
         return watch(self, kind, version)
 
     monkeypatch.setattr(ListWatch, "watch", fail_once)
     monkeypatch.setattr(reflector, "BACKOFF", Backoff(MILLISECOND, MILLISECOND))
-    made = reflector.Reflector(connect(cluster.kubeconfig, None), ["pods"], messages.append)
+    made = reflector.Reflector(client, ["pods"], messages.append)
     made.start()
-    until(lambda: made.attempts.watches["pods", "success"])
+    until(lambda: made.attempts.watches["pods", "success"] and len(messages) == 2)
     made.stop()
     assert (made.attempts.lists["pods", "success"], len(messages), made.unread) == (2, 2, {})
 
