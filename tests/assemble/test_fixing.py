@@ -369,6 +369,21 @@ def test_a_refusal_is_a_few_short_lines(play: ScenarioCluster, capsys: pytest.Ca
     assert "automatically; by hand: " in report(result)["why"]
 
 
+@pytest.mark.parametrize(("remedy", "values"), [("resources", {"memory": "2Gi"}), ("undo", {"to": "1"})])
+def test_a_new_template_does_not_restart_a_needed_member_before_the_broken_one(
+    play: ScenarioCluster, remedy: str, values: dict[str, str]
+) -> None:
+    name = play.statefulset(podManagementPolicy="Parallel", container={"resources": {"limits": {"memory": "1Gi"}}})
+    play.set_image(STS, name, "registry.example.com/app:2.0")
+    play.run(5 * MINUTE)
+    play.inject("pod-crashing", pod=f"{name}-0", namespace=NAMESPACE, exit_code=137)
+    play.run(3 * MINUTE)
+    before = {pod["metadata"]["uid"] for pod in play.pods(name)}
+    result = repair(play, f"sts/{name}", remedy, **values)
+    assert {pod["metadata"]["uid"] for pod in play.pods(name)} == before
+    stopped(result, "would not reach its broken pods first")
+
+
 def test_the_majority(play: ScenarioCluster) -> None:
     name = play.statefulset()
     ill = play.get("pods", f"{name}-1")

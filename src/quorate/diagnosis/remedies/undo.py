@@ -1,9 +1,15 @@
 """Restores the template of an earlier revision, like `kubectl rollout undo`. Only the template changes."""
 
-from quorate.diagnosis.case import Case
+from quorate.diagnosis.case import Case, names
 from quorate.diagnosis.finding import Finding, RemedyRef
 from quorate.diagnosis.fixing.remedy_context import RemedyContext
-from quorate.diagnosis.fixing.revisions import KINDS_WITH_REVISIONS, choose_revision, revert, suggest_rollback
+from quorate.diagnosis.fixing.revisions import (
+    KINDS_WITH_REVISIONS,
+    choose_revision,
+    reached_too_late,
+    revert,
+    suggest_rollback,
+)
 from quorate.diagnosis.fixing.steps import Fix, RemedyError
 
 ID = "undo"
@@ -27,6 +33,12 @@ def plan(context: RemedyContext) -> Fix:
             "(--remedy fix-then-delete)"
         )
     to = choose_revision(case, str(context.parameters.get("to") or ""))
+    first = max((p for p in case.pods if case.hash_of(p) != to.hash), key=lambda p: p.ordinal, default=None)
+    if first is not None and first.stage == "ready" and (broken := reached_too_late(case)):
+        raise RemedyError(
+            f"a rollback of {case.label} would not reach its broken pods first, but restart {first.name}, which still serves: "
+            f"set updateStrategy OnDelete, roll back, delete {names(broken)}, and set it back when all are ready"
+        )
     return Fix(
         ID, f"go back to revision {to.number} of {case.label}", (revert(case, to),),
         ("a rollback restores only the template: replicas, strategy and data stay as they are", "all pods of the present revision are replaced"),
