@@ -8,25 +8,14 @@ import os
 import time
 from pathlib import Path
 
+from scenarios.plain_workloads import PODS, deployment
+
 from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
 
-DEPLOYMENTS, PODS, NODES = 1_000, 10, 1_000
+DEPLOYMENTS, NODES = 1_000, 1_000
 STEPS = (1_000, 5_000, 10_000, 20_000)
 """Numbers of pods in the world for which the cost of another pod is measured."""
-
-
-def deployment(name: str, replicas: int = PODS) -> Obj:
-    labels = {"app": name}
-    container = {"name": "main", "image": "app:1", "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}}}
-    return {
-        "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": "default"},
-        "spec": {
-            "replicas": replicas, "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": {"containers": [container], "terminationGracePeriodSeconds": 1}},
-        },
-    }  # fmt: skip
 
 
 def resident() -> float:

@@ -5,25 +5,12 @@ The time includes claims, volumes, scheduling, kubelets, events and statuses. It
 
 import time
 
+from scenarios.plain_workloads import PODS, stateful_set
+
 from quorate.assemble.world import WorldConfig, create_world
-from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
 
-SETS, PODS, NODES = 100, 10, 100
-
-
-def stateful_set(name: str) -> Obj:
-    labels = {"app": name}
-    container = {"name": "main", "image": "app:1", "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}}}
-    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": "default"},
-        "spec": {
-            "serviceName": name, "replicas": PODS, "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}},
-            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
-        },
-    }  # fmt: skip
+SETS, NODES = 100, 100
 
 
 def main() -> None:
