@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,3 +92,38 @@ def test_a_method_of_the_class_is_kept() -> None:
             return True
 
     assert repr(Own(1)) == "own" and Own(1) == 2 and hash(Own(1)) == hash((1,))
+
+
+@dataclass(frozen=True, slots=True)
+class Checked:
+    a: int
+    b: int = 2
+    c: list[int] = field(default_factory=list)
+    d: int = field(default=4, kw_only=True)
+
+    def __post_init__(self) -> None:
+        if self.a < 0:
+            raise ValueError("negative")
+
+
+class Plain(Checked):
+    """A subclass that is no dataclass itself."""
+
+
+@pytest.mark.parametrize("value", [Checked(1), Plain(1), Ours(1), Derived(1), Standard(1), Empty(), 1])
+@pytest.mark.parametrize("changes", [{}, {"a": 5}, {"d": 0, "b": 1}, {"a": -1}, {"e": ""}, {"__class__": Plain}])
+def test_replace_gives_and_raises_what_the_standard_one_does(value: Any, changes: dict[str, Any]) -> None:
+    def outcome(function: Any) -> Any:
+        try:
+            new = function(value, **changes)
+        except (TypeError, ValueError) as error:
+            return repr(error)
+        with pytest.raises(FrozenInstanceError):
+            new.a = 0
+        return type(new), dataclasses.asdict(new), new is value
+
+    assert outcome(replace) == outcome(dataclasses.replace)
+
+
+def test_an_instance_keeps_its_class() -> None:
+    assert type(Plain(1)) is Plain and type(pickle.loads(pickle.dumps(Checked(1)))) is Checked

@@ -1,7 +1,6 @@
 """The API client of components in this process: a `Writer` whose requests take the same write path as HTTP requests."""
 
 from base64 import b64decode, b64encode
-from dataclasses import replace
 from typing import Any, Literal
 
 from quorate.apiserver.access.user import user_named
@@ -13,6 +12,7 @@ from quorate.apiserver.server import ApiServer
 from quorate.apiserver.subresources import binding, eviction_request
 from quorate.contract.errors import not_found
 from quorate.contract.plan import Obj, Subresource
+from quorate.kernel.dataclass import replace
 from quorate.objects.api_resources import APIResource
 from quorate.objects.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.objects.selectors import parse

@@ -1,7 +1,5 @@
 """Handles GET: one object, a list or a watch. (Kubernetes: apiserver/pkg/endpoints/handlers/get.go.)"""
 
-from dataclasses import replace
-
 from quorate.apiserver import respond
 from quorate.apiserver.conversion import is_converted
 from quorate.apiserver.http import HttpRequest, HttpResponse
@@ -13,6 +11,7 @@ from quorate.apiserver.route import Route
 from quorate.apiserver.server import ApiServer
 from quorate.apiserver.watching import WatchRequest, encode_event
 from quorate.contract.errors import StatusError, bad_request, not_found
+from quorate.kernel.dataclass import replace
 
 
 def get(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:

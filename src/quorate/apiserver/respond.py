@@ -4,7 +4,6 @@ The store serializes each committed object once. Lists join those bytes.
 """
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 import orjson
@@ -19,6 +18,7 @@ from quorate.apiserver.table import check_include, table
 from quorate.apiserver.watching import encode_event
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.api_resources import APIResource
 
 Headers = tuple[tuple[str, str], ...]

@@ -3,7 +3,7 @@
 A `StatusError` at any step leaves the store unchanged.
 """
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import TYPE_CHECKING
 
 from quorate.apiserver import prepare
@@ -18,6 +18,7 @@ from quorate.apiserver.validation.errors import status_error
 from quorate.contract.errors import StatusError, already_exists, conflict
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.api_resources import APIResource
 from quorate.objects.patch.managed import same_managers
 

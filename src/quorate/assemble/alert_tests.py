@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
@@ -14,7 +13,7 @@ from quorate.edge.manifests import Manifest
 from quorate.edge.parallel import ParallelMap, WorkerError
 from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.edge.rule_files import RuleFileError, read_rules
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.observe.slo.objective import ObjectiveError
 from quorate.observe.slo.rules import all_groups
 from quorate.rehearsal.deploy import DeployedWorld, deploy

@@ -1,7 +1,6 @@
 """Audit what some changed files of a repository belong to, as a pre-commit hook needs it."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -16,6 +15,7 @@ from quorate.audit.result import AuditResult, combined
 from quorate.audit.scope import Scope
 from quorate.edge.changed_files import ChangedFiles
 from quorate.edge.repository import folders_up_to_root
+from quorate.kernel.dataclass import replace
 
 
 def audit_changed(

@@ -1,7 +1,6 @@
 """Write the played fixes of an audit into the files that it has read."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import groupby
 from pathlib import Path
 
@@ -18,6 +17,7 @@ from quorate.audit.result import AuditResult
 from quorate.edge.manifest_files import ManifestFile, ManifestFileError, read_for_writing, replace_texts
 from quorate.edge.manifests import ManifestError, manifests_in
 from quorate.edge.parallel import ParallelMap
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.manifests import Manifest
 
 

@@ -1,13 +1,12 @@
 """Add what Prometheus and Alertmanager have loaded to the input of an audit."""
 
-from dataclasses import replace
-
 from quorate.assemble.audit_volume_stats import with_stats_of_prometheus
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.monitoring import Monitoring
 from quorate.edge.alertmanager import Alertmanager
 from quorate.edge.monitoring_server import NoResponseError
 from quorate.edge.prometheus import Prometheus
+from quorate.kernel.dataclass import replace
 
 
 def with_monitoring(given: AuditInput, prometheus: str | None, alertmanager: str | None) -> AuditInput:

@@ -1,7 +1,6 @@
 """Add to an audit's input how full the volumes are: from the kubelets, from a dump, or from Prometheus."""
 
 from collections import Counter
-from dataclasses import replace
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.resources import PODS
@@ -11,6 +10,7 @@ from quorate.edge.dump import DumpFiles
 from quorate.edge.dump_summaries import kubelet_summaries
 from quorate.edge.monitoring_server import NoResponseError
 from quorate.edge.prometheus import Prometheus
+from quorate.kernel.dataclass import replace
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import claim_names, phase
 

@@ -1,7 +1,6 @@
 """Make the input of an audit from manifests or a dump, and run an audit on all cores of the machine."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from quorate.assemble.audit_volume_stats import with_stats_of_dump
@@ -16,6 +15,7 @@ from quorate.diagnosis.latest import NOW_HINT
 from quorate.edge.dump import DumpFiles
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.parallel import ParallelMap
+from quorate.kernel.dataclass import replace
 from quorate.objects.api_resources import by_resource
 from quorate.rehearsal.manifests import Manifest
 

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Any
 
 from quorate.apiserver.store.store import Change
@@ -28,7 +27,7 @@ from quorate.diagnosis.target import Target, TargetError
 from quorate.edge.api_writer import ApiWriter
 from quorate.edge.cluster_client import ClusterClient
 from quorate.kernel.clock import MILLISECOND, MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_ready, is_terminating
 

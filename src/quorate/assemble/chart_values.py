@@ -3,7 +3,6 @@ are played again on what helm made of it."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from quorate.contract.plan import Obj
@@ -11,7 +10,7 @@ from quorate.edge.chart_values import values_of
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.manifests import ManifestError, with_values
 from quorate.edge.rendering import Chart
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.chart_values.candidates import merged
 from quorate.rehearsal.chart_values.known import known_values_for
 from quorate.rehearsal.chart_values.offer import ChartValues

@@ -1,7 +1,6 @@
 """Diagnose a dump, a live cluster, or a simulated world in this process."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -19,6 +18,7 @@ from quorate.diagnosis.target import TargetError, UnreadTargetError
 from quorate.edge.cluster_client import ClusterClient, ClusterError, StatusError
 from quorate.edge.dump import DumpFiles
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import replace
 
 if TYPE_CHECKING:
     from quorate.assemble.world import World  # other diagnoses need not load the control plane

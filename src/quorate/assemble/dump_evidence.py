@@ -1,7 +1,6 @@
 """Read evidence from a dump: all objects for a full diagnosis, only the related ones for a single workload."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +16,7 @@ from quorate.diagnosis.workload import WORKLOADS
 from quorate.edge.dump import SMALL_BYTES, Dump, DumpFiles, deferred_bytes, read_deferred
 from quorate.edge.dump_scope import OF_WORKLOADS, SYSTEM, Scope
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import replace
 from quorate.objects import api_resources
 from quorate.objects.well_formed import well_formed
 

@@ -1,7 +1,6 @@
 """Rehearse manifests in simulated worlds with nodes that are big enough, using all cores of the machine."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from functools import partial
 
 from quorate.assemble.chart_values import offer_values
@@ -9,7 +8,7 @@ from quorate.assemble.replication_values import offer_replication
 from quorate.assemble.world import World, WorldConfig, create_world
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.parallel import ParallelMap, WorkerError
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.attachments import CSI_DRIVERS
 from quorate.objects.claims import DEFAULT_CLASS
 from quorate.objects.node_labels import HOSTNAME, ZONE

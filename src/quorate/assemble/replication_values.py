@@ -4,11 +4,11 @@ The chart is rendered with them, and the drills are played on what helm made of 
 """
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 
 from quorate.assemble.chart_values import Play, Prepare
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.manifests import ManifestError, with_values
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.chart_values.known import replicating_values
 from quorate.rehearsal.chart_values.offer import ChartValues

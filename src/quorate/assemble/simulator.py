@@ -1,7 +1,6 @@
 """The simulated clusters in which an audit plays its findings."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 import orjson
 
@@ -12,6 +11,7 @@ from quorate.contract.plan import Obj
 from quorate.edge.manifests import Manifest
 from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.alerts.judge_alerts import judge_alerts
 from quorate.rehearsal.alerts.report import Alert
 from quorate.rehearsal.alerts.rules import sort_rules

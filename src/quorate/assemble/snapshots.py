@@ -1,11 +1,10 @@
 """Take snapshots of worlds, and restore them."""
 
-from dataclasses import replace
-
 from quorate.apiserver.store.store import Store
 from quorate.assemble.world import World, create_world
 from quorate.assemble.world_config import WorldConfig
 from quorate.edge.snapshot import WorldSnapshot
+from quorate.kernel.dataclass import replace
 
 
 def take_snapshot(world: World) -> WorldSnapshot:

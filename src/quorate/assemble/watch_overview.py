@@ -2,7 +2,6 @@
 
 import threading
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from typing import cast
 
 import orjson
@@ -10,6 +9,7 @@ import orjson
 from quorate.contract.plan import Obj
 from quorate.edge.watch_history import History
 from quorate.kernel.clock import Duration, Instant
+from quorate.kernel.dataclass import replace
 from quorate.watch.monitor import Step
 from quorate.watch.overview import Cluster, Entry, EntryKind, Node, Point, Update
 from quorate.watch.workload import Workload

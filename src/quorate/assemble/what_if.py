@@ -2,13 +2,13 @@
 
 import pickle
 from collections.abc import Callable
-from dataclasses import replace
 
 import orjson
 
 from quorate.contract.plan import Obj
 from quorate.edge.child_process import ChildError, ChildProcess
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import replace
 from quorate.watch.what_if import Answer, Question, QuestionError
 
 OF_NAMESPACES = (

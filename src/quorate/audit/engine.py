@@ -1,7 +1,6 @@
 """The main path of an audit: detect, play, judge."""
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef, patched
@@ -15,6 +14,7 @@ from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
 from quorate.audit.unjudged import unjudged
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.ports import Mapper
 from quorate.rehearsal.verdict import without_counts
 from quorate.rehearsal.workload import REHEARSED

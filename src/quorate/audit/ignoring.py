@@ -1,7 +1,6 @@
 """Take out of a result what the user ignores, by annotation or in the configuration file; always with a reason."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from typing import Any
 
 from quorate.audit.audit_input import AuditInput
@@ -12,6 +11,7 @@ from quorate.audit.finding import Finding, Severity, Undecided, mildest
 from quorate.audit.resources import SETS
 from quorate.audit.result import AuditResult, Ignored, by_severity
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 
 ANNOTATION = "audit.quorate.dev/ignore."
 """The id of a check follows; the value is the reason."""

@@ -1,7 +1,6 @@
 """Plays the findings of an audit, application by application, perhaps in several processes."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.equal_trials import fingerprinter
@@ -11,7 +10,7 @@ from quorate.audit.trial import Simulator, Trial
 from quorate.audit.trial_objects import trial_objects
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.ports import Mapper, RehearsalError
 
 MALFORMED = "an object is not as the API defines it"

@@ -2,14 +2,13 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Protocol
 
 from quorate.audit.changes import Change, with_changes
 from quorate.audit.finding import AuditProof, Severity
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.alerts.report import Alert
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.deploy import DeployedWorld

@@ -5,7 +5,6 @@ fields; it adopts the pods as they are. docs/resize.md describes each request.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -29,7 +28,7 @@ from quorate.change.view import SetView, claim_ref, is_growing, open_rollout, or
 from quorate.controllers.statefulset.names import parse_pod_name, pod_name
 from quorate.diagnosis.fixing.steps import Create, Delete, Patch
 from quorate.kernel.clock import MINUTE
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.claims import requested_storage
 from quorate.objects.conditions import find_condition
 from quorate.objects.owners import is_controlled_by

@@ -5,7 +5,6 @@ back. docs/rollout.md describes each request.
 """
 
 from collections.abc import Mapping
-from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -37,6 +36,7 @@ from quorate.change.rollout_state import (
 from quorate.change.view import SetView, ordinals, revision_of
 from quorate.controllers.statefulset.names import pod_name
 from quorate.kernel.clock import SECOND
+from quorate.kernel.dataclass import replace
 from quorate.objects.pod import is_ready, is_terminating
 
 Obj = dict[str, Any]

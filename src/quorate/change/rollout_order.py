@@ -5,7 +5,6 @@ strategy OnDelete just until its successor exists. docs/decisions/026-the-leader
 """
 
 from collections.abc import Collection
-from dataclasses import replace
 from typing import Any
 
 from quorate.change import record
@@ -26,6 +25,7 @@ from quorate.change.rollout_state import (
 from quorate.change.view import SetView, ordinals
 from quorate.controllers.statefulset.names import pod_name
 from quorate.kernel.clock import SECOND
+from quorate.kernel.dataclass import replace
 from quorate.objects.pod import is_ready
 
 Obj = dict[str, Any]

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from shlex import join
@@ -13,6 +12,7 @@ import typer
 
 from quorate.cli import diagnose_complete, rehearse_input
 from quorate.cli.errors import UsageError
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.names import dns1123_label_errors
 
 if TYPE_CHECKING:

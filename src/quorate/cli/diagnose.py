@@ -1,7 +1,6 @@
 """quorate diagnose: find out what is wrong, since when, why, how certain that is, and what to do."""
 
 import sys
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -11,6 +10,7 @@ from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.kernel.dataclass import replace
 
 if TYPE_CHECKING:
     from quorate.assemble.diagnosing import DiagnosisRequest

@@ -1,7 +1,6 @@
 """quorate rehearse: run drills against manifests."""
 
 import sys
-from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 
@@ -12,6 +11,7 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.rehearse_alerts import CommandWithAlerts
+from quorate.kernel.dataclass import replace
 
 EPILOG = """\
 Columns:

@@ -1,7 +1,6 @@
 """What quorate drill restore does: plan, ask, restore, check, note the result, remove everything."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Any
 
 from quorate.assemble.changing import copy_of, rehearse
@@ -27,7 +26,7 @@ from quorate.edge.api_writer import live_writer
 from quorate.edge.cluster_client import ClusterClient
 from quorate.edge.user_checks import UserChecks
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.ages import human_duration
 from quorate.observe.restore_drills import HISTORY
 

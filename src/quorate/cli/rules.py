@@ -1,6 +1,5 @@
 """quorate rules: print alerting rules for Prometheus. `quorate watch rules` shares its options."""
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -8,6 +7,7 @@ import typer
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.kernel.dataclass import dataclass
 
 if TYPE_CHECKING:
     from quorate.observe.alerting import Rule

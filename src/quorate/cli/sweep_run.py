@@ -4,7 +4,6 @@ import shlex
 import sys
 from collections.abc import Collection
 from contextlib import ExitStack
-from dataclasses import replace
 from pathlib import Path
 
 from quorate import __version__
@@ -20,7 +19,7 @@ from quorate.edge.dask_cluster import DaskCluster, DaskError
 from quorate.edge.journal import Journal, JournalError
 from quorate.edge.manifests import ManifestError
 from quorate.edge.parallel import ParallelMap, WorkerError
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.cluster_options import ZONES
 from quorate.rehearsal.sweep import grid
 from quorate.rehearsal.sweep.grid import Case, Combination, GridError

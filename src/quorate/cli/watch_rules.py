@@ -2,7 +2,6 @@
 
 import re
 import sys
-from dataclasses import replace
 from typing import Annotated
 
 import typer
@@ -10,6 +9,7 @@ import typer
 from quorate.cli import rules as options
 from quorate.cli import slo_options
 from quorate.cli.errors import UsageError
+from quorate.kernel.dataclass import replace
 
 EPILOG = """\
 A StatefulSet that no file names has the default objective: a majority of its members is ready for 99.9 % of the period.

@@ -7,7 +7,6 @@ to run it, while within quotes it would be written to the cluster.
 import json
 import re
 import shlex
-from dataclasses import replace
 from typing import Any
 
 from quorate.diagnosis.case import Case, names
@@ -19,6 +18,7 @@ from quorate.diagnosis.job_changes import for_job, for_pod
 from quorate.diagnosis.kind_names import built_in_names, built_in_resource
 from quorate.diagnosis.told_names import with_told_names
 from quorate.diagnosis.unseen import without_unseen
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import api_resources
 from quorate.objects.claims import requested_storage

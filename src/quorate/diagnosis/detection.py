@@ -1,7 +1,6 @@
 """Detect the causes of a case, and follow those that lie in another object."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.causes import explanations, load
@@ -13,6 +12,7 @@ from quorate.diagnosis.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_ord
 from quorate.diagnosis.source_advice import advise_at_source
 from quorate.diagnosis.update_order import with_broken_first
 from quorate.diagnosis.workload import KINDS, Obj
+from quorate.kernel.dataclass import replace
 
 MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
 """Errors that malformed objects (a dump edited by hand) raise in a cause."""

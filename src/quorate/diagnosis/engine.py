@@ -1,7 +1,6 @@
 """Run a diagnosis: symptoms, causes, ranking, blast radius, verdict, playbook."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.diagnosis.blast_radius import blast_radius_of
 from quorate.diagnosis.case import Case
@@ -22,6 +21,7 @@ from quorate.diagnosis.template_changes import recent_update, update_that_began_
 from quorate.diagnosis.timeline import shorten, timeline_of
 from quorate.diagnosis.unseen import is_from_text, is_unnamed, without_unseen
 from quorate.diagnosis.workload import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.ages import human_duration
 
 

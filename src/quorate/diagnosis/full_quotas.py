@@ -1,11 +1,9 @@
 """Quotas that have no room for another object. The API server tells that only to the client that creates one: no event does."""
 
-from dataclasses import replace
-
 from quorate.diagnosis.commands import patch_command
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.finding import Advice
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.quantity import parse
 
 

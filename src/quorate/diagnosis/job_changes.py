@@ -1,11 +1,11 @@
 """Advice that changes a Job or a pod. The pod template of a Job is immutable: the change goes to its CronJob, or the Job is created again."""
 
 import re
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.finding import Advice
 from quorate.kernel.clock import SECOND
+from quorate.kernel.dataclass import replace
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import grace_period
 

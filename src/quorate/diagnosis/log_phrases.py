@@ -14,7 +14,6 @@ later line says when it no longer holds. `meaning`, `advice` and `risk` say more
 import pickle
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import cached_property, lru_cache
 from itertools import count
 from pathlib import Path
@@ -24,7 +23,7 @@ from zlib import crc32
 from quorate.diagnosis import literals
 from quorate.diagnosis.literals import Alternatives, alternatives_of, literals_of, may_match
 from quorate.diagnosis.yaml_map import YamlMap, did_you_mean, read_map
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 FOLDER = "quorate.diagnosis.logs"

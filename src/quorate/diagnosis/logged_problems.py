@@ -1,7 +1,6 @@
 """What the logs of a case's pods say is wrong: of those that are not ready, or of ready ones that keep complaining."""
 
 import re
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case, names, plural, verb
 from quorate.diagnosis.components import network_down_on
@@ -25,7 +24,7 @@ from quorate.diagnosis.side_issues import (
 )
 from quorate.diagnosis.unseen import UNNAMED_CONTAINER
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.software.configuration import image_name
 

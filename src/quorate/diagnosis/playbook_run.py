@@ -1,7 +1,6 @@
 """Run a playbook: execute the checks of its steps, and correlate its rules with the onset."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 from typing import Literal
 
@@ -14,7 +13,7 @@ from quorate.diagnosis.playbook import Playbook, Rule
 from quorate.diagnosis.ranking import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnosis.rollback import reason_against_update
 from quorate.kernel.clock import MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.ages import human_duration
 
 Correlation = Literal["correlated", "not correlated", "no evidence"]

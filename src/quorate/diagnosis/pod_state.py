@@ -1,12 +1,11 @@
 """The stage of a pod between unscheduled and ready, and since when."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Any, Literal
 
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
 

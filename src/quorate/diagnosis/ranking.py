@@ -1,9 +1,9 @@
 """Rank findings: by confidence, and causes before their consequences."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 
 from quorate.diagnosis.finding import Finding
+from quorate.kernel.dataclass import replace
 
 MIN_CONFIDENCE = 0.2
 """Findings with less confidence are dropped."""

@@ -1,7 +1,6 @@
 """What a user wants diagnosed, and which cases that makes in the evidence."""
 
 from collections.abc import Callable
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.diagnosed_object import ASKED_FOR
@@ -25,7 +24,7 @@ from quorate.diagnosis.target import (
 )
 from quorate.diagnosis.telemetry import Sign
 from quorate.diagnosis.workload import ALONE, KINDS, WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 
 ShowProgress = Callable[[str], None]
 """Takes what the diagnosis does now, for the user."""

@@ -1,7 +1,6 @@
 """Why the scheduler found no node for a pod, from its messages and the nodes."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 from typing import Any
 
 from quorate.diagnosis.case import Case, names, plural
@@ -11,7 +10,7 @@ from quorate.diagnosis.placement import affinity_terms, anti_terms, matches_affi
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.scheduler_messages import SchedulingFailure, parse
 from quorate.diagnosis.unseen import is_from_text
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.pod import condition
 from quorate.objects.taints import untolerated
 

@@ -3,14 +3,13 @@
 import re
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Finding
 from quorate.diagnosis.unseen import is_unnamed
 from quorate.kernel.clock import HOUR
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import claim_names
 

@@ -1,7 +1,6 @@
 """Find the objects to diagnose for "sts/kafka", "pod kafka-0", "svc/web", a node or a custom resource."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 from typing import Any
 
 from quorate.diagnosis.concerned import concerned_objects, unique
@@ -17,7 +16,7 @@ from quorate.diagnosis.kind_names import (
 from quorate.diagnosis.suggestions import nearest
 from quorate.diagnosis.unfinished_change import change_of_set
 from quorate.diagnosis.workload import ALONE, KINDS, OTHERS, WORKLOADS, claim_owner, has_succeeded_since, workload_of
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects import api_resources
 
 Obj = dict[str, Any]

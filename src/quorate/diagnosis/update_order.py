@@ -5,12 +5,11 @@ readiness needs the majority, the update then never goes on. Under OrderedReady 
 hand; but without `updateStrategy.rollingUpdate`, as many charts have it, they come back with the old template.
 """
 
-from dataclasses import replace
-
 from quorate.diagnosis.case import Case, names
 from quorate.diagnosis.commands import changes_template, is_complete, patch_command
 from quorate.diagnosis.finding import Advice
 from quorate.diagnosis.fixing.revisions import come_back_unchanged, reached_too_late
+from quorate.kernel.dataclass import replace
 
 
 def with_broken_first(case: Case, advice: Advice) -> Advice:

@@ -1,10 +1,10 @@
 """Read what a rehearsal needs from a live cluster: one list request for each resource, and nothing is written."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.edge.cluster_client import ClusterClient, StatusError
 from quorate.edge.manifests import Manifest, ManifestError
+from quorate.kernel.dataclass import replace
 from quorate.objects.claims import is_default, storage_class_name
 
 NEEDED = ("statefulsets.apps", "pods")

@@ -7,7 +7,7 @@ import asyncio
 import ssl
 from collections import deque
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import field
 from hashlib import sha256
 from http import HTTPStatus
 from typing import Any, Protocol
@@ -16,6 +16,7 @@ from urllib.parse import unquote
 import httptools
 
 from quorate.apiserver.access.authenticate import Certificate
+from quorate.kernel.dataclass import dataclass
 
 MAX_BODY_BYTES = 3 * 1024 * 1024
 """Bytes of a request body (kube-apiserver's limit)."""

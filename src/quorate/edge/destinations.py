@@ -3,10 +3,12 @@
 import hashlib
 import os
 import re
-from dataclasses import dataclass, field, replace
+from dataclasses import field
 from pathlib import Path
 from typing import Literal
 from urllib.parse import SplitResult, parse_qs, unquote, urlsplit
+
+from quorate.kernel.dataclass import dataclass, replace
 
 SMTP_VARIABLE = "QUORATE_SMTP_URL"
 SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}

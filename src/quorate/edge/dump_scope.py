@@ -1,10 +1,10 @@
 """Decides which objects of a dump a diagnosis needs, mostly from their text, so that most are never parsed."""
 
 import re
-from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
+from quorate.kernel.dataclass import dataclass
 from quorate.objects import api_resources
 from quorate.objects.api_resources import APIResource
 

@@ -8,7 +8,7 @@ import asyncio
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any
 
 import orjson
@@ -17,6 +17,7 @@ from quorate.apiserver.admission.dynamic.functions import ALLOWED, WebhookFuncti
 from quorate.contract.plan import Obj
 from quorate.contract.webhooks import WebhookCall, WebhookCallError, WebhookPending
 from quorate.edge.webhook_post import post
+from quorate.kernel.dataclass import dataclass
 from quorate.kernel.loop import SimulationLoop
 from quorate.kernel.random_streams import RandomStreams
 

@@ -1,4 +1,4 @@
-"""dataclass whose methods are compiled when they are first used.
+"""dataclass whose methods are compiled when they are first used, and a faster replace.
 
 The standard library compiles seven methods for each class, which takes almost half of the time to import what a world needs.
 A command uses few of them.
@@ -6,10 +6,12 @@ A command uses few of them.
 
 import dataclasses
 from collections.abc import Callable
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from dataclasses import dataclass as dataclass
+    from dataclasses import replace as replace
 else:
 
     def dataclass(cls: type | None = None, /, **options: bool) -> Any:
@@ -19,6 +21,18 @@ else:
         if options != {"frozen": True, "slots": True}:
             return dataclasses.dataclass(cls, **options)
         return _frozen(cls)
+
+    def replace(value: Any, /, **changes: Any) -> Any:
+        """Like `dataclasses.replace`."""
+        copy = _copiers.get(type(value)) or _copier(type(value))
+        return copy(value, changes)
+
+
+# Changing the class of an instance and back costs as much as setting three fields past its __setattr__.
+FEW_FIELDS = 3
+
+_generated_init: set[type] = set()
+_copiers: dict[type, Callable[[Any, dict[str, Any]], Any]] = {}
 
 
 def _frozen(cls: type) -> type:
@@ -30,12 +44,49 @@ def _frozen(cls: type) -> type:
     for name, write in METHODS.items():
         if name not in cls.__dict__ or (name == "__hash__" and cls.__dict__[name] is None):  # None: it has an __eq__
             setattr(made, name, _compiled_later(made, name, write))
+    if "__init__" not in cls.__dict__:
+        _generated_init.add(made)
     made.__setattr__ = made.__delattr__ = _refuse
     return made
 
 
 def _refuse(self: object, name: str, value: object = None) -> None:
     raise dataclasses.FrozenInstanceError(f"cannot assign to field {name!r}")
+
+
+@cache
+def _writable(cls: type) -> type:
+    """The class that an instance has while it is being filled: plain assignment is by far the fastest way to a slot."""
+    plain = {name: getattr(object, name) for name in ("__init__", "__setattr__", "__delattr__")}
+    return type(cls)(cls.__name__, (cls,), {"__slots__": (), **plain})
+
+
+def _copier(cls: Any) -> Callable[[Any, dict[str, Any]], Any]:
+    scope: dict[str, Any] = {"cls": cls, "replace": dataclasses.replace}
+    fields = dataclasses.fields(cls) if cls in _generated_init else ()
+    source = "def copy(old, changes):\n"
+    if fields and all(field.init for field in fields):
+        scope.update(Writable=_writable(cls), names=frozenset(field.name for field in fields))
+        body = ["new = Writable()", *(f"new.{field.name} = old.{field.name}" for field in fields)]
+        body += ["for name in changes:", " if name not in names: return replace(old, **changes)"]  # which raises
+        body += [" setattr(new, name, changes[name])", "new.__class__ = cls"]
+        body += ["new.__post_init__()"] if hasattr(cls, "__post_init__") else []
+        source += "".join(f" {line}\n" for line in body) + " return new"
+    else:
+        source += " return replace(old, **changes)"
+    exec(source, scope)
+    _copiers[cls] = scope["copy"]
+    return _copiers[cls]
+
+
+def _assignments(cls: type, values: dict[str, str], scope: dict[str, Any]) -> list[str]:
+    """Statements that give the fields of `self` the values of these expressions."""
+    if len(values) <= FEW_FIELDS:
+        scope.update({f"_set_{name}": getattr(cls, name).__set__ for name in values})
+        return [f"_set_{name}(self, {value})" for name, value in values.items()]
+    scope.update(_set_class=vars(object)["__class__"].__set__, _writable=_writable)
+    assignments = (f"self.{name} = {value}" for name, value in values.items())
+    return ["_class = self.__class__", "_set_class(self, _writable(_class))", *assignments, "self.__class__ = _class"]
 
 
 def _compiled_later(cls: type, name: str, write: Callable[[type, dict[str, Any]], str]) -> Callable[..., Any]:
@@ -51,7 +102,7 @@ def _compiled_later(cls: type, name: str, write: Callable[[type, dict[str, Any]]
 
 
 def _init(cls: Any, scope: dict[str, Any]) -> str:
-    positional, named, body = ["self"], ["*"], ["pass"]
+    positional, named, values = ["self"], ["*"], {}
     for field in dataclasses.fields(cls):
         name = value = field.name
         parameter = name
@@ -64,10 +115,10 @@ def _init(cls: Any, scope: dict[str, Any]) -> str:
             value = f"new_{name}() if {name} is MISSING else {name}" if field.init else f"new_{name}()"
         elif not field.init:
             continue  # __post_init__ sets it
-        scope[f"set_{name}"] = getattr(cls, name).__set__
-        body.append(f"set_{name}(self, {value})")
+        values[name] = value
         if field.init:
             (named if field.kw_only else positional).append(parameter)
+    body = _assignments(cls, values, scope) or ["pass"]
     if hasattr(cls, "__post_init__"):
         body.append("self.__post_init__()")
     parameters = positional + (named if len(named) > 1 else [])
@@ -80,9 +131,8 @@ def _values(cls: Any, owner: str, used: Callable[[Any], Any] = lambda field: Tru
 
 def _eq(cls: type, scope: dict[str, Any]) -> str:
     ours, theirs = (_values(cls, owner, lambda field: field.compare) for owner in ("self", "other"))
-    return (
-        f"def __eq__(self, other):\n return {ours} == {theirs} if other.__class__ is self.__class__ else NotImplemented"
-    )
+    equal = f"self is other or {ours} == {theirs}"
+    return f"def __eq__(self, other):\n return ({equal}) if other.__class__ is self.__class__ else NotImplemented"
 
 
 def _hash(cls: type, scope: dict[str, Any]) -> str:
@@ -101,8 +151,8 @@ def _getstate(cls: type, scope: dict[str, Any]) -> str:
 
 def _setstate(cls: Any, scope: dict[str, Any]) -> str:
     names = [field.name for field in dataclasses.fields(cls)]
-    scope.update({f"set_{name}": getattr(cls, name).__set__ for name in names})
-    body = [f"({''.join(f'{name}, ' for name in names)}) = state", *(f"set_{name}(self, {name})" for name in names)]
+    unpacking = f"({''.join(f'{name}, ' for name in names)}) = state"
+    body = [unpacking, *_assignments(cls, {name: name for name in names}, scope)]
     return "def __setstate__(self, state):\n " + "\n ".join(body)
 
 

@@ -4,12 +4,12 @@ The functions of this module know the built-in resources. A `RESTMapper` also kn
 """
 
 import json
-from dataclasses import field, replace
+from dataclasses import field
 from functools import lru_cache
 from importlib import resources
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 
 VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
 

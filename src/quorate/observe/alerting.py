@@ -2,13 +2,12 @@
 
 import re
 from collections.abc import Iterable
-from dataclasses import replace
 from fnmatch import fnmatchcase
 from functools import lru_cache
 from importlib import resources
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects import go_yaml
 from quorate.observe.set_label import expand
 

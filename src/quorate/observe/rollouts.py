@@ -1,10 +1,9 @@
 """How the rollouts of a StatefulSet end. It has no condition or deadline that tells, so this follows its revisions."""
 
-from dataclasses import replace
 from typing import Literal
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 
 Result = Literal["completed", "reverted", "superseded"]
 RESULTS: tuple[Result, ...] = ("completed", "reverted", "superseded")

@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.application_rules import START, TAKEOVER, SoftwareSet, spec_of
 from quorate.rehearsal.application_spec import ApplicationSpec, Judgement
 from quorate.rehearsal.workload import missing_service, services_of, workload_of

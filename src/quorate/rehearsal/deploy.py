@@ -6,13 +6,12 @@ each when no pending pod fits on the nodes before. Only the manifests' own rules
 
 import pickle
 from collections.abc import Iterable
-from dataclasses import replace
 
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Writer
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.pod import condition, is_ready
 from quorate.rehearsal.application import ZONE, Application
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement

@@ -2,9 +2,9 @@
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
-from dataclasses import replace
 
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.applications import JUDGED_AS
 from quorate.rehearsal.cluster_size import replicas_of
 from quorate.rehearsal.manifests import Manifest

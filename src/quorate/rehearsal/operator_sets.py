@@ -6,10 +6,10 @@ StatefulSet. A StatefulSet with the same names, ordinals, claims and rules stand
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from typing import Any
 
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.api_resources import by_kind
 from quorate.objects.selectors import matches
 from quorate.rehearsal.manifests import Manifest, name_of

@@ -1,10 +1,9 @@
 """Steps through recorded drills: where the replay is, and what a key does. The terminal is edge/keyboard.py and cli/replay.py."""
 
 from collections.abc import Callable
-from dataclasses import replace
 
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.recording import RecordedDrill
 
 SPEEDS = (1, 2, 5, 10, 30, 60, 300)

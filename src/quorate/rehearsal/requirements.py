@@ -5,10 +5,11 @@ Examples are zones, node labels, storage classes, and referenced ConfigMaps, Sec
 
 from collections.abc import Collection, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Any, TypeVar
 
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.node_labels import HOSTNAME, REGION, ZONE
 from quorate.rehearsal.disks import (
     PODS_ON_A_NODE,

@@ -1,11 +1,11 @@
 """The timeline of a drill: what each member did at any time, when the application accepted no writes, and the drill's steps."""
 
 from collections.abc import Mapping
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from typing import Any, Literal
 
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.models.intervals import Interval
 
 MemberStatus = Literal["serving", "running", "down"]

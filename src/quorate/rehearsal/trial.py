@@ -2,11 +2,10 @@
 
 import pickle
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Any
 
 from quorate.kernel.clock import HOUR, MINUTE, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.alerts.sampling import Sampler, Samples, Scrape
 from quorate.rehearsal.application import Application
 from quorate.rehearsal.application_spec import Judgement

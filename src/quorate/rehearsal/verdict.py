@@ -1,11 +1,10 @@
 """The verdict on a drill (pass, degraded, fail or skipped) and its reason in one sentence."""
 
 import re
-from dataclasses import replace
 from typing import Literal
 
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.drill_runner import DrillLog

@@ -1,6 +1,5 @@
 """Executes plans as API requests: the one place where a controller's decisions are written."""
 
-from dataclasses import replace
 from typing import Any, assert_never
 
 from quorate.contract.errors import StatusError
@@ -22,6 +21,7 @@ from quorate.contract.plan import (
 from quorate.contract.ports import Writer
 from quorate.contract.webhooks import WebhookPending
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import replace
 from quorate.runtime.recorder import EventRecorder
 
 

@@ -4,13 +4,13 @@
 """
 
 from collections import OrderedDict
-from dataclasses import dataclass
 from typing import Any
 
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj, RecordEvent
 from quorate.contract.ports import Writer
 from quorate.kernel.clock import MINUTE, SECOND, Instant
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.times import micro_time_text, time_text
 
 BURST, REFILL = 25, 300 * SECOND

@@ -1,8 +1,9 @@
 """The scheduling cycle of one pod: which nodes fit, and for every other node one reason why not."""
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from zlib import crc32
 
+from quorate.kernel.dataclass import dataclass
 from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster

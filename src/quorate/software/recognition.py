@@ -2,9 +2,8 @@
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.software.configuration import Configuration, accompanies, names_server
 from quorate.software.entry import ManualStep, Setting, Sign, Software, Tells, Wait, catalogue
 

@@ -1,10 +1,9 @@
 """The outages of one workload, and what they leave of its error budget."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from quorate.kernel.clock import HOUR, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.observe.slo.objective import Objective
 from quorate.watch.workload import ErrorBudget
 

@@ -1,10 +1,9 @@
 """A diagnosis, shortened to what the page and a notification show."""
 
-from dataclasses import replace
-
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import replace
 from quorate.watch.workload import Problem
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3

@@ -4,7 +4,6 @@ Controllers in this process call `ApiServer` directly and are not authorized.
 """
 
 from base64 import urlsafe_b64encode
-from dataclasses import replace
 from typing import Any, Literal
 
 import orjson
@@ -16,6 +15,7 @@ from quorate.apiserver.access.rbac import RbacAuthorizer
 from quorate.apiserver.access.user import MASTERS, User
 from quorate.apiserver.http import HttpRequest
 from quorate.contract.ports import Reader
+from quorate.kernel.dataclass import replace
 
 AuthorizationMode = Literal["always", "rbac"]
 """always: authenticated users can do everything (AlwaysAllow)."""

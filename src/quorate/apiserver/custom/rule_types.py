@@ -1,7 +1,6 @@
 """Conversion of schemas to CEL types, and of values to CEL values (Kubernetes: schema/cel/model)."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
@@ -9,6 +8,7 @@ import orjson
 
 from quorate.apiserver.custom.rule_sizes import max_items, max_length, max_properties
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.cel.selection import escaped
 from quorate.objects.cel.times import parse_duration, parse_timestamp
 from quorate.objects.cel.types import (

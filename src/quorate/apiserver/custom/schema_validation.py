@@ -3,7 +3,7 @@
 (Kubernetes: ValidateCustomResourceDefinitionOpenAPISchema, schema/defaulting/validation.go.)
 """
 
-from dataclasses import field, replace
+from dataclasses import field
 from typing import Any
 
 import orjson
@@ -27,7 +27,7 @@ from quorate.apiserver.validation.errors import (
     required,
 )  # fmt: skip
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 
 TYPES = ("array", "boolean", "integer", "number", "object", "string")
 REASONS = ("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired")

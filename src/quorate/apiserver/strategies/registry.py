@@ -1,7 +1,5 @@
 """The strategies by resource. `STRATEGIES` has the kinds that differ from the base, `strategy.Strategy`."""
 
-from dataclasses import replace
-
 from quorate.apiserver import kind_warnings
 from quorate.apiserver.custom.crd_strategy import CustomResourceDefinitionStrategy
 from quorate.apiserver.custom.formats import format_warnings
@@ -17,6 +15,7 @@ from quorate.apiserver.strategies.workloads import (
     StatefulSetStrategy,
     WorkloadStrategy,
 )
+from quorate.kernel.dataclass import replace
 from quorate.objects.api_resources import APIResource
 
 ALL_METADATA = ("labels", "annotations", "finalizers", "ownerReferences")

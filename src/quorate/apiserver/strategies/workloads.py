@@ -1,6 +1,5 @@
 """Strategies for kinds with a pod template (Kubernetes: pkg/registry/apps, pkg/registry/batch)."""
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from quorate.apiserver.disabled_fields import drop_max_unavailable, drop_pod_fields
@@ -9,6 +8,7 @@ from quorate.apiserver.request import Options
 from quorate.apiserver.strategies.strategy import Strategy
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
+from quorate.kernel.dataclass import dataclass
 
 if TYPE_CHECKING:
     from quorate.apiserver.admission.attributes import AdmissionAttributes

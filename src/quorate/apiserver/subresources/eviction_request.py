@@ -1,7 +1,5 @@
 """POST pods/NAME/eviction: applies the decision of `eviction`."""
 
-from dataclasses import replace
-
 from quorate.apiserver.deletion import precondition_error
 from quorate.apiserver.options import dry_run_errors, invalid_options
 from quorate.apiserver.request import Options
@@ -9,6 +7,7 @@ from quorate.apiserver.server import ApiServer
 from quorate.apiserver.subresources import eviction
 from quorate.contract.errors import not_found
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.api_resources import APIResource
 
 EVICTION = APIResource("policy", "v1", "Eviction", "evictions", "eviction", True, "io.k8s.api.policy.v1.Eviction")

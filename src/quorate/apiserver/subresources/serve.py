@@ -1,6 +1,5 @@
 """Routes requests for subresources to their handlers."""
 
-from dataclasses import replace
 from typing import Any
 
 from quorate.apiserver import reading, respond, writing
@@ -18,6 +17,7 @@ from quorate.apiserver.subresources.eviction_request import EVICTION
 from quorate.apiserver.subresources.log import LogRequest, ReadLog, read_log
 from quorate.apiserver.watching import WatchRequest
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.patch import PatchError, apply_plain_patch
 
 OBJECT_SUBRESOURCES = frozenset({"status", "finalize", "ephemeralcontainers", "resize", "approval"})

@@ -1,7 +1,6 @@
 """The checklist in an incident, filled in from a diagnosis: symptoms, events, volumes, leader and quorum, and what to do."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from shlex import quote
 
 from quorate.audit.audit_input import AuditInput
@@ -17,7 +16,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.engine import diagnose_case
 from quorate.diagnosis.pod_state import Stage
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects import selectors
 from quorate.objects.ages import human_duration
 from quorate.objects.pod import claim_names, is_ready, is_terminating

@@ -1,7 +1,6 @@
 """Ticks an item by the findings of its checks, and by evidence of its own: that no check has found anything is no tick."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from shlex import quote
 
 from quorate.audit.audit_input import AuditInput
@@ -14,7 +13,7 @@ from quorate.audit.finding import Finding
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.audit.trial import Simulator
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,13 +1,12 @@
 """What a play takes for granted, so that its proof can say it."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched
 from quorate.audit.finding import AuditProof, Play
 from quorate.audit.trial import Trial
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.application_spec import ApplicationSpec
 
 THIRD_VOTER = "if a third voter is added"

@@ -1,14 +1,13 @@
 """The loss of a node or a zone: whether an application survives it, and the drills that show it."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 
 from quorate.audit.changes import Change, patched_pod_spec, with_changes
 from quorate.audit.finding import AuditProof
 from quorate.audit.trial import Trial, again_with_others_fixed, built_in_drill, consequence, supported_severity
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects import quantity
 from quorate.objects.pod_resources import totals
 from quorate.rehearsal.application_spec import ApplicationSpec

@@ -1,7 +1,6 @@
 """Plays evictions and drains. For an eviction only labels, numbers of pods and budgets count, so no other mistake hides the answer."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.audit.changes import Change, with_changes
 from quorate.audit.checks._budgets import PodGroup
@@ -11,7 +10,7 @@ from quorate.audit.trial import Comparison, Trial, built_in_drill
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.pod import is_ready
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.drill import Drill

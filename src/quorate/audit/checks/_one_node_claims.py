@@ -1,7 +1,6 @@
 """Claims that a pod template names, so that all its pods share them, but that only one node can attach."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef
@@ -12,6 +11,7 @@ from quorate.audit.placement.spread_rules import REQUIRED
 from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.attachments import CSI_DRIVERS, driver_of
 from quorate.objects.claims import storage_class_name
 from quorate.objects.node_labels import HOSTNAME

@@ -1,7 +1,6 @@
 """A manifest has an apiVersion that this version of Kubernetes, or the next one, no longer serves."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.checks._api_server import BareServer
@@ -10,6 +9,7 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.scope import Scope
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.api_resources import built_in_resources
 from quorate.objects.versions import minor_version, own_minor_version
 from quorate.rehearsal.manifests import Manifest

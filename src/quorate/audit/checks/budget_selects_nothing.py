@@ -1,7 +1,6 @@
 """A PodDisruptionBudget has a misspelt label. It selects no pod, Kubernetes does not object, and the members have no budget at all."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from quorate.audit.changes import Change
 from quorate.audit.checks._budget_selectors import misdirected_budgets, selector_of, with_selector
@@ -11,7 +10,7 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.selectors import matches, of_labels, selector
 from quorate.rehearsal.ports import RehearsalError
 

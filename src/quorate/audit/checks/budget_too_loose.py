@@ -4,7 +4,6 @@ So can several budgets of one application, such as one for the set of each zone:
 """
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
@@ -16,6 +15,7 @@ from quorate.audit.resources import BUDGETS, DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Comparison, Trial
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.judged_as import who_must_serve

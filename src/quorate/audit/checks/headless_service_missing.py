@@ -4,7 +4,6 @@ The API server does not check it (kubernetes/kubernetes#69608): only peers and c
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
@@ -26,6 +25,7 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
+from quorate.kernel.dataclass import replace
 
 ID = "headless-service-missing"
 TITLE = "The governing Service does not exist"

@@ -1,7 +1,6 @@
 """A probe kills members that would recover: it gives up before a slow start ends, or it asks the group, so that the members that are left restart when the quorum is lost."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
@@ -25,6 +24,7 @@ from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.diagnosis.case import plural
 from quorate.kernel.clock import MINUTE, SECOND, Duration
+from quorate.kernel.dataclass import replace
 from quorate.objects.times import duration_text
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.fixes import startup

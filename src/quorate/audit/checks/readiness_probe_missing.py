@@ -1,7 +1,6 @@
 """Without a readiness probe a pod is ready as soon as it runs. An update then stops the next member before this one serves, and goes on over members that never do."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
@@ -16,6 +15,7 @@ from quorate.audit.trial import Comparison, Trial
 from quorate.audit.trial_objects import proposed_changes
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.fixes import readiness
 from quorate.rehearsal.judged_as import who_must_serve
 from quorate.rehearsal.member_sets import main_container

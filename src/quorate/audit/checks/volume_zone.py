@@ -1,7 +1,6 @@
 """The class creates a zonal volume before the pod is placed. The driver chooses the zone without knowing where the pod may run."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import ObjectRef, patched
@@ -23,7 +22,7 @@ from quorate.audit.resources import CLASSES, NODES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.claims import waits_for_consumer
 from quorate.objects.node_labels import ZONE
 from quorate.rehearsal.ports import RehearsalError

@@ -1,7 +1,6 @@
 """Create or delete pods to reach the desired number of active ones (Kubernetes: manageJob)."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from itertools import islice
 
 from quorate.contract.plan import Action, Create, Obj
@@ -11,6 +10,7 @@ from quorate.controllers.job.indexes import Indexes, of
 from quorate.controllers.job.names import index_of, is_indexed, is_per_index, is_suspended
 from quorate.controllers.job.sync_context import SyncContext
 from quorate.kernel.clock import SECOND, Instant
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.pod import is_ready
 
 MAX_PODS_PER_SYNC = 500

@@ -6,7 +6,6 @@ skipped; a renewed lease only postpones the next one that matters.
 """
 
 from collections.abc import Iterable
-from dataclasses import replace
 from typing import Any
 
 from quorate.contract.plan import Action, Key, Obj, Plan, RecordEvent, Update
@@ -15,7 +14,7 @@ from quorate.controllers.nodes.conditions import COMPONENT
 from quorate.controllers.nodes.taints import NOT_READY, UNREACHABLE, has_taint, no_execute, ready_status, taint_patch
 from quorate.controllers.nodes.zones import Zone, handle_disruption
 from quorate.kernel.clock import MILLISECOND, MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.conditions import new_condition
 from quorate.objects.node_labels import REGION, ZONE
 from quorate.objects.times import parse_time

@@ -5,11 +5,10 @@ unhealthy-zone threshold 0.55.)
 """
 
 from collections.abc import Mapping
-from dataclasses import replace
 from typing import Literal
 
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 
 State = Literal["Initial", "Normal", "PartialDisruption", "FullDisruption"]
 

@@ -7,7 +7,6 @@ steps update the status, even if a request for a pod fails.
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 
 from quorate.contract.plan import NOTHING, Action, Batch, Obj, Plan, Update
@@ -20,6 +19,7 @@ from quorate.controllers.statefulset.replicas import SyncContext, delete
 from quorate.controllers.statefulset.revisions import History
 from quorate.controllers.statefulset.snapshot import Snapshot
 from quorate.kernel.clock import Instant
+from quorate.kernel.dataclass import replace
 from quorate.objects import selectors
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import is_terminating, next_available

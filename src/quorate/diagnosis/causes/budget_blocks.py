@@ -1,7 +1,6 @@
 """A PodDisruptionBudget never allows an eviction, so drains of its nodes hang."""
 
 import re
-from dataclasses import replace
 
 from quorate.diagnosis.budgets import Budget, budgets
 from quorate.diagnosis.case import Case, names, verb
@@ -10,6 +9,7 @@ from quorate.diagnosis.events import REFUSED
 from quorate.diagnosis.finding import Advice, Assessment, Finding, RemedyRef, Severity, Subject
 from quorate.diagnosis.node_states import node_states
 from quorate.diagnosis.pod_state import state_of
+from quorate.kernel.dataclass import replace
 
 ID = "budget-blocks"
 TITLE = "A disruption budget blocks every drain"

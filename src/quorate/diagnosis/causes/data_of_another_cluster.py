@@ -1,7 +1,5 @@
 """The data on a volume belongs to another cluster: the software was installed again, or a member founded a cluster of its own."""
 
-from dataclasses import replace
-
 from quorate.diagnosis.called_server import runs
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.connections.calls import calls_of
@@ -12,6 +10,7 @@ from quorate.diagnosis.finding import Advice, Finding
 from quorate.diagnosis.logged_problems import advice_of, assess, log_command, logged, state_of_pods
 from quorate.diagnosis.unseen import is_from_text
 from quorate.diagnosis.volatile_data import volatile_place
+from quorate.kernel.dataclass import replace
 from quorate.objects.pod import claim_names
 
 ID = "data-of-another-cluster"

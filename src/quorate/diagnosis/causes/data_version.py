@@ -1,7 +1,6 @@
 """The data on a volume was written by another version of the software, which this one does not read."""
 
 import re
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.finding import Finding
@@ -9,6 +8,7 @@ from quorate.diagnosis.log_phrases import GENERAL
 from quorate.diagnosis.logged_problems import advice_of, assess, logged, state_of_pods, title_of
 from quorate.diagnosis.rollback import advice_with_rollback
 from quorate.diagnosis.workload import WORKLOADS
+from quorate.kernel.dataclass import replace
 from quorate.objects.pod import claim_names
 
 ID = "data-version"

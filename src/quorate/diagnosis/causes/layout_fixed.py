@@ -1,13 +1,12 @@
 """The data is laid out for a number of members, drives or tokens that cannot change, and the software was given another one."""
 
-from dataclasses import replace
-
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.commands import edit_command
 from quorate.diagnosis.connections.correction import set_value
 from quorate.diagnosis.connections.settings import settings_of
 from quorate.diagnosis.finding import Advice, Finding
 from quorate.diagnosis.logged_problems import advice_of, assess, logged, state_of_pods
+from quorate.kernel.dataclass import replace
 
 ID = "layout-fixed"
 TITLE = "Its data is laid out for another number"

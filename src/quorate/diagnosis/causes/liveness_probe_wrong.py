@@ -1,7 +1,5 @@
 """The liveness probe restarts a container that may be healthy: the probe is wrong, or the application does not answer it."""
 
-from dataclasses import replace
-
 from quorate.diagnosis.case import Case, names, plural, verb
 from quorate.diagnosis.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
 from quorate.diagnosis.finding import Finding
@@ -10,6 +8,7 @@ from quorate.diagnosis.probe_output import meaning_of_output
 from quorate.diagnosis.probing import concerns, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnosis.rollback import advice_with_rollback
 from quorate.kernel.clock import MINUTE, Duration
+from quorate.kernel.dataclass import replace
 from quorate.objects.ages import human_duration
 from quorate.objects.pod import condition
 

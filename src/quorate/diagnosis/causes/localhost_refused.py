@@ -2,7 +2,6 @@
 
 import re
 import shlex
-from dataclasses import replace
 
 from quorate.diagnosis.called_server import label_of, runs
 from quorate.diagnosis.case import Case, names
@@ -25,6 +24,7 @@ from quorate.diagnosis.logged_problems import (
 from quorate.diagnosis.server_software import PORTS, WITHOUT_DATA, runs_one_of
 from quorate.diagnosis.suggestions import is_respelt
 from quorate.diagnosis.workload import ROLLED_OUT
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "localhost-refused"

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 
 from quorate.diagnosis.called_server import called_server, label_of, server_of
 from quorate.diagnosis.case import Case
@@ -35,6 +34,7 @@ from quorate.diagnosis.rollback import advice_with_rollback
 from quorate.diagnosis.secret_makers import maker_of
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.workload import ROLLED_OUT
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "login-refused"

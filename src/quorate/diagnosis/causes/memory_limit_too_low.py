@@ -1,13 +1,13 @@
 """The memory limit is too low even to create the container or the pod's sandbox; mostly its unit is wrong."""
 
 import re
-from dataclasses import replace
 from typing import Any
 
 from quorate.diagnosis.capacity import format_quantity
 from quorate.diagnosis.case import Case, names
 from quorate.diagnosis.finding import Advice, Assessment, Finding, RemedyRef
 from quorate.diagnosis.pod_state import PodState
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.quantity import parse
 

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import replace
 
 from quorate.diagnosis.called_server import troubled_clients
 from quorate.diagnosis.case import Case, names, verb
@@ -32,6 +31,7 @@ from quorate.diagnosis.programs import (
 )
 from quorate.diagnosis.rollback import undo_command
 from quorate.diagnosis.workload import REVISION_RESOURCES, pods_of
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "port-unserved"

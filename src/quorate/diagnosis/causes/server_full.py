@@ -1,7 +1,6 @@
 """A server has no memory or disk left for further data and refuses writes, while its pods stay ready: a full cache, a queue with an alarm."""
 
 import re
-from dataclasses import replace
 
 from quorate.diagnosis.called_server import runs, server_of
 from quorate.diagnosis.case import Case
@@ -13,6 +12,7 @@ from quorate.diagnosis.logged_problems import LoggedProblem, advice_of, assess, 
 from quorate.diagnosis.stopped_consumers import stopped_consumer
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.workload import WORKLOADS
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.claims import storage_class_name
 from quorate.objects.pod import claim_names

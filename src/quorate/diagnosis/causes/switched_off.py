@@ -3,7 +3,6 @@
 import re
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.commands import edit_command
@@ -14,6 +13,7 @@ from quorate.diagnosis.log_lines import LogLine
 from quorate.diagnosis.log_messages import log_of, may_say
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.workload import ROLLED_OUT
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "switched-off"

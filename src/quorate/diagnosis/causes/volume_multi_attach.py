@@ -2,7 +2,6 @@
 
 import json
 import re
-from dataclasses import replace
 
 from quorate.diagnosis.attachments import ATTACHMENTS, failed_detachment
 from quorate.diagnosis.called_server import label_of
@@ -11,6 +10,7 @@ from quorate.diagnosis.finding import Advice, Assessment, Finding, Subject
 from quorate.diagnosis.mounts import MULTI_ATTACH, holder_in, pods_waiting_for_volumes
 from quorate.diagnosis.pod_state import PodState, state_of
 from quorate.diagnosis.workload import workload_of
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import claim_names
 from quorate.objects.taints import OUT_OF_SERVICE

@@ -3,7 +3,6 @@
 import json
 import re
 import shlex
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.evidence import Obj
@@ -21,6 +20,7 @@ from quorate.diagnosis.logged_problems import (
 from quorate.diagnosis.server_software import runs_one_of
 from quorate.diagnosis.unseen import is_from_text
 from quorate.diagnosis.workload import WORKLOADS
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "volume-permission"

@@ -1,7 +1,6 @@
 """An admission webhook cannot be called, and nothing is created without its answer."""
 
 import re
-from dataclasses import replace
 
 from quorate.diagnosis.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnosis.case import Case
@@ -11,6 +10,7 @@ from quorate.diagnosis.connections.ports import ports_of
 from quorate.diagnosis.events import WEBHOOK_FAILED
 from quorate.diagnosis.evidence import Obj
 from quorate.diagnosis.finding import Advice, Assessment, Finding, Subject
+from quorate.kernel.dataclass import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "webhook-unreachable"

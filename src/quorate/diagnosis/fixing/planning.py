@@ -1,7 +1,6 @@
 """Plan the fix of a diagnosis: which workload, which remedy, and what must be read for it."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.diagnosis import Diagnosis
@@ -14,6 +13,7 @@ from quorate.diagnosis.remedies import load
 from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnosis.target import identify
 from quorate.diagnosis.workload import ALONE, KINDS, WORKLOADS
+from quorate.kernel.dataclass import replace
 
 MIN_CONFIDENCE = 0.6
 """Below this confidence in the cause, the user has to name the remedy."""

@@ -1,10 +1,9 @@
 """Advances a pod on its node: mount volumes, create the sandbox, run containers, terminate."""
 
-from dataclasses import replace
-
 from quorate.contract.plan import IGNORE_MISSING_OR_CHANGED, Delete, Obj, Ref
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MILLISECOND, SECOND, Duration, Instant
+from quorate.kernel.dataclass import replace
 from quorate.nodes.simulated import hooks
 from quorate.nodes.simulated.annotations import END_FAULTS
 from quorate.nodes.simulated.containers import step

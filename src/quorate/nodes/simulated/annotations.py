@@ -41,12 +41,11 @@ On a Node:
                                   kubelet reaches no API server, while its containers keep running
 """
 
-from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.nodes.simulated.clients import WORDS, Call, parse_calls
 from quorate.objects.times import parse_duration, parse_time
 

@@ -1,8 +1,7 @@
 """The state machine of one container: waiting, running, terminated, restarted."""
 
-from dataclasses import replace
-
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.nodes.simulated.calls import check_calls, has_given_up
 from quorate.nodes.simulated.lifecycle import Container
 from quorate.nodes.simulated.node import can_execute

@@ -1,12 +1,11 @@
 """The logs of a simulated container, computed from its status: repeated requests return the same lines."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from quorate.contract.errors import bad_request
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.nodes.simulated.annotations import PREFIX
 from quorate.nodes.simulated.containers import CANNOT_EXECUTE
 from quorate.nodes.simulated.lifecycle import FailedCall, PodLifecycle

@@ -4,10 +4,10 @@ A probe runs every period from the container's start, but not before its initial
 advance, so only the probe that reaches a threshold is computed, and the pod is synced again at that time.
 """
 
-from dataclasses import replace
 from typing import Any
 
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kernel.dataclass import replace
 from quorate.nodes.simulated import hooks
 from quorate.nodes.simulated.calls import is_calling_in_vain
 from quorate.nodes.simulated.lifecycle import Container, ProbeResult

@@ -1,9 +1,8 @@
 """Image pulls: images that are present, pulled, or unavailable (kubelet: images/image_manager)."""
 
-from dataclasses import replace
-
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Duration
+from quorate.kernel.dataclass import replace
 from quorate.nodes.simulated.annotations import registry_down
 from quorate.nodes.simulated.images import name_error, pull_error, size, unreachable
 from quorate.nodes.simulated.lifecycle import Container

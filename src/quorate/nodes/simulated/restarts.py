@@ -1,10 +1,9 @@
 """After a container exits: no restart, a restart, or the crash backoff (kubelet: kuberuntime doBackOff)."""
 
-from dataclasses import replace
-
 from quorate.contract.plan import Obj
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kernel.dataclass import replace
 from quorate.nodes.simulated.lifecycle import Container, Terminated
 from quorate.nodes.simulated.sync import Role, SyncContext
 from quorate.objects.times import duration_text

@@ -4,9 +4,8 @@ authorizer.group('apps').resource('deployments').namespace('a').check('create').
 """
 
 from collections.abc import Callable
-from dataclasses import replace
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.cel.declarations import Library, declare
 from quorate.objects.cel.types import opaque
 from quorate.objects.cel.values import CelError, Opaque

@@ -1,8 +1,8 @@
 """Expands macros to comprehensions (cel-go: parser/macro.go, ext/comprehensions.go)."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.cel.syntax import Call, Const, Expr, Ident, ListLiteral, Macro, MapLiteral
 from quorate.objects.cel.types import BOOL, INT, Type
 

@@ -1,8 +1,9 @@
 """The syntax tree of expressions. `at` is the position that Kubernetes' CEL reports: the operator of a binary operation, the
 dot of a selection, the parenthesis of a call."""
 
-from dataclasses import dataclass
 from typing import Any
+
+from quorate.kernel.dataclass import dataclass
 
 
 @dataclass(slots=True)

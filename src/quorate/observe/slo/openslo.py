@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from quorate.kernel.clock import Duration
+from quorate.kernel.dataclass import replace
 from quorate.observe.promql import duration
 from quorate.observe.slo.fields import Field
 from quorate.observe.slo.limits import period_problem, target_problem

@@ -1,10 +1,10 @@
 """The rule groups for Prometheus: those of the objectives, and all of Quorate's together."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, Duration
+from quorate.kernel.dataclass import replace
 from quorate.observe import alerting
 from quorate.observe.alerting import JOB, Rule
 from quorate.observe.promql import duration_text

@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Callable, Iterator
-from dataclasses import replace
 
 from quorate.kernel.clock import Duration
+from quorate.kernel.dataclass import replace
 from quorate.observe.slo.fields import Field
 from quorate.observe.slo.limits import target_problem
 from quorate.observe.slo.objective import BURN_ALERT, AlertText, Events, Objective, Ratio

@@ -1,10 +1,10 @@
 """Chaos Mesh: PodChaos, NetworkChaos, IOChaos, StressChaos, Schedule and Workflow (chaos-mesh.org/v1alpha1)."""
 
-from dataclasses import replace
 from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import EPOCH, MINUTE, Duration
+from quorate.kernel.dataclass import replace
 from quorate.objects import selectors
 from quorate.objects.cron import ScheduleError, parse
 from quorate.rehearsal.experiments.faults import Experiment, Fault, PodSelector, seconds

@@ -6,9 +6,9 @@ once and have new ones, nobody finds the others.
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import replace
 
 from quorate.kernel.clock import Duration, Instant
+from quorate.kernel.dataclass import replace
 from quorate.rehearsal.models.copies import MemberState, RandomSource
 from quorate.rehearsal.models.group import Group
 from quorate.rehearsal.models.history import GroupReport, length

@@ -1,9 +1,8 @@
 """A test of rules from start to end: what can be played, the drills, the engine, the verdicts."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.observe.rule_engine import Engine
 from quorate.rehearsal.deploy import DeployedWorld
 from quorate.rehearsal.ports import Mapper

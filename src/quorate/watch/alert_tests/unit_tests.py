@@ -3,9 +3,9 @@
 import json
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects import go_yaml
 from quorate.observe.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.watch.alert_tests.drills import ONE_UNREADY, ROLLOUT

@@ -3,7 +3,6 @@
 import math
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import replace
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
@@ -13,7 +12,7 @@ from quorate.audit.resources import CLAIMS, PODS, VOLUMES
 from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.objects.pod import claim_names, is_ready, is_terminating, phase
 from quorate.observe.family import seconds, text

@@ -2,8 +2,8 @@
 
 import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import replace
 
+from quorate.kernel.dataclass import replace
 from quorate.observe.indicators import INDICATORS, Indicator
 from quorate.observe.promql import selectors
 from quorate.watch.indicators.measurement import Measurement, Value, worst_first

@@ -1,10 +1,9 @@
 """What is known now of one subject: a workload, or whatever else an alert is about."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.watch.workload import Alert, AlertSeverity, Problem, Workload
 
 QUORUM_LOST = "QuorateQuorumLost"

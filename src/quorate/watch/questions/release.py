@@ -1,9 +1,9 @@
 """The remedy for members that stay on a dead node. Whether the out-of-service taint helps is tried in the copy."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import replace
 from quorate.objects.taints import OUT_OF_SERVICE, tolerated
 from quorate.rehearsal.unavailability import join_words
 from quorate.watch.pod_owner import REPLICATED

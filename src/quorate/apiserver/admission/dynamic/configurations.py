@@ -1,11 +1,11 @@
 """The webhooks and admission policies that a cluster has configured, compiled, in order of their names."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from quorate.apiserver.store.store import Change
 from quorate.contract.plan import Obj
+from quorate.kernel.dataclass import dataclass
 from quorate.objects.indexer import Indexer
 
 if TYPE_CHECKING:  # the CEL modules are imported only when a cluster has configured something

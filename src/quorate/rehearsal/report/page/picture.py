@@ -5,10 +5,9 @@ phone has appears only in wider pictures: see WIDTHS.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.report.page.markup import Markup, tag
 from quorate.rehearsal.story import Alert, is_waiting, reason_text
