@@ -10,6 +10,8 @@ from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
 
+Keys = Callable[[Reader, Obj | None, Obj | None], Iterable[Key]]
+
 
 @dataclass(frozen=True, slots=True)
 class Watch:
@@ -20,7 +22,7 @@ class Watch:
     """
 
     resource: str
-    keys: Callable[[Reader, Obj | None, Obj | None], Iterable[Key]]
+    keys: Keys
     only_with: str = ""
 
 

@@ -28,18 +28,18 @@ def monotonic_microseconds() -> Instant:
 
 
 class Clock:
-    """The virtual time of a world. Only the simulation loop moves it, and only forwards."""
+    """The virtual time of a world. Only the simulation loop moves it, and only forwards. `instant` is now."""
 
     def __init__(self, start: Instant = EPOCH) -> None:
-        self._now = start
+        self.instant = start
 
     def now(self) -> Instant:
-        return self._now
+        return self.instant
 
     def move_to(self, instant: Instant) -> None:
         """Move forward to `instant`. An earlier instant is ignored: going back would reorder events."""
-        if instant > self._now:
-            self._now = instant
+        if instant > self.instant:
+            self.instant = instant
 
 
 class WallClock:

@@ -4,8 +4,9 @@ Calls are bound methods or module functions with plain arguments, never closures
 A rehearsal forks its world that way.
 """
 
-import heapq
+from collections import deque
 from collections.abc import Callable
+from heapq import heappop, heappush
 from typing import Any
 
 from quorate.kernel.clock import Clock, Duration, Instant
@@ -32,61 +33,76 @@ def _nothing() -> None:
 
 
 class SimulationLoop:
-    """Runs scheduled calls in order and moves the clock to each (method names as in asyncio)."""
+    """Runs scheduled calls in order and moves the clock to each (method names as in asyncio).
+
+    Most calls are for now. They are in order by themselves, so they wait beside the heap of timers.
+    """
 
     def __init__(self, clock: Clock) -> None:
         self.clock = clock
-        self._queue: list[tuple[Instant, int, TimerHandle]] = []
+        self._timers: list[tuple[Instant, int, TimerHandle]] = []
+        self._soon: deque[tuple[Instant, int, Callable[..., None], tuple[Any, ...]]] = deque()
         self._sequence = 0
 
     def now(self) -> Instant:
-        return self.clock.now()
+        return self.clock.instant
 
     def call_at(self, due: Instant, call: Callable[..., None], *args: Any) -> TimerHandle:
         """Schedule `call(*args)` for `due`. A past `due` means now, after the calls already scheduled for now."""
-        due = max(due, self.clock.now())
-        entry = TimerHandle(due, call, args)
+        if due < self.clock.instant:
+            due = self.clock.instant
+        timer = TimerHandle(due, call, args)
         self._sequence += 1
-        heapq.heappush(self._queue, (due, self._sequence, entry))
-        return entry
+        heappush(self._timers, (due, self._sequence, timer))
+        return timer
 
     def call_later(self, delay: Duration, call: Callable[..., None], *args: Any) -> TimerHandle:
-        return self.call_at(self.clock.now() + delay, call, *args)
+        return self.call_at(self.clock.instant + delay, call, *args)
 
-    def call_soon(self, call: Callable[..., None], *args: Any) -> TimerHandle:
-        return self.call_at(self.clock.now(), call, *args)
+    def call_soon(self, call: Callable[..., None], *args: Any) -> None:
+        """Schedule `call(*args)` for now, after the calls already scheduled for now. It cannot be cancelled."""
+        self._sequence += 1
+        self._soon.append((self.clock.instant, self._sequence, call, args))
 
     def next_due(self) -> Instant | None:
         """Return when the next call is due; None if none is scheduled."""
-        while self._queue and self._queue[0][2].cancelled:
-            heapq.heappop(self._queue)
-        return self._queue[0][0] if self._queue else None
+        timers, soon = self._timers, self._soon
+        while timers and not (soon and soon[0] < timers[0]):
+            if timers[0][2].call is not _nothing:
+                return timers[0][0]
+            heappop(timers)
+        return soon[0][0] if soon else None
 
     def step(self) -> bool:
         """Move the clock to the next call and run it. Return False if none is scheduled."""
-        due = self.next_due()
-        if due is None:
+        if self.next_due() is None:
             return False
-        entry = heapq.heappop(self._queue)[2]
-        self.clock.move_to(due)
-        entry.call(*entry.args)
+        self._run_first()
         return True
+
+    def _run_first(self) -> None:
+        timers, soon = self._timers, self._soon
+        if soon and not (timers and timers[0] < soon[0]):
+            _, _, call, args = soon.popleft()
+            call(*args)
+        else:
+            due, _, timer = heappop(timers)
+            self.clock.move_to(due)
+            timer.call(*timer.args)
 
     def run(self, until: Instant, max_calls: int | None = None) -> bool:
         """Run every call due up to `until`, then move the clock there. Stop early after `max_calls` calls.
 
         Return whether `until` was reached.
         """
-        queue, move_to = self._queue, self.clock.move_to
+        timers, soon = self._timers, self._soon
         done = 0
-        while queue and queue[0][0] <= until:
+        while (soon and soon[0][0] <= until) or (timers and timers[0][0] <= until):
             if max_calls is not None and done >= max_calls:
                 return False
-            due, _, entry = heapq.heappop(queue)
-            move_to(due)
-            entry.call(*entry.args)
+            self._run_first()
             done += 1
-        move_to(until)
+        self.clock.move_to(until)
         return True
 
     def run_until(self, condition: Callable[[], bool], deadline: Instant) -> bool:
@@ -99,5 +115,5 @@ class SimulationLoop:
             if due is None or due > deadline:
                 self.clock.move_to(deadline)
                 return False
-            self.step()
+            self._run_first()
         return True

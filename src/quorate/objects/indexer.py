@@ -1,8 +1,10 @@
 """Objects of all resources, by key and by index (client-go: cache.Indexer). The store and the informers' caches are these.
 
-An index function returns the values under which an object can be found. "*" as resource means every resource.
+An index function returns the values under which an object can be found. An index is built when it is first read, and kept up
+to date from then on: most worlds and dumps never read most indexes.
 """
 
+from bisect import bisect_left, insort
 from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
 from typing import Any, Protocol
@@ -28,13 +30,13 @@ def key_of(obj: Obj) -> tuple[str, str]:
 
 
 def controller_uids(obj: Obj) -> Iterable[str]:
-    for ref in obj["metadata"].get("ownerReferences") or ():
-        if ref.get("controller"):
-            yield ref["uid"]
+    references = obj["metadata"].get("ownerReferences")
+    return [ref["uid"] for ref in references if ref.get("controller")] if references else ()
 
 
 def owner_uids(obj: Obj) -> Iterable[str]:
-    return [ref["uid"] for ref in obj["metadata"].get("ownerReferences") or ()]
+    references = obj["metadata"].get("ownerReferences")
+    return [ref["uid"] for ref in references] if references else ()
 
 
 def own_uid(obj: Obj) -> Iterable[str]:
@@ -52,50 +54,106 @@ def pod_claims(pod: Obj) -> Iterable[str]:
     return [f"{namespace}/{name}" for name in claim_names(pod)]
 
 
-STANDARD_INDEXES: tuple[tuple[str, str, IndexFunc], ...] = (
-    ("*", "owner", controller_uids),
-    ("*", "owners", owner_uids),
-    ("*", "uid", own_uid),
-    ("pods", "node", pod_node),
-    ("pods", "claim", pod_claims),
-)
-"""Indexes that every Indexer has: (resource, index name, function)."""
+Definition = tuple[IndexFunc, tuple[str, ...]]
+"""The function of an index, and the path of the part that it reads (see contract.controller.Index)."""
 
-GLOBAL_INDEXES = frozenset({"uid", "owners"})
-"""Indexes that also work across all resources: `indexed("*", "uid", uid)`."""
+COMMON_INDEXES: dict[str, Definition] = {
+    "owner": (controller_uids, ("metadata", "ownerReferences")),
+    "owners": (owner_uids, ("metadata", "ownerReferences")),
+    "uid": (own_uid, ("metadata", "uid")),
+}
+"""Indexes of every resource. They also work across all resources: `indexed("*", "uid", uid)`."""
 
-IndexEntries = dict[tuple[str, str, str], Obj]
-IndexFuncs = list[tuple[str, IndexFunc]]
+POD_INDEXES: dict[str, Definition] = {
+    "node": (pod_node, ("spec", "nodeName")),
+    "claim": (pod_claims, ("spec", "volumes")),
+}
+
+Entry = list[Any]
+"""[resource, namespace, name, object]. Indexes hold the entry, so an update that keeps an object's values does not touch them."""
+
+
+class _Index:
+    """The entries under each value, in order."""
+
+    __slots__ = ("entries", "field", "part", "values")
+
+    def __init__(self, values: IndexFunc, reads: tuple[str, ...], present: Iterable[Entry]) -> None:
+        self.values = values
+        self.part, self.field = (*reads, "", "")[:2]
+        self.entries: dict[str, list[Entry]] = {}
+        for entry in present:
+            self.add(entry, values(entry[3]))
+
+    def add(self, entry: Entry, values: Iterable[str]) -> None:
+        for value in values:
+            entries = self.entries.get(value)
+            if entries is None:
+                self.entries[value] = [entry]
+            elif entries[-1] < entry:
+                entries.append(entry)
+            elif entries[bisect_left(entries, entry)] is not entry:  # a function may give a value twice
+                insort(entries, entry)
+
+    def remove(self, entry: Entry, values: Iterable[str]) -> None:
+        for value in values:
+            entries = self.entries.get(value)
+            if entries is not None:
+                at = bisect_left(entries, entry)
+                if at < len(entries) and entries[at] is entry:
+                    del entries[at]
+                    if not entries:
+                        del self.entries[value]
+
+    def update(self, entry: Entry, old: Obj, new: Obj) -> None:
+        old_values, new_values = tuple(self.values(old)), tuple(self.values(new))
+        if old_values != new_values:
+            self.remove(entry, old_values)
+            self.add(entry, new_values)
+
+
+class _Table:
+    """The objects of one resource.
+
+    spaces    namespace -> name -> entry
+    indexes   those that are built, of this resource and across all
+    order     the sorted entries of a namespace (None: of all), until an object is added or removed
+    lists     their objects, until one changes
+    """
+
+    __slots__ = ("indexes", "lists", "order", "spaces", "views")
+
+    def __init__(self, indexes: list[_Index], views: list[View]) -> None:
+        self.spaces: dict[str, dict[str, Entry]] = {}
+        self.indexes, self.views = indexes, views
+        self.order: dict[str | None, list[Entry]] = {}
+        self.lists: dict[str | None, list[Obj]] = {}
+
+    def sorted(self, namespace: str | None) -> list[Entry]:
+        entries = self.order.get(namespace)
+        if entries is None:
+            spaces = [
+                self.spaces.get(name) or {} for name in (sorted(self.spaces) if namespace is None else (namespace,))
+            ]
+            entries = self.order[namespace] = [names[name] for names in spaces for name in sorted(names)]
+        return entries
 
 
 class Indexer:
+    """`populated`: the resources of which there is an object now. It is another set only after it has changed."""
+
     def __init__(self) -> None:
         self.revision = 0
-        self._objects: dict[str, dict[str, dict[str, Obj]]] = {}
-        self._sorted: dict[tuple[str, str | None], list[Obj]] = {}
-        self._functions: dict[str, IndexFuncs] = {}
-        self._common_functions: IndexFuncs = []
-        self._index: dict[tuple[str, str], dict[str, IndexEntries]] = {}
+        self.populated = frozenset[str]()
+        self._tables: dict[str, _Table] = {}
+        self._definitions = {("pods", name): definition for name, definition in POD_INDEXES.items()}
+        self._indexes: dict[tuple[str, str], _Index] = {}
         self._views: dict[type, Any] = {}
         self._views_of: dict[str, list[View]] = {}
-        for resource, name, values in STANDARD_INDEXES:
-            self.add_index(resource, name, values)
 
-    def add_index(self, resource: str, name: str, values: IndexFunc) -> None:
+    def add_index(self, resource: str, name: str, values: IndexFunc, reads: tuple[str, ...] = ()) -> None:
         """Add an index over the present and all future objects. A second index of the same name is ignored."""
-        if resource == "*":
-            self._common_functions.append((name, values))
-            for functions in self._functions.values():
-                functions.append((name, values))
-            present = [(r, o) for r in self._objects for o in self.list(r)]
-        else:
-            functions = self._index_funcs(resource)
-            if any(n == name for n, _ in functions):
-                return
-            functions.append((name, values))
-            present = [(resource, o) for o in self.list(resource)]
-        for present_resource, obj in present:
-            self._update_entries(name, (present_resource, *key_of(obj)), (), tuple(values(obj)), obj)
+        self._definitions.setdefault((resource, name), (values, reads))
 
     def add_view(self, view: type) -> None:
         """Keep a view of this type up to date, starting with the present objects."""
@@ -110,52 +168,48 @@ class Indexer:
     def copy(self) -> "Indexer":
         """Return an Indexer of the same objects, with its own indexes and views."""
         new = Indexer()
-        new.revision = self.revision
-        new._objects = {r: {s: dict(n) for s, n in spaces.items()} for r, spaces in self._objects.items()}
-        new._functions = {resource: [*functions] for resource, functions in self._functions.items()}
-        new._common_functions = [*self._common_functions]
-        new._index = {key: {v: dict(e) for v, e in entries.items()} for key, entries in self._index.items()}
+        new.revision, new.populated, new._definitions = self.revision, self.populated, dict(self._definitions)
         new._views, new._views_of = deepcopy((self._views, self._views_of))
+        for resource, table in self._tables.items():
+            spaces = {space: {name: [*entry] for name, entry in names.items()} for space, names in table.spaces.items()}
+            new._add_table(resource).spaces = spaces
         return new
 
     def view(self, view: type) -> Any:
         return self._views[view]
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
-        spaces = self._objects.get(resource)
-        if spaces is None:
-            return None
-        names = spaces.get(namespace)
-        return names.get(name) if names is not None else None
+        table = self._tables.get(resource)
+        if table is not None:
+            names = table.spaces.get(namespace)
+            if names is not None and name in names:
+                obj: Obj = names[name][3]
+                return obj
+        return None
 
     def list(self, resource: str, namespace: str | None = None) -> Sequence[Obj]:
         """Objects in order of (namespace, name). The list is cached: do not modify it."""
-        cached = self._sorted.get((resource, namespace))
-        if cached is not None:
-            return cached
-        spaces = self._objects.get(resource) or {}
-        if namespace is None:
-            out = [names[n] for _, names in sorted(spaces.items()) for n in sorted(names)]
-        else:
-            names = spaces.get(namespace) or {}
-            out = [names[n] for n in sorted(names)]
-        self._sorted[resource, namespace] = out
-        return out
+        table = self._tables.get(resource)
+        if table is None or (namespace is not None and namespace not in table.spaces):
+            return []
+        objects = table.lists.get(namespace)
+        if objects is None:
+            objects = table.lists[namespace] = [entry[3] for entry in table.sorted(namespace)]
+        return objects
 
     def resources(self) -> Iterable[str]:
-        return self._objects.keys()
+        return self._tables.keys()
 
     def count(self, resource: str) -> int:
-        return sum(map(len, (self._objects.get(resource) or {}).values()))
+        return sum(map(len, self._tables[resource].spaces.values())) if resource in self._tables else 0
 
     def indexed(self, resource: str, index: str, value: str) -> Sequence[Obj]:
         """Objects under one value of an index, in order of (namespace, name)."""
-        found = self._index.get((resource, index), {}).get(value)
-        if not found:
+        built = self._indexes.get((resource, index)) or self._build(resource, index)
+        entries = built.entries.get(value) if built is not None else None
+        if entries is None:
             return ()
-        if len(found) == 1:
-            return tuple(found.values())
-        return [found[k] for k in sorted(found)]
+        return (entries[0][3],) if len(entries) == 1 else [entry[3] for entry in entries]
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None, revision: int) -> None:
         """Apply one change. `old` is None for a created object, `new` is None for a deleted one."""
@@ -164,45 +218,63 @@ class Indexer:
         assert either is not None
         meta = either["metadata"]
         namespace, name = meta.get("namespace", ""), meta["name"]
-        spaces = self._objects.setdefault(resource, {})
-        names = spaces.get(namespace)
-        if new is None:
-            if names is not None:
-                names.pop(name, None)
-                if not names:
-                    del spaces[namespace]
+        table = self._tables.get(resource) or self._add_table(resource)
+        names = table.spaces.get(namespace)
+        entry = names.get(name) if names is not None else None
+        if table.lists:
+            table.lists.pop(None, None)
+            table.lists.pop(namespace, None)
+        if entry is not None and new is not None:
+            last, entry[3] = entry[3], new
+            for index in table.indexes:
+                if index.part:
+                    before, after = last.get(index.part), new.get(index.part)
+                    if before is after:
+                        continue
+                    if index.field and before and after and before.get(index.field) is after.get(index.field):
+                        continue
+                index.update(entry, last, new)
         else:
-            if names is None:
-                names = spaces[namespace] = {}
-            names[name] = new
-        if self._sorted:
-            self._sorted.pop((resource, None), None)
-            self._sorted.pop((resource, namespace), None)
-        key = (resource, namespace, name)
-        for index, index_func in self._index_funcs(resource):
-            old_values = tuple(index_func(old)) if old is not None else ()
-            new_values = tuple(index_func(new)) if new is not None else ()
-            if old_values or new_values:
-                self._update_entries(index, key, old_values, new_values, either)
-        for view in self._views_of.get(resource, ()):
+            if table.order:
+                table.order.pop(None, None)
+                table.order.pop(namespace, None)
+            if new is not None:
+                if names is None:
+                    names = table.spaces[namespace] = {}
+                    if resource not in self.populated:
+                        self.populated |= {resource}
+                entry = names[name] = [resource, namespace, name, new]
+                for index in table.indexes:
+                    values = index.values(new)
+                    if values:
+                        index.add(entry, values)
+            elif entry is not None:
+                self._remove(table, entry)
+        for view in table.views:
             view.apply(resource, old, new)
 
-    def _index_funcs(self, resource: str) -> IndexFuncs:
-        functions = self._functions.get(resource)
-        if functions is None:
-            functions = self._functions[resource] = [*self._common_functions]
-        return functions
+    def _remove(self, table: _Table, entry: Entry) -> None:
+        resource, namespace, name, obj = entry
+        del table.spaces[namespace][name]
+        if not table.spaces[namespace]:
+            del table.spaces[namespace]
+            if not table.spaces:
+                self.populated -= {resource}
+        for index in table.indexes:
+            index.remove(entry, index.values(obj))
 
-    def _update_entries(
-        self, index: str, key: tuple[str, str, str], old_values: tuple[str, ...], new_values: tuple[str, ...], obj: Obj
-    ) -> None:
-        """Store an object under the new values of an index, and remove it from those that it no longer has."""
-        for resource in (key[0], "*") if index in GLOBAL_INDEXES else (key[0],):
-            by_value = self._index.setdefault((resource, index), {})
-            for value in old_values:
-                if value not in new_values and value in by_value:
-                    by_value[value].pop(key, None)
-                    if not by_value[value]:
-                        del by_value[value]
-            for value in new_values:
-                by_value.setdefault(value, {})[key] = obj
+    def _add_table(self, resource: str) -> _Table:
+        indexes = [index for (of, _), index in self._indexes.items() if of in (resource, "*")]
+        table = self._tables[resource] = _Table(indexes, self._views_of.setdefault(resource, []))
+        return table
+
+    def _build(self, resource: str, name: str) -> _Index | None:
+        """Build an index; None if there is none of this name."""
+        definition = COMMON_INDEXES.get(name) or self._definitions.get((resource, name))
+        if definition is None:
+            return None
+        tables = [self._tables[of] for of in sorted(self._tables) if resource in (of, "*")]
+        index = self._indexes[resource, name] = _Index(*definition, (e for table in tables for e in table.sorted(None)))
+        for table in tables:
+            table.indexes.append(index)
+        return index

@@ -16,11 +16,18 @@ def _whole_seconds(seconds: int) -> str:
     return (_EPOCH + timedelta(seconds=seconds)).strftime("%Y-%m-%dT%H:%M:%S")
 
 
+@lru_cache(maxsize=4096)
+def _seconds_text(seconds: int) -> str:
+    return _whole_seconds(seconds) + "Z"
+
+
+@lru_cache(maxsize=256)
 def time_text(instant: Instant) -> str:
-    """metav1.Time: whole seconds, e.g. "2026-01-01T00:00:00Z"."""
-    return _whole_seconds(instant // SECOND) + "Z"
+    """metav1.Time: whole seconds, e.g. "2026-01-01T00:00:00Z". The objects of one second share the string."""
+    return _seconds_text(instant // SECOND)
 
 
+@lru_cache(maxsize=256)
 def micro_time_text(instant: Instant) -> str:
     """metav1.MicroTime: "2026-01-01T00:00:00.000000Z"."""
     return f"{_whole_seconds(instant // SECOND)}.{instant % SECOND:06d}Z"

@@ -81,7 +81,8 @@ class SharedInformer:
 
     def on_commit(self, commit: Commit) -> None:
         if self.cache is self._shared:
-            self._notify(commit)
+            for on_change in self._handlers:
+                on_change(commit.resource, commit.old, None if commit.type == "DELETED" else commit.new)
             return
         wait = self._rng.randint(0, self.lag) if self._rng is not None else self.lag
         self._last_delivery = max(self._last_delivery, self._loop.now() + wait)
@@ -96,12 +97,8 @@ class SharedInformer:
     def _deliver(self, commit: Commit) -> None:
         new = None if commit.type == "DELETED" else commit.new
         self.cache.apply(commit.resource, commit.old, new, commit.revision)
-        self._notify(commit)
+        for on_change in self._handlers:
+            on_change(commit.resource, commit.old, new)
         while self._waiting and self._waiting[0][0] <= commit.revision:
             _, _, call, args = heappop(self._waiting)
             self._loop.call_soon(call, *args)
-
-    def _notify(self, commit: Commit) -> None:
-        new = None if commit.type == "DELETED" else commit.new
-        for on_change in self._handlers:
-            on_change(commit.resource, commit.old, new)

@@ -7,11 +7,12 @@ from pathlib import Path
 from traceback import extract_tb
 from typing import Any
 
-from quorate.contract.controller import Controller
-from quorate.contract.plan import Key, Obj
+from quorate.contract.controller import Controller, Keys
+from quorate.contract.plan import NOTHING, Key, Obj
 from quorate.contract.webhooks import WebhookPending
 from quorate.kernel.clock import Duration, Instant
 from quorate.kernel.loop import SimulationLoop
+from quorate.objects.indexer import key_of
 from quorate.runtime.executor import PlanExecutor
 from quorate.runtime.informer import SharedInformer
 from quorate.runtime.rate_limiter import RateLimiter
@@ -32,7 +33,7 @@ class Runner:
         self, controller: Controller, loop: SimulationLoop, informer: SharedInformer, executor: PlanExecutor
     ) -> None:
         self.controller, self.loop, self.informer, self.executor = controller, loop, informer, executor
-        self._queue = WorkQueue(loop, self.process_next, None if controller.priority is None else self._priority)
+        self.queue = WorkQueue(loop, self.process_next, None if controller.priority is None else self._priority)
         self._limiter = RateLimiter(controller.backoff)
         self._pause_reasons: set[str] = set()
         self._memory: dict[Key, Hashable] = {}
@@ -46,21 +47,22 @@ class Runner:
     @property
     def is_idle(self) -> bool:
         """Whether no key is queued."""
-        return not self._queue
+        return not self.queue.keys
 
     def enqueue(self, key: Key) -> None:
         """Queue a key for a sync; a key that is already queued is not queued twice."""
-        self._queue.add(key)
+        self.queue.add(key)
 
-    def enqueue_for(self, resource: str, old: Obj | None, new: Obj | None, keys: Any) -> None:
+    def enqueue_for(self, resource: str, old: Obj | None, new: Obj | None, keys: Keys) -> None:
         """Enqueue the keys that a watch returns for this change."""
         try:
-            for key in keys(self.informer.cache, old, new):
-                self.enqueue(key)
+            self.queue.add_all(keys(self.informer.cache, old, new))
         except Exception as error:
-            meta = (new or old or {})["metadata"]
-            name = _name((meta.get("namespace", ""), meta["name"]))
-            _warn(f"{self.controller.name} ignores a change of {resource}/{name}", error)
+            self.warn_of_watch(resource, new or old or {}, error)
+
+    def warn_of_watch(self, resource: str, obj: Obj, error: Exception) -> None:
+        """Report that a watch has failed on a change of this object."""
+        _warn(f"{self.controller.name} ignores a change of {resource}/{_name(key_of(obj))}", error)
 
     # -- switches
 
@@ -79,7 +81,7 @@ class Runner:
 
     def set_delay(self, delay: Duration) -> None:
         """Delay each sync by this much from now on. 0 also processes all queued keys now."""
-        self._queue.delay = delay
+        self.queue.delay = delay
         if not delay:
             self._process_queued()
 
@@ -89,7 +91,7 @@ class Runner:
 
     def restart(self) -> None:
         """Start as a new process does: without memory, and with all existing objects queued."""
-        self._queue.cancel_timers()
+        self.queue.cancel_timers()
         self._limiter.forget_all()
         self._memory.clear()
         self._expected_revisions.clear()
@@ -103,20 +105,23 @@ class Runner:
 
     def _process_queued(self) -> None:
         if not self._pause_reasons:
-            self._queue.process_all()
+            self.queue.process_all()
 
     # -- one sync
 
     def process_next(self, key: Key) -> None:
         """Sync this key or, if the controller has priorities, the first of the queued keys."""
-        key = self._queue.next(key)
-        if self._pause_reasons or key not in self._queue:
+        queue = self.queue
+        if queue.by_priority:
+            key = queue.by_priority[0][2]
+        if self._pause_reasons or key not in queue.keys:
             return
-        expected = self._expected(key)
-        if expected > self.informer.revision:
-            self.informer.call_when_synced(expected, self.process_next, key)
-            return
-        self._queue.remove(key)
+        if self._expected_revisions or self._expected_revision:
+            expected = self._expected(key)
+            if expected > self.informer.revision:
+                self.informer.call_when_synced(expected, self.process_next, key)
+                return
+        queue.remove(key)
         now = self.loop.now()
         wait_until = self._limiter.count_sync(key, now)
         if wait_until is not None:
@@ -125,7 +130,7 @@ class Runner:
         try:
             self._sync(key, now)
         except Exception as error:
-            self._queue.add_at(key, self._limiter.next_retry(key, now))
+            queue.add_at(key, self._limiter.next_retry(key, now))
             _warn(f"{self.controller.name} cannot sync {_name(key)} and retries with back-off", error)
 
     def _expected(self, key: Key) -> int:
@@ -135,37 +140,30 @@ class Runner:
         return self._expected_revisions.get(key, 0)
 
     def _sync(self, key: Key, now: Instant) -> None:
-        old_memory = self._memory.get(key)
-        snapshot = self.controller.take_snapshot(self.informer.cache, key, old_memory)
-        if snapshot is None:
-            self._forget(key)
-            return
-        plan = self.controller.decide(snapshot, now)
-        written, error = self.executor.execute(plan, now)
-        if written > self.informer.revision:
+        controller, informer = self.controller, self.informer
+        snapshot = controller.take_snapshot(informer.cache, key, self._memory.get(key))
+        plan = NOTHING if snapshot is None else controller.decide(snapshot, now)
+        written, error = self.executor.execute(plan, now) if plan.actions or plan.status or plan.batches else (0, None)
+        if written > informer.cache.revision:
             self._expected_revisions[key] = self._expected_revision = written
-        else:
+        elif self._expected_revisions:
             self._expected_revisions.pop(key, None)
+        requeue_at = plan.requeue_at
         if isinstance(error, WebhookPending):
             # The plan was not executed to its end: its memory does not apply.
             error.on_answer(partial(self.enqueue, key))
-            self._queue.add_at(key, plan.requeue_at)
+            self.queue.add_at(key, requeue_at)
             return
         if plan.memory is not None:
             self._memory[key] = plan.memory
-        else:
+        elif self._memory:
             self._memory.pop(key, None)
         if error is not None or plan.retry:
-            self._queue.add_at(key, self._limiter.next_retry(key, now), plan.requeue_at)
+            retry_at = self._limiter.next_retry(key, now)
+            requeue_at = retry_at if requeue_at is None else min(retry_at, requeue_at)
         else:
             self._limiter.forget(key)
-            self._queue.add_at(key, plan.requeue_at)
-
-    def _forget(self, key: Key) -> None:
-        self._memory.pop(key, None)
-        self._expected_revisions.pop(key, None)
-        self._limiter.forget(key)
-        self._queue.add_at(key)
+        self.queue.add_at(key, requeue_at)
 
 
 def _name(key: Key) -> str:
