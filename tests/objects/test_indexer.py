@@ -43,7 +43,10 @@ def test_lists_and_indexes_equal_a_scan(steps: list) -> None:
         indexer.add_index(resource, "tag", tags, ("spec", "tags"))
     for number, (verb, key, values) in enumerate(steps):
         old = model.get(key)
-        new = {**(old or {"kind": key[0], "metadata": {"namespace": key[1], "name": key[2]}, "spec": {}}), "status": number}
+        new = {
+            **(old or {"kind": key[0], "metadata": {"namespace": key[1], "name": key[2]}, "spec": {}}),
+            "status": number,
+        }
         if verb == "read":
             compare(indexer, model, key[0])
         elif verb in ("copy", "pickle"):

@@ -19,6 +19,7 @@ class Compaction:
     def __init__(self, store: Store, loop: SimulationLoop) -> None:
         self.store, self.loop, self._start = store, loop, loop.now()
         self._ends: deque[tuple[int, int]] = deque()
+        self._next_interval = self._start
         store.subscribe(self.on_change)
 
     def _interval(self) -> int:
@@ -26,9 +27,10 @@ class Compaction:
         return (self.loop.now() - self._start) // INTERVAL
 
     def on_change(self, change: Change) -> None:
-        interval = self._interval()
-        if not self._ends or self._ends[-1][0] != interval:
+        if self.loop.clock.instant >= self._next_interval:
+            interval = self._interval()
             self._ends.append((interval, change.revision - 1))
+            self._next_interval = self._start + (interval + 1) * INTERVAL
 
     def catch_up(self) -> None:
         """Forget what is too old now. Called before each list, so that a quiet world needs no timer."""

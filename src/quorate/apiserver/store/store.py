@@ -1,7 +1,7 @@
 """Committed objects with one revision counter, and the log of changes from which watches resume."""
 
 from collections import deque
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from typing import Literal
 
 import orjson
@@ -10,6 +10,11 @@ from quorate.contract.errors import Obj, StatusError
 from quorate.objects.indexer import Indexer, key_of
 
 ChangeType = Literal["ADDED", "MODIFIED", "DELETED"]
+
+
+def _compact_json(obj: Obj) -> bytes:
+    """Return JSON that is to be kept. What orjson returns holds on to its whole buffer, 4 kB or more."""
+    return memoryview(orjson.dumps(obj)).tobytes()
 
 
 class Change:
@@ -25,7 +30,7 @@ class Change:
     def json(self) -> bytes:
         """Return the object as JSON. The bytes are cached for all lists, gets and watches."""
         if self._json is None:
-            self._json = orjson.dumps(self.new)
+            self._json = _compact_json(self.new)
         return self._json
 
     def line(self) -> bytes:
@@ -54,8 +59,9 @@ class Store:
         self.history_start = 0
         self.watch_cache_size = watch_cache_size
         self._log: deque[Change] = deque()
-        self._latest: dict[tuple[str, str, str], Change] = {}
-        self._subscribers: list[Callable[[Change], None]] = []
+        self._encoded: dict[tuple[str, str, str], tuple[Obj, bytes]] = {}
+        self._subscribers: list[tuple[Callable[[Change], None], Collection[str] | None]] = []
+        self._subscribers_of: dict[str, tuple[Callable[[Change], None], ...]] = {}
         self._watchers: dict[str, dict[Callable[[Change], None], None]] = {}
 
     def restore(self, versions: Iterable[tuple[int, str, bool, bytes]], revision: int, compacted: int) -> None:
@@ -65,12 +71,11 @@ class Store:
             key = (resource, *key_of(obj))
             old = self.objects.get(*key)
             if deleted:
-                self._latest.pop(key, None)
                 change = Change(at, resource, "DELETED", old or obj, obj)
                 if old is not None:
                     self.objects.apply(resource, old, None, at)
             else:
-                change = self._latest[key] = Change(at, resource, "ADDED" if old is None else "MODIFIED", old, obj)
+                change = Change(at, resource, "ADDED" if old is None else "MODIFIED", old, obj)
                 self.objects.apply(resource, old, obj, at)
             if at > compacted:
                 self._log.append(change)
@@ -79,12 +84,14 @@ class Store:
         self.revision = self.objects.revision = revision
         self.compacted = compacted
 
-    def subscribe(self, on_change: Callable[[Change], None]) -> None:
-        """Call `on_change(change)` after each commit, in order."""
-        self._subscribers.append(on_change)
+    def subscribe(self, on_change: Callable[[Change], None], resources: Collection[str] | None = None) -> None:
+        """Call `on_change(change)` after each commit, in order; with `resources` only after theirs."""
+        self._subscribers.append((on_change, resources))
+        self._subscribers_of.clear()
 
     def unsubscribe(self, on_change: Callable[[Change], None]) -> None:
-        self._subscribers.remove(on_change)
+        del self._subscribers[[subscriber for subscriber, _ in self._subscribers].index(on_change)]
+        self._subscribers_of.clear()
 
     def watch(self, resource: str, on_change: Callable[[Change], None]) -> None:
         """Call `on_change(change)` after each commit of one resource, after the subscribers to all changes."""
@@ -105,20 +112,28 @@ class Store:
         return self.objects.get(resource, namespace, name)
 
     def json(self, resource: str, obj: Obj) -> bytes:
-        """Return the JSON of a committed object."""
-        change = self._latest.get((resource, *key_of(obj)))
-        return change.json() if change is not None and change.new is obj else orjson.dumps(obj)
+        """Return the JSON of a committed object. It is made once for the newest version."""
+        meta = obj["metadata"]
+        key = (resource, meta.get("namespace", ""), meta["name"])
+        encoded = self._encoded.get(key)
+        if encoded is not None and encoded[0] is obj:
+            return encoded[1]
+        if self.objects.get(*key) is not obj:
+            return orjson.dumps(obj)
+        raw = self._log[-1].json() if self._log and self._log[-1].new is obj else _compact_json(obj)
+        self._encoded[key] = obj, raw
+        return raw
 
     def put(self, resource: str, obj: Obj) -> Obj:
         """Commit an object and return it with its resourceVersion."""
         meta = obj["metadata"]
-        key = (resource, meta.get("namespace", ""), meta["name"])
-        old = self.objects.get(*key)
+        old = self.objects.get(resource, meta.get("namespace", ""), meta["name"])
         revision = self.revision + 1
         # In this order, so that lists can leave out the first two, as Kubernetes' typed lists do.
-        new = {"kind": "", "apiVersion": "", "metadata": {}, **obj}
-        new["metadata"] = {**meta, "resourceVersion": str(revision)}
-        self._commit(key, Change(revision, resource, "ADDED" if old is None else "MODIFIED", old, new))
+        new = {"kind": "", "apiVersion": "", "metadata": None, **obj}
+        new["metadata"] = meta = meta.copy()
+        meta["resourceVersion"] = str(revision)
+        self._commit(Change(revision, resource, "ADDED" if old is None else "MODIFIED", old, new), new)
         return new
 
     def remove(self, resource: str, namespace: str, name: str) -> Obj:
@@ -128,25 +143,26 @@ class Store:
             raise KeyError((resource, namespace, name))
         revision = self.revision + 1
         last = {**old, "metadata": {**old["metadata"], "resourceVersion": str(revision)}}
-        self._commit((resource, namespace, name), Change(revision, resource, "DELETED", old, last))
+        self._commit(Change(revision, resource, "DELETED", old, last), None)
         return last
 
-    def _commit(self, key: tuple[str, str, str], change: Change) -> None:
+    def _commit(self, change: Change, new: Obj | None) -> None:
+        resource = change.resource
         self.revision = change.revision
-        if change.type == "DELETED":
-            self._latest.pop(key, None)
-            self.objects.apply(change.resource, change.old, None, change.revision)
-        else:
-            self._latest[key] = change
-            self.objects.apply(change.resource, change.old, change.new, change.revision)
+        self.objects.apply(resource, change.old, new, change.revision)
+        if self._encoded and change.old is not None:
+            self._encoded.pop((resource, *key_of(change.old)), None)
         self._log.append(change)
         if len(self._log) > self.watch_cache_size:
             self.compacted = self._log.popleft().revision
-        for on_change in tuple(self._subscribers):
+        subscribers = self._subscribers_of.get(resource)
+        if subscribers is None:
+            subscribers = tuple(call for call, only in self._subscribers if only is None or resource in only)
+            self._subscribers_of[resource] = subscribers
+        for on_change in subscribers:
             on_change(change)
-        watchers = self._watchers.get(change.resource)
-        if watchers:
-            change.notify(tuple(watchers))
+        if resource in self._watchers:
+            change.notify(tuple(self._watchers[resource]))
 
     def since(self, revision: int, resource: str) -> list[Change]:
         """Return the changes of a resource after `revision`. Raises StatusError (410) if the log does not reach back that far."""
