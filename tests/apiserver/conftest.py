@@ -23,8 +23,8 @@ CONFIG_MAPS = "/api/v1/namespaces/default/configmaps"
 class ApiClient:
     """`request` returns (code, parsed body), `raw` the HttpResponse."""
 
-    def __init__(self) -> None:
-        self.server = ApiServer(Store(1000), SimulationLoop(Clock()), RandomStreams(1))
+    def __init__(self, managed_fields: bool = True) -> None:
+        self.server = ApiServer(Store(1000), SimulationLoop(Clock()), RandomStreams(1), managed_fields=managed_fields)
         self.handler = RequestHandler(self.server)
         self.post("/api/v1/namespaces", {"metadata": {"name": "default"}})
 

@@ -23,15 +23,14 @@ class Written:
         self.events: dict[str, Obj] = {}
         self.refusing: StatusError | None = None
 
-    def create(self, resource: str, obj: Obj) -> Obj:
-        assert resource == "events"
+    def create_event(self, obj: Obj) -> Obj:
         if self.refusing is not None:
             raise self.refusing
         self.events[obj["metadata"]["name"]] = obj
         return obj
 
-    def patch(self, resource: str, namespace: str, name: str, body: Obj) -> Obj:
-        assert (resource, namespace) == ("events", "shop")
+    def patch_event(self, namespace: str, name: str, body: Obj) -> Obj:
+        assert namespace == "shop"
         if name not in self.events:
             raise StatusError("NotFound", f'events "{name}" not found')
         self.events[name] = {**self.events[name], **body}

@@ -3,6 +3,7 @@
 from base64 import b64decode, b64encode
 from typing import Any, Literal
 
+from quorate.apiserver import recorded_events
 from quorate.apiserver.access.user import user_named
 from quorate.apiserver.bodies import Body
 from quorate.apiserver.field_selectors import field_filter, field_terms
@@ -85,6 +86,13 @@ class LocalClient:
 
     def bind(self, namespace: str, name: str, uid: str, node: str) -> Obj:
         return binding.bind(self.server, namespace, name, (uid, ""), node, {}, self.options)
+
+    def create_event(self, event: Obj) -> Obj:
+        return recorded_events.create(self.server, event, self.options) or self.create("events", event)
+
+    def patch_event(self, namespace: str, name: str, changes: Obj) -> Obj:
+        patched = recorded_events.patch(self.server, namespace, name, changes, self.options)
+        return patched or self.patch("events", namespace, name, changes)
 
     def issue_token(self, secret: Obj, claims: Obj) -> Obj:
         token = b64encode(self.server.authorizer.sign(claims).encode()).decode()

@@ -15,7 +15,9 @@ class EventTTL:
 
     def __init__(self, store: Store, loop: SimulationLoop) -> None:
         self.store, self.loop = store, loop
-        self._dying: deque[tuple[Instant, tuple[str, str], str]] = deque()
+        # For each write, when it expires and the metadata that it committed. Two queues need no object for each entry.
+        self._expiries: deque[Instant] = deque()
+        self._written: deque[Obj] = deque()
         self._reaper: TimerHandle | None = None
         store.subscribe(self.on_change)
 
@@ -25,10 +27,10 @@ class EventTTL:
 
     def remember(self, event: Obj) -> None:
         """Start the TTL of a committed event."""
-        meta = event["metadata"]
-        self._dying.append((self.loop.now() + TTL, (meta["namespace"], meta["name"]), meta["resourceVersion"]))
+        self._expiries.append(self.loop.now() + TTL)
+        self._written.append(event["metadata"])
         if self._reaper is None:
-            self._reaper = self.loop.call_at(self._dying[0][0], self._forget)
+            self._reaper = self.loop.call_at(self._expiries[0], self._forget)
 
     def adopt(self) -> None:
         """After a restart: start the TTL of every stored event."""
@@ -37,9 +39,10 @@ class EventTTL:
 
     def _forget(self) -> None:
         now = self.loop.now()
-        while self._dying and self._dying[0][0] <= now:
-            _, (namespace, name), version = self._dying.popleft()
-            event = self.store.get("events", namespace, name)
-            if event is not None and event["metadata"]["resourceVersion"] == version:
-                self.store.remove("events", namespace, name)
-        self._reaper = self.loop.call_at(self._dying[0][0], self._forget) if self._dying else None
+        while self._expiries and self._expiries[0] <= now:
+            self._expiries.popleft()
+            meta = self._written.popleft()
+            event = self.store.get("events", meta["namespace"], meta["name"])
+            if event is not None and event["metadata"]["resourceVersion"] == meta["resourceVersion"]:
+                self.store.remove("events", meta["namespace"], meta["name"])
+        self._reaper = self.loop.call_at(self._expiries[0], self._forget) if self._expiries else None

@@ -6,6 +6,10 @@ import random
 ALPHANUMERIC = "bcdfghjklmnpqrstvwxz2456789"
 """The characters of generated names. Kubernetes leaves out vowels and similar characters, so that no words appear."""
 
+_UUID_RANDOM = (1 << 128) - 1 & ~(0xF << 76 | 0x3 << 62)
+_UUID_VERSION = 4 << 76 | 2 << 62
+"""The bits of a UUID that are random, and the others: its version and variant."""
+
 
 class RandomStreams:
     """Named streams of random numbers, all derived from one seed."""
@@ -28,10 +32,7 @@ class RandomStreams:
 
     def uid(self, stream: str = "uid") -> str:
         """Draw a version-4 UUID from this stream."""
-        bits = self.stream(stream).getrandbits(128)
-        bits = bits & ~(0xF << 76) | 4 << 76
-        bits = bits & ~(0x3 << 62) | 2 << 62
-        text = f"{bits:032x}"
+        text = (self.stream(stream).getrandbits(128) & _UUID_RANDOM | _UUID_VERSION).to_bytes(16, "big").hex()
         return f"{text[:8]}-{text[8:12]}-{text[12:16]}-{text[16:20]}-{text[20:]}"
 
     def suffix(self, length: int = 5) -> str:

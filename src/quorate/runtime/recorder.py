@@ -94,14 +94,14 @@ class EventRecorder:
             if recorded.count > 1:
                 body = {"count": recorded.count, "lastTimestamp": time_text(now), "message": message}
                 try:
-                    writer.patch("events", recorded.namespace, recorded.name, body)
+                    writer.patch_event(recorded.namespace, recorded.name, body)
                     return
                 except StatusError as error:
                     if error.reason != "NotFound":
                         raise
             named = {**obj["metadata"], "name": recorded.name}
             first = time_text(recorded.first)
-            writer.create("events", {**obj, "metadata": named, "count": recorded.count, "firstTimestamp": first})
+            writer.create_event({**obj, "metadata": named, "count": recorded.count, "firstTimestamp": first})
         except StatusError:
             return
 
@@ -169,14 +169,14 @@ class EventRecorder:
                 recorded.count += 1
                 recorded.last = now
                 series = {"count": recorded.count, "lastObservedTime": micro_time_text(now)}
-                writer.patch("events", recorded.namespace, recorded.name, {"series": series})
+                writer.patch_event(recorded.namespace, recorded.name, {"series": series})
                 return
             obj = self._common_fields(event, event.message, now)
             obj |= {
                 "action": event.action, "eventTime": micro_time_text(now), "reportingComponent": event.component,
                 "reportingInstance": f"{event.component}-quorate", "source": {}, "firstTimestamp": None, "lastTimestamp": None,
             }  # fmt: skip
-            writer.create("events", obj)
+            writer.create_event(obj)
             self._recorded.put(key, _Recorded(obj["metadata"]["namespace"], obj["metadata"]["name"], 1, now, now))
         except StatusError:
             return

@@ -42,13 +42,15 @@ class AdmissionConfigurations:
     def __init__(self, objects: Indexer, disabled_plugins: frozenset[str] = frozenset()) -> None:
         self._objects, self._disabled_plugins = objects, disabled_plugins
         self._cache: dict[str, Any] = {}
+        self._has_any: bool | None = None
 
     def __getstate__(self) -> dict[str, Any]:
-        return {"_objects": self._objects, "_disabled_plugins": self._disabled_plugins, "_cache": {}}
+        return {"_objects": self._objects, "_disabled_plugins": self._disabled_plugins, "_cache": {}, "_has_any": None}
 
     def on_change(self, change: Change) -> None:
         if change.resource in _RESOURCES:
             self._cache.clear()
+            self._has_any = None
 
     @property
     def mutating_webhooks(self) -> tuple[Webhook, ...]:
@@ -67,7 +69,9 @@ class AdmissionConfigurations:
     @property
     def has_any(self) -> bool:
         """Whether there are webhooks or bound policies."""
-        return bool(self.has_webhooks or self.validating_policies or self.mutating_policies)
+        if self._has_any is None:
+            self._has_any = bool(self.has_webhooks or self.validating_policies or self.mutating_policies)
+        return self._has_any
 
     @property
     def validating_policies(self) -> "tuple[ValidatingPolicy, ...]":
