@@ -32,7 +32,7 @@ def one_drain() -> tuple[float, float]:
         world = WorldFactory(0, None, ZONES, requirements)(requirements.manifests)
         deployed = deploy(world, requirements.manifests)
         ready = time.perf_counter()
-        run_drill((deployed.pickled, 0, drill, NO_RECORDING))
+        run_drill((deployed.checkpoint, 0, drill, NO_RECORDING))
         deployments.append(ready - start)
         drains.append(time.perf_counter() - ready)
     return median(deployments), median(drains)

@@ -1,7 +1,6 @@
 """The same seed gives the same trace in every process, and a world recovers when faults stop."""
 
 import hashlib
-import pickle
 import subprocess
 import sys
 from pathlib import Path
@@ -102,7 +101,7 @@ TROUBLE = st.one_of(
 @settings(max_examples=25, deadline=None)
 @given(st.booleans(), st.lists(TROUBLE, max_size=8))
 def test_the_world_converges_when_faults_stop(ordered: bool, troubles) -> None:
-    world, (application,) = pickle.loads(deployed(ordered).pickled)
+    world, (application,) = deployed(ordered).checkpoint.load()
     client = world.client("trouble", "trouble")
     for verb, what, how in troubles:
         try:

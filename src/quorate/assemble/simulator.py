@@ -47,13 +47,13 @@ class WorldSimulator:
         index = _index_of(deployed, workload)
         key = _key(objects), index, repr(drill)
         if key not in self._outcomes:
-            self._outcomes[key] = run_drill((deployed.pickled, index, drill, NO_RECORDING)).outcome
+            self._outcomes[key] = run_drill((deployed.checkpoint, index, drill, NO_RECORDING)).outcome
         return self._outcomes[key]
 
     def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
         try:
             engine, rules, deployed = Promtool(), sort_rules(groups), self.deploy(objects)
-            task = deployed.pickled, _index_of(deployed, workload), drill, Recording(scrape=rules.scrape)
+            task = deployed.checkpoint, _index_of(deployed, workload), drill, Recording(scrape=rules.scrape)
             result, key = run_drill(task), (workload, drill.name)
             if result.samples is None:
                 raise RehearsalError(f"the drill {drill.name} does not apply: {result.outcome.why}")

@@ -9,7 +9,7 @@ The same seed and the same calls give the same world, byte for byte. A world can
 
 import pickle
 from collections.abc import Callable, Iterable
-from typing import Any
+from typing import Any, TypeVar
 
 from quorate.apiserver.client import LocalClient
 from quorate.apiserver.handler import RequestHandler
@@ -23,6 +23,7 @@ from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
 from quorate.faults.injection.fault import ActiveFault
 from quorate.faults.injection.injector import FaultInjector
+from quorate.kernel.checkpoint import Checkpoint
 from quorate.kernel.clock import MILLISECOND, Clock, Duration, Instant
 from quorate.kernel.loop import SimulationLoop
 from quorate.kernel.random_streams import RandomStreams
@@ -34,6 +35,8 @@ from quorate.objects.indexer import key_of
 from quorate.runtime.informer import SharedInformer
 from quorate.runtime.manager import Manager
 from quorate.runtime.recorder import EventRecorder
+
+T = TypeVar("T")
 
 
 class World:
@@ -69,7 +72,12 @@ class World:
 
     @property
     def now(self) -> Instant:
-        return self.loop.now()
+        return self.loop.clock.instant
+
+    @property
+    def revision(self) -> int:
+        """The revision of the last commit."""
+        return self.store.revision
 
     @property
     def reader(self) -> Reader:
@@ -116,8 +124,16 @@ class World:
 
     def fork(self) -> "World":
         """Return an independent copy of the world in its current state."""
-        copy: World = pickle.loads(self.to_bytes())
-        return copy
+        return self.checkpoint(self).load()
+
+    def checkpoint(self, state: T, *immutable: object) -> Checkpoint[T]:
+        """Return a checkpoint of a state that holds this world. Its copies share the committed objects, and `immutable`."""
+        objects = self.store.objects
+        committed = [obj for resource in objects.resources() for obj in objects.list(resource)]
+        runners = self.manager.runners.values()
+        writers = [runner.executor.writer for runner in runners]
+        options = [writer.options for writer in writers if isinstance(writer, LocalClient)]
+        return Checkpoint(state, (*committed, *(runner.controller for runner in runners), *options, *immutable))
 
     def to_bytes(self) -> bytes:
         """Return the state as bytes, for `world_from_bytes` in any process."""

@@ -317,20 +317,26 @@ class Application(Members):
         node = self._node(pod)
         if node is not None and not has_power(node):
             return UnavailableMember(name, "power", node["metadata"]["name"], _zone(node))
+        return UnavailableMember(name, self._cause(name, pod, node))
+
+    def _cause(self, name: str, pod: Obj, node: Obj | None) -> str:
+        """Why a member is unavailable that has a pod, on a node with power or on none."""
+        if revision_of(pod) == BAD:
+            return unavailability.BROKEN_REVISION
+        if is_hung(pod):
+            return unavailability.HUNG
+        if is_disk_full(pod):
+            return unavailability.DISK_FULL
+        if node is not None and network_of(node):
+            return unavailability.CUT_OFF
         scheduled = condition(pod, "PodScheduled")
-        causes = (
-            (revision_of(pod) == BAD, unavailability.BROKEN_REVISION),
-            (is_hung(pod), unavailability.HUNG),
-            (is_disk_full(pod), unavailability.DISK_FULL),
-            (node is not None and network_of(node) != "", unavailability.CUT_OFF),
-            (self.awaits_node(pod) != "", unavailability.AWAITS_NODE),
-            (scheduled is not None and scheduled["status"] == "False", unavailability.UNSCHEDULABLE),
-            (name in self.waiting_for_person(), unavailability.WAITS_FOR_PERSON),
-            (self.is_running(pod) and self.members_isolated, unavailability.ISOLATED),
-            (self.is_running(pod), unavailability.CATCHING_UP),
-        )
-        cause = next((text for holds, text in causes if holds), None)
-        return UnavailableMember(name, cause or self._deletion_causes.get(name, unavailability.STARTING))
+        if scheduled is not None and scheduled["status"] == "False":
+            return unavailability.AWAITS_NODE if self.awaits_node(pod) else unavailability.UNSCHEDULABLE
+        if not self.is_running(pod):
+            return self._deletion_causes.get(name, unavailability.STARTING)
+        if name in self.waiting_for_person():
+            return unavailability.WAITS_FOR_PERSON
+        return unavailability.ISOLATED if self.members_isolated else unavailability.CATCHING_UP
 
     def _report_ready(self, workload: Workload, pod: Obj, ready: bool) -> None:
         """Set the annotation from which the simulated kubelet takes the result of the readiness probe."""

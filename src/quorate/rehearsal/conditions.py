@@ -31,4 +31,5 @@ def is_disk_full(pod: Obj) -> bool:
 
 
 def _annotation(obj: Obj, name: str) -> str:
-    return str((obj["metadata"].get("annotations") or {}).get(name, ""))
+    annotations = obj["metadata"].get("annotations")
+    return str(annotations[name]) if annotations and name in annotations else ""

@@ -4,12 +4,12 @@ The scheduler may ignore preferences in a full cluster. So all nodes start cordo
 each when no pending pod fits on the nodes before. Only the manifests' own rules then keep members apart.
 """
 
-import pickle
 from collections.abc import Iterable
 
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Writer
+from quorate.kernel.checkpoint import Checkpoint
 from quorate.kernel.clock import MINUTE, SECOND, Duration
 from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.pod import condition, is_ready
@@ -43,12 +43,14 @@ DEFAULT_DELAYS = {"sim.quorate.dev/start-after": "5s", "sim.quorate.dev/stop-aft
 WITHOUT_EFFECT = frozenset({"Ingress", "NetworkPolicy"})
 """Kinds that change nothing for a StatefulSet here. Many repositories keep them with placeholders, such as the host HOSTNAME."""
 
+Deployed = Checkpoint[tuple[World, list[Application]]]
+
 
 @dataclass(frozen=True, slots=True)
 class DeployedWorld:
-    """A world in which all workloads serve. `pickled` is the world with its applications; each drill loads its own copy."""
+    """A world in which all workloads serve. Each drill loads its own copy of the checkpoint."""
 
-    pickled: bytes
+    checkpoint: Deployed
     workloads: tuple[ApplicationSpec, ...]
     warnings: tuple[str, ...]
 
@@ -84,8 +86,14 @@ def deploy(
     for application in applications:
         application.start()
     _wait_until_serving(world, applications, nodes)
-    pickled = pickle.dumps((world, applications), pickle.HIGHEST_PROTOCOL)
-    return DeployedWorld(pickled, tuple(specs), tuple(warnings))
+    return DeployedWorld(checkpoint_of(world, applications), tuple(specs), tuple(warnings))
+
+
+def checkpoint_of(world: World, applications: list[Application]) -> Deployed:
+    unchanging = [
+        part for a in applications for part in (a.spec, *a.spec.workloads, *a.spec.members, *a.unavailabilities)
+    ]
+    return world.checkpoint((world, applications), *unchanging)
 
 
 def _application_specs(created: list[Manifest], judgement: Judgement) -> list[ApplicationSpec]:

@@ -279,12 +279,17 @@ class DrillRunner:
         return str(found["metadata"]["labels"][HOSTNAME]) if found is not None else node
 
     def wait(self, condition: Callable[[], bool], within: str) -> bool:
-        """Advance the world until the condition holds, checked every second. False if it does not hold `within` that time."""
+        """Advance the world until the condition holds, checked every second. False if it does not hold `within` that time.
+
+        The condition must not read the clock: seconds in which nothing happens are skipped.
+        """
         deadline: Instant = self.world.now + parse_duration(within)
         while not condition():
-            if self.world.now >= deadline:
+            now, due = self.world.now, self.world.loop.next_due()
+            if now >= deadline:
                 return False
-            self.world.run_for(SECOND)
+            until = deadline if due is None else min(due, deadline)
+            self.world.run_for(max(1, -((now - until) // SECOND)) * SECOND)
         return True
 
 

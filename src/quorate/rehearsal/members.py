@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
+from quorate.kernel.identity_cache import by_identity
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import condition, is_terminating, phase
 from quorate.objects.times import parse_time
@@ -39,6 +40,9 @@ class Members:
         """Member of a Deployment -> the name of its present pod."""
         self._started_by_hand: set[str] | None = None
         """The processes that a person has started completely, if the software requires that. None: all have been."""
+        self._deployments = [w for w in spec.workloads if w.kind == "Deployment"]
+        self._member_pods: tuple[int, dict[str, Obj]] | None = None
+        """(revision of the world, the result of `member_pods` at it)."""
 
     def pods(self, workload: Workload | None = None) -> dict[int, Obj]:
         """The members' pods of one workload, by default the first one, by ordinal."""
@@ -55,8 +59,12 @@ class Members:
         return dict(sorted(out.items()))
 
     def member_pods(self) -> dict[str, Obj]:
-        """The pods of all workloads by the name of the member."""
-        return {workload.pod_name(o): p for workload in self.spec.workloads for o, p in self.pods(workload).items()}
+        """The pods of all workloads by the name of the member. Do not change the result."""
+        revision = self.world.revision
+        if self._member_pods is None or self._member_pods[0] != revision:
+            pods = {w.pod_name(ordinal): pod for w in self.spec.workloads for ordinal, pod in self.pods(w).items()}
+            self._member_pods = revision, pods
+        return self._member_pods[1]
 
     def all_pods(self, workload: Workload) -> Sequence[Obj]:
         """The pods of a workload. An update of a Deployment creates some before others are deleted."""
@@ -73,14 +81,11 @@ class Members:
     def further_pods(self) -> list[tuple[Workload, Obj]]:
         """The pods of Deployments that are no members yet, since an older one still runs."""
         members = set(self._pod_names.values())
-        deployments = (w for w in self.spec.workloads if w.kind == "Deployment")
-        return [(w, p) for w in deployments for p in self.all_pods(w) if p["metadata"]["name"] not in members]
+        return [(w, p) for w in self._deployments for p in self.all_pods(w) if p["metadata"]["name"] not in members]
 
     def _assign_pods(self) -> None:
         """Let each member of a Deployment keep its pod while that runs; then another pod takes its place."""
-        for workload in self.spec.workloads:
-            if workload.kind != "Deployment":
-                continue
+        for workload in self._deployments:
             own = self.pods(workload)
             others = [p for w, p in self.further_pods() if w is workload]
             others.sort(key=self.is_running, reverse=True)
@@ -89,6 +94,7 @@ class Members:
                 if others and (pod is None or (not self.is_running(pod) and self.is_running(others[0]))):
                     member, name = workload.pod_name(ordinal), others.pop(0)["metadata"]["name"]
                     self._pod_names[member], self.all_names[name] = name, member
+                    self._member_pods = None
 
     def member_of(self, pod: Obj) -> str | None:
         """The name of the member that the pod is, or was; None for any other pod."""
@@ -104,10 +110,8 @@ class Members:
         """The workload to which the pod belongs by its names; None for a pod of another application."""
         meta = pod["metadata"]
         base, _, ordinal = meta["name"].rpartition("-")
-        template = (meta.get("labels") or {}).get("pod-template-hash")
-        replica_set = (controller_of(pod) or {}).get("name")
         for workload in self.spec.workloads:
-            is_deployed = workload.kind == "Deployment" and replica_set == f"{workload.name}-{template}"
+            is_deployed = workload.kind == "Deployment" and _is_deployed_by(pod, workload)
             is_in_set = workload.kind == "StatefulSet" and base == workload.name and ordinal.isdecimal()
             if workload.namespace == meta.get("namespace") and (is_deployed or is_in_set):
                 return workload
@@ -121,15 +125,13 @@ class Members:
     def _started_at(self, pod: Obj) -> Instant | None:
         """When the member's process has started, perhaps in the future; None if it does not start in this state."""
         started = self._containers_started_at(pod)
-        if started is None or self.locked_out_by(pod):
+        if started is None or (self._deployments and self.locked_out_by(pod)):
             return None
         return started + self.spec.start
 
     def _containers_started_at(self, pod: Obj) -> Instant | None:
-        if phase(pod) != "Running" or revision_of(pod) == BAD or not self._has_power(pod):
-            return None
-        started = _container_starts(pod)
-        return max(map(parse_time, started)) if started and all(started) else None
+        started = _last_container_start(pod)
+        return started if started is not None and self._has_power(pod) else None
 
     def locked_out_by(self, pod: Obj) -> str:
         """The name of the pod whose server has locked the data of this one; "" if there is none."""
@@ -137,6 +139,8 @@ class Members:
 
     def data_in_use_by(self, pod: Obj) -> str:
         """The name of the pod whose server had the data of this one before, and still runs; "" if there is none."""
+        if not self._deployments:
+            return ""
         workload, started = self.workload_of_pod(pod), self._containers_started_at(pod)
         if workload is None or workload.kind != "Deployment" or not workload.shared_claim or started is None:
             return ""  # pods of a StatefulSet have names, after which they can name their directories
@@ -203,8 +207,22 @@ class Members:
         return "stopped" if is_terminating(pod) or is_new else "killed"
 
 
+def _is_deployed_by(pod: Obj, deployment: Workload) -> bool:
+    template = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    return (controller_of(pod) or {}).get("name") == f"{deployment.name}-{template}"
+
+
 def _age(pod: Obj) -> tuple[str, str]:
     return pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]
+
+
+@by_identity
+def _last_container_start(pod: Obj) -> Instant | None:
+    """When the last container has started; None unless all run, in a working revision."""
+    if phase(pod) != "Running" or revision_of(pod) == BAD:
+        return None
+    started = _container_starts(pod)
+    return max(map(parse_time, started)) if started and all(started) else None
 
 
 def _container_starts(pod: Obj) -> list[str]:

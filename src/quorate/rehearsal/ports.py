@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader, Writer
+from quorate.kernel.checkpoint import Checkpoint
 from quorate.kernel.clock import Duration, Instant
 from quorate.kernel.loop import SimulationLoop
 from quorate.kernel.random_streams import RandomStreams
@@ -24,6 +25,9 @@ class World(Protocol):
     def now(self) -> Instant: ...
 
     @property
+    def revision(self) -> int: ...
+
+    @property
     def reader(self) -> Reader: ...
 
     def client(self, user: str = ..., manager: str = ...) -> Writer: ...
@@ -40,6 +44,8 @@ class World(Protocol):
         It must be a bound method, as worlds are pickled.
         """
         ...
+
+    def checkpoint(self, state: T, *immutable: object) -> Checkpoint[T]: ...
 
     def run_for(self, duration: Duration) -> None: ...
 

@@ -1,19 +1,17 @@
 """Runs drills, each in its own copy of the deployed world."""
 
-import pickle
 from collections.abc import Sequence
 from typing import Any
 
 from quorate.kernel.clock import HOUR, MINUTE, Duration
 from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.alerts.sampling import Sampler, Samples, Scrape
-from quorate.rehearsal.application import Application
 from quorate.rehearsal.application_spec import Judgement
-from quorate.rehearsal.deploy import DeployedWorld, deploy
+from quorate.rehearsal.deploy import Deployed, DeployedWorld, deploy
 from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.drill_runner import DrillRunner
 from quorate.rehearsal.manifests import Manifest
-from quorate.rehearsal.ports import CreateWorld, RehearsalError, World
+from quorate.rehearsal.ports import CreateWorld, RehearsalError
 from quorate.rehearsal.stores import effects_on_dependents
 from quorate.rehearsal.timeline import Timeline
 from quorate.rehearsal.trace import Trace
@@ -34,8 +32,8 @@ AFTERMATH: Duration = 5 * MINUTE
 UNRECOVERED_AFTERMATH: Duration = HOUR
 """How long metrics are sampled after a drill. If the workload has not recovered, alerts may still wait for their "for"."""
 
-DrillTask = tuple[bytes, int, Drill, Recording]
-"""(the pickled world, index of the workload, drill, what to record). Plain data, as another process may run it."""
+DrillTask = tuple[Deployed, int, Drill, Recording]
+"""(the deployed world, index of the workload, drill, what to record). Plain data, as another process may run it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +51,7 @@ def drill_tasks(
 ) -> list[DrillTask]:
     """Return a task for every drill against every workload that it concerns."""
     return [
-        (deployed.pickled, i, drill, recording)
+        (deployed.checkpoint, i, drill, recording)
         for i, workload in enumerate(deployed.workloads)
         for drill in drills
         if drill.concerns(workload.title)
@@ -62,14 +60,12 @@ def drill_tasks(
 
 def drill_task(deployed: DeployedWorld, workload: str, drill: Drill) -> DrillTask:
     """Return the task for one drill against the workload with this title."""
-    return deployed.pickled, [w.title for w in deployed.workloads].index(workload), drill, NO_RECORDING
+    return deployed.checkpoint, [w.title for w in deployed.workloads].index(workload), drill, NO_RECORDING
 
 
 def run_drill(task: DrillTask) -> DrillResult:
-    pickled, index, drill, recording = task
-    world: World
-    applications: list[Application]
-    world, applications = pickle.loads(pickled)
+    checkpoint, index, drill, recording = task
+    world, applications = checkpoint.load()
     application = applications[index]
     trace = Trace(world) if recording.trace else None
     sampler = Sampler(world, recording.scrape) if recording.scrape is not None else None

@@ -1,6 +1,5 @@
 """Plays that look at single pods, for which the verdict on a drill is too coarse."""
 
-import pickle
 from collections.abc import Sequence
 
 from quorate.audit.trial import Trial
@@ -11,7 +10,7 @@ from quorate.rehearsal.ports import RehearsalError
 
 def drill_runner(trial: Trial, objects: Sequence[Obj]) -> DrillRunner:
     """Return a runner for the trial's workload, in a world of its own in which the objects serve. Raises RehearsalError."""
-    world, applications = pickle.loads(trial.simulator.deploy(objects).pickled)
+    world, applications = trial.simulator.deploy(objects).checkpoint.load()
     for application in applications:
         for workload in (w for w in application.spec.workloads if w.title == trial.workload):
             run = DrillRunner(world, application)

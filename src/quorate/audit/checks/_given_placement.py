@@ -30,7 +30,7 @@ def outcome_at(trial: Trial, objects: Sequence[Obj], places: Places, drill: Dril
     manifests = tuple(Manifest(f"{o['kind']} {o['metadata']['name']}", o) for o in prepared)
     deployed = deploy(world, manifests, is_placed=True)
     index = next(i for i, a in enumerate(deployed.workloads) if any(w.title == trial.workload for w in a.workloads))
-    return run_drill((deployed.pickled, index, drill, NO_RECORDING)).outcome
+    return run_drill((deployed.checkpoint, index, drill, NO_RECORDING)).outcome
 
 
 def _gated(obj: Obj) -> Obj:

@@ -1,6 +1,5 @@
 """Plays one drill in a copy of the deployed world, and keeps its series and its outages."""
 
-import pickle
 from collections.abc import Mapping
 from dataclasses import field
 from typing import Any
@@ -11,6 +10,7 @@ from quorate.kernel.clock import MINUTE, SECOND
 from quorate.kernel.dataclass import dataclass
 from quorate.rehearsal.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.rehearsal.application import Application
+from quorate.rehearsal.deploy import Deployed, checkpoint_of
 from quorate.rehearsal.drill_runner import DrillRunner
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.steps.errors import NotApplicableError, StepError
@@ -25,12 +25,12 @@ from quorate.watch.alert_tests.series import SCRAPE, Piece, Pieces, Series, metr
 class PlayTask:
     """Plain data, as another process may play it.
 
-    pickled, index   the world with its applications, and the one against which the drill runs
+    deployed, index  the world with its applications, and the one against which the drill runs
     metrics          what to sample
     jobs             exporter -> its job label
     """
 
-    pickled: bytes
+    deployed: Deployed
     index: int
     drill: AlertDrill
     metrics: frozenset[str]
@@ -53,9 +53,9 @@ class PlayedDrill:
     skipped: str = ""
 
 
-def with_deployments(pickled: bytes) -> bytes:
+def with_deployments(deployed: Deployed) -> Deployed:
     """Return the deployed world with a Deployment beside each workload, for the rules about Deployments."""
-    world, applications = pickle.loads(pickled)
+    world, applications = deployed.load()
     _renew_leases(world, False)
     world.run_for(MINUTE)
     deployment = built_in.objects()[-1]
@@ -67,11 +67,11 @@ def with_deployments(pickled: bytes) -> bytes:
             except StatusError:
                 continue  # the name is taken, or a policy refuses it: the drills that need it say so
             world.run_for(MINUTE)
-    return pickle.dumps((world, applications), pickle.HIGHEST_PROTOCOL)
+    return checkpoint_of(world, applications)
 
 
 def play(task: PlayTask) -> PlayedDrill:
-    world, applications = pickle.loads(task.pickled)
+    world, applications = task.deployed.load()
     application: Application = applications[task.index]
     drill, title = task.drill, application.spec.title
     run = DrillRunner(world, application)

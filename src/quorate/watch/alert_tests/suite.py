@@ -73,8 +73,8 @@ def run_suite(
     verdicts = {r.position: unplayable(r, suite.expected.get(r.position), jobs, recorded) for r in suite.rules}
     playable = [rule for rule in suite.rules if verdicts[rule.position] is None]
     metrics = frozenset(selector.metric for rule in playable for selector in rule.inputs)
-    pickled = with_deployments(deployed.pickled)
-    tasks = [PlayTask(pickled, index, drill, metrics, jobs) for index in workloads for drill in suite.drills]
+    checkpoint = with_deployments(deployed.checkpoint)
+    tasks = [PlayTask(checkpoint, index, drill, metrics, jobs) for index in workloads for drill in suite.drills]
     drills: list[PlayedDrill] = []
     for played in mapper(play, tasks):
         drills.append(played)
