@@ -32,8 +32,8 @@ class Recorder:
     def __init__(self) -> None:
         self.messages: list[str] = []
 
-    def record(self, event: RecordEvent, writer: Any, now: int) -> None:
-        self.messages.append(f"{event.component}/{event.reason}: {event.message}")
+    def record(self, event: RecordEvent, writer: Any, now: int, component: str, message: str | None = None) -> None:
+        self.messages.append(f"{event.component or component}/{event.reason}: {message or event.message}")
 
 
 def execute(plan: Plan) -> tuple[Server, Recorder, tuple[int, StatusError | None]]:

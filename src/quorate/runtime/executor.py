@@ -59,65 +59,76 @@ class PlanExecutor:
 
     def __init__(self, component: str, writer: Writer, recorder: EventRecorder) -> None:
         self.component, self.writer, self.recorder = component, writer, recorder
+        self._written = 0
 
     def execute(self, plan: Plan, now: Instant) -> tuple[int, StatusError | WebhookPending | None]:
         """Execute the plan. Return the last revision written (0: none) and the first error that is not ignored.
 
         Stops at a request that waits for a webhook: the key is synced again once the webhook has answered.
         """
-        continues = plan.on_error == "continue"
-        last = tuple((action,) for action in plan.actions) if continues else (plan.actions,)
-        revisions, errors = [0], list[StatusError]()
+        self._written = 0
+        error: StatusError | None = None
         try:
-            for batch in (*plan.batches, last):
-                if not errors or (continues and batch is last):
-                    for chain in batch:
-                        self._run_chain(chain, now, revisions, errors)
-            status = _status_after_error(plan, errors[0]) if errors else plan.status
+            for batch in plan.batches:
+                for chain in batch:
+                    failed = self._run_chain(chain, now)
+                    error = error or failed
+                if error:
+                    break
+            if plan.on_error == "continue":
+                for action in plan.actions:
+                    failed = self._run_chain((action,), now)
+                    error = error or failed
+            elif plan.actions and not error:
+                error = self._run_chain(plan.actions, now)
+            status = _status_after_error(plan, error) if error else plan.status
             if status is not None:
-                self._run_chain((status,), now, revisions, errors)
+                failed = self._run_chain((status,), now)
+                error = error or failed
         except WebhookPending as pending:
-            return max(revisions), pending
-        return max(revisions), errors[0] if errors else None
+            return self._written, pending
+        return self._written, error
 
-    def record(self, event: RecordEvent, now: Instant) -> None:
-        self.recorder.record(event if event.component else replace(event, component=self.component), self.writer, now)
-
-    def _run_chain(self, chain: Chain, now: Instant, revisions: list[int], errors: list[StatusError]) -> None:
-        """Execute actions up to the first error. Append the revisions written to `revisions`, and the error to `errors`."""
+    def _run_chain(self, chain: Chain, now: Instant) -> StatusError | None:
+        """Execute actions up to the first error that is not ignored, and return it."""
         for action in chain:
             if isinstance(action, RecordEvent):
-                self.record(action, now)
+                self.recorder.record(action, self.writer, now, self.component)
                 continue
             events = action.events
             try:
-                written_obj = self._send(action)
+                written = self._send(action)
             except StatusError as error:
                 if _is_ignored(error, events.ignore):
                     continue
                 failures = events.on_failure or ()
                 for event in failures if isinstance(failures, tuple) else (failures,):
-                    self.record(replace(event, message=event.message.replace("{error}", error.message)), now)
-                errors.append(error)
-                return
+                    self.recorder.record(
+                        event, self.writer, now, self.component, event.message.replace("{error}", error.message)
+                    )
+                return error
             if events.on_success is not None:
-                event = events.on_success
-                if written_obj and "{name}" in event.message:
-                    event = replace(event, message=event.message.replace("{name}", written_obj["metadata"]["name"]))
-                self.record(event, now)
-            if written_obj:
-                revisions.append(int(written_obj["metadata"].get("resourceVersion") or 0))
+                message = events.on_success.message
+                if written and "{name}" in message:
+                    message = message.replace("{name}", written["metadata"]["name"])
+                self.recorder.record(events.on_success, self.writer, now, self.component, message)
+            if written:
+                revision = int(written["metadata"].get("resourceVersion") or 0)
+                if revision > self._written:
+                    self._written = revision
+        return None
 
     def _send(self, action: Request) -> Obj | None:
         writer = self.writer
+        # The frequent ones first, without `match`, which is slower.
+        if isinstance(action, Update):
+            return writer.update(action.resource, action.obj, action.subresource)
+        if isinstance(action, Patch):
+            ref = action.ref
+            return writer.patch(ref.resource, ref.namespace, ref.name, action.body, action.type, action.subresource)
+        if isinstance(action, Create):
+            return writer.create(action.resource, action.obj)
         match action:
-            case Create():
-                return writer.create(action.resource, action.obj)
-            case Update():
-                return writer.update(action.resource, action.obj, action.subresource)
-            case Patch():
-                ref = action.ref
-                return writer.patch(ref.resource, ref.namespace, ref.name, action.body, action.type, action.subresource)
             case Delete():
                 ref = action.ref
                 return writer.delete(

@@ -4,13 +4,13 @@
 """
 
 from collections import OrderedDict
+from functools import lru_cache
 from typing import Any
 
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj, RecordEvent
 from quorate.contract.ports import Writer
 from quorate.kernel.clock import MINUTE, SECOND, Instant
-from quorate.kernel.dataclass import dataclass
 from quorate.objects.times import micro_time_text, time_text
 
 BURST, REFILL = 25, 300 * SECOND
@@ -20,29 +20,24 @@ SERIES_WINDOW = 6 * MINUTE
 MAX_ENTRIES = 4096
 
 
-@dataclass(slots=True)
 class _Recorded:
-    namespace: str
-    name: str
-    count: int
-    first: Instant
-    last: Instant
+    """An Event that may occur again."""
+
+    __slots__ = ("count", "first", "last", "name")
+
+    def __init__(self, name: str, now: Instant) -> None:
+        self.name, self.count, self.first, self.last = name, 1, now, now
 
 
-@dataclass(slots=True)
-class _Tokens:
-    left: float
-    at: Instant
+Recent = OrderedDict[tuple[str, ...], Any]
+"""At most MAX_ENTRIES; the first one is dropped."""
 
 
-class _Recent(OrderedDict[Any, Any]):
-    """The most recently used entries."""
-
-    def put(self, key: Any, value: Any) -> None:
-        self[key] = value
-        self.move_to_end(key)
-        if len(self) > MAX_ENTRIES:
-            self.popitem(last=False)
+def _add(recent: Recent, key: tuple[str, ...], value: Any) -> None:
+    """Add an entry with a new key."""
+    recent[key] = value
+    if len(recent) > MAX_ENTRIES:
+        recent.popitem(False)
 
 
 class EventRecorder:
@@ -54,129 +49,160 @@ class EventRecorder:
 
     def __init__(self, normal: bool = True) -> None:
         self._normal = normal
-        self._recorded = _Recent()
-        self._similar = _Recent()
-        self._tokens = _Recent()
+        self._recorded: Recent = OrderedDict()
+        self._similar: Recent = OrderedDict()
+        """[messages, time of the last one] of the events that differ only in their message."""
+        self._tokens: Recent = OrderedDict()
+        """[tokens left, when] of a source and an object."""
         self._last_stamp = 0
+        self._last_involved: tuple[Obj | None, str, Obj] = (None, "", {})
 
-    def record(self, event: RecordEvent, writer: Writer, now: Instant) -> None:
-        """Create the Event, or raise the count of an equal one. An error loses the event, as in Kubernetes."""
-        if event.style == "series":
-            self._record_series(event, writer, now)
-        else:
-            self._record_legacy(event, writer, now)
+    def record(
+        self, event: RecordEvent, writer: Writer, now: Instant, component: str = "", message: str | None = None
+    ) -> None:
+        """Create the Event, or raise the count of an equal one. An error loses the event, as in Kubernetes.
 
-    def _record_legacy(self, event: RecordEvent, writer: Writer, now: Instant) -> None:
-        meta = event.regarding["metadata"]
-        subject = (
-            event.component, event.host,
-            event.regarding["kind"], meta.get("namespace", ""), meta["name"], meta.get("uid", ""),
-        )  # fmt: skip
-        if event.type == "Normal" and not self._normal:
-            self._take_token(subject, now)
-            return
-        group = (*subject, event.type, event.reason)
-        message = event.message
-        key: tuple[Any, ...] = (*group, event.field_path, message)
-        if self._too_many_similar(group, message, now):
-            key, message = group, f"(combined from similar events): {message}"
-        obj = self._legacy_event(event, message, now)
-        recorded = self._recorded.get(key)
-        if recorded is None:
-            recorded = _Recorded(obj["metadata"]["namespace"], obj["metadata"]["name"], 1, now, now)
-        else:
-            recorded.count += 1
-        self._recorded.put(key, recorded)
-        # An event that the rate limit drops still counts, and shows in the count of the next one.
-        if not self._take_token(subject, now):
-            return
+        `component`: the source, unless the event names one. `message`: in place of the event's.
+        """
+        component, message = event.component or component, event.message if message is None else message
         try:
-            if recorded.count > 1:
-                body = {"count": recorded.count, "lastTimestamp": time_text(now), "message": message}
-                try:
-                    writer.patch_event(recorded.namespace, recorded.name, body)
-                    return
-                except StatusError as error:
-                    if error.reason != "NotFound":
-                        raise
-            named = {**obj["metadata"], "name": recorded.name}
-            first = time_text(recorded.first)
-            writer.create_event({**obj, "metadata": named, "count": recorded.count, "firstTimestamp": first})
+            if event.style != "series":
+                self._record_legacy(event, component, message, writer, now)
+            elif self._normal or event.type != "Normal":
+                self._record_series(event, component, message, writer, now)
         except StatusError:
             return
 
+    def _record_legacy(self, event: RecordEvent, component: str, message: str, writer: Writer, now: Instant) -> None:
+        meta = event.regarding["metadata"]
+        subject = (
+            component,
+            event.host,
+            event.regarding["kind"],
+            meta.get("namespace", ""),
+            meta["name"],
+            meta.get("uid", ""),
+        )
+        if not self._normal and event.type == "Normal":
+            self._take_token(subject, now)
+            return
+        group = subject + (event.type, event.reason)  # noqa: RUF005 (twice as fast)
+        if self._too_many_similar(group, message, now):
+            key, message = group, f"(combined from similar events): {message}"
+        else:
+            key = group + (event.field_path, message)  # noqa: RUF005
+        stamp = self._next_stamp(now)
+        recorded = self._recorded.get(key)
+        if recorded is None:
+            recorded = _Recorded(f"{meta['name']}.{stamp:x}", now)
+            _add(self._recorded, key, recorded)
+        else:
+            recorded.count += 1
+            self._recorded.move_to_end(key)
+        # An event that the rate limit drops still counts, and shows in the count of the next one.
+        if not self._take_token(subject, now):
+            return
+        namespace, last = meta.get("namespace") or "default", time_text(now)
+        if recorded.count > 1:
+            try:
+                writer.patch_event(
+                    namespace, recorded.name, {"count": recorded.count, "lastTimestamp": last, "message": message}
+                )
+                return
+            except StatusError as error:
+                if error.reason != "NotFound":
+                    raise
+        writer.create_event({
+            "apiVersion": "v1", "kind": "Event", "metadata": {"name": recorded.name, "namespace": namespace},
+            "involvedObject": self._involved(event), "reason": event.reason, "message": message, "type": event.type,
+            "source": _source(component, event.host), "firstTimestamp": time_text(recorded.first), "lastTimestamp": last,
+            "count": recorded.count, "eventTime": None, "reportingComponent": component, "reportingInstance": event.host,
+        })  # fmt: skip
+
     def _too_many_similar(self, group: tuple[str, ...], message: str, now: Instant) -> bool:
         """Whether this is the tenth or later event that differs only in its message, without a long pause between them."""
-        messages, last = self._similar.get(group, (set(), now))
-        if now - last > SIMILAR_WINDOW:
-            messages = set()
-        messages.add(message)
-        self._similar.put(group, (messages, now))
+        similar = self._similar.get(group)
+        if similar is None:
+            _add(self._similar, group, [[message], now])
+            return False
+        self._similar.move_to_end(group)
+        if now - similar[1] > SIMILAR_WINDOW:
+            similar[0] = []
+        messages, similar[1] = similar[0], now
+        if message not in messages:
+            messages.append(message)
         if len(messages) < MAX_SIMILAR:
             return False
-        messages.discard(min(messages - {message}, default=message))
+        messages.remove(min(other for other in messages if other != message))
         return True
 
     def _take_token(self, subject: tuple[str, ...], now: Instant) -> bool:
         tokens = self._tokens.get(subject)
         if tokens is None:
-            tokens = _Tokens(BURST, now)
-            self._tokens.put(subject, tokens)
-        tokens.left = min(BURST, tokens.left + (now - tokens.at) / REFILL)
-        tokens.at = now
-        if tokens.left < 1:
+            _add(self._tokens, subject, [BURST - 1, now])
+            return True
+        if now != tokens[1]:
+            tokens[:] = min(BURST, tokens[0] + (now - tokens[1]) / REFILL), now
+        if tokens[0] < 1:
             return False
-        tokens.left -= 1
+        tokens[0] -= 1
         return True
 
-    def _legacy_event(self, event: RecordEvent, message: str, now: Instant) -> Obj:
-        obj = self._common_fields(event, message, now)
-        stamp = time_text(now)
-        source = {"component": event.component}
-        if event.host:
-            source["host"] = event.host
-        obj |= {"source": source, "firstTimestamp": stamp, "lastTimestamp": stamp, "count": 1, "eventTime": None}
-        obj |= {"reportingComponent": event.component, "reportingInstance": event.host}
-        return obj
+    def _next_stamp(self, now: Instant) -> int:
+        """Return the end of the next name, in nanoseconds: two events at the same instant need different names."""
+        stamp = self._last_stamp = now * 1000 if now * 1000 > self._last_stamp else self._last_stamp + 1
+        return stamp
 
-    def _common_fields(self, event: RecordEvent, message: str, now: Instant) -> Obj:
-        meta = event.regarding["metadata"]
-        # Two events at the same instant need different names.
-        self._last_stamp = max(self._last_stamp + 1, now * 1000)
-        involved = {
-            "kind": event.regarding["kind"], "namespace": meta.get("namespace"), "name": meta["name"], "uid": meta.get("uid"),
-            "apiVersion": event.regarding["apiVersion"], "resourceVersion": meta.get("resourceVersion"),
-            "fieldPath": event.field_path,
-        }  # fmt: skip
-        return {
-            "apiVersion": "v1", "kind": "Event",
-            "metadata": {"name": f"{meta['name']}.{self._last_stamp:x}", "namespace": meta.get("namespace") or "default"},
-            "involvedObject": {k: v for k, v in involved.items() if v},
-            "reason": event.reason, "message": message, "type": event.type,
-        }  # fmt: skip
+    def _involved(self, event: RecordEvent) -> Obj:
+        """Return the reference to the object. Events in a row about the same one share it."""
+        obj, field_path, involved = self._last_involved
+        if obj is not event.regarding or field_path != event.field_path:
+            obj, field_path, meta = event.regarding, event.field_path, event.regarding["metadata"]
+            involved = {
+                "kind": obj["kind"], "namespace": meta.get("namespace"), "name": meta["name"], "uid": meta.get("uid"),
+                "apiVersion": obj["apiVersion"], "resourceVersion": meta.get("resourceVersion"),
+            }  # fmt: skip
+            if not all(involved.values()):
+                involved = {name: value for name, value in involved.items() if value}
+            if field_path:
+                involved["fieldPath"] = field_path
+            self._last_involved = obj, field_path, involved
+        return involved
 
-    def _record_series(self, event: RecordEvent, writer: Writer, now: Instant) -> None:
-        if event.type == "Normal" and not self._normal:
-            return
+    def _record_series(self, event: RecordEvent, component: str, message: str, writer: Writer, now: Instant) -> None:
         meta = event.regarding["metadata"]
         key = (
-            "series", event.type, event.action, event.reason, event.component,
+            "series", event.type, event.action, event.reason, component,
             event.regarding["kind"], meta.get("namespace", ""), meta["name"], meta.get("uid", ""), meta.get("resourceVersion", ""),
         )  # fmt: skip
-        recorded = self._recorded.get(key)
-        try:
-            if recorded is not None and now - recorded.last <= SERIES_WINDOW:
-                recorded.count += 1
-                recorded.last = now
-                series = {"count": recorded.count, "lastObservedTime": micro_time_text(now)}
-                writer.patch_event(recorded.namespace, recorded.name, {"series": series})
-                return
-            obj = self._common_fields(event, event.message, now)
-            obj |= {
-                "action": event.action, "eventTime": micro_time_text(now), "reportingComponent": event.component,
-                "reportingInstance": f"{event.component}-quorate", "source": {}, "firstTimestamp": None, "lastTimestamp": None,
-            }  # fmt: skip
-            writer.create_event(obj)
-            self._recorded.put(key, _Recorded(obj["metadata"]["namespace"], obj["metadata"]["name"], 1, now, now))
-        except StatusError:
+        namespace, recorded = meta.get("namespace") or "default", self._recorded.get(key)
+        if recorded is not None and now - recorded.last <= SERIES_WINDOW:
+            recorded.count += 1
+            recorded.last = now
+            series = {"count": recorded.count, "lastObservedTime": micro_time_text(now)}
+            writer.patch_event(namespace, recorded.name, {"series": series})
             return
+        name = f"{meta['name']}.{self._next_stamp(now):x}"
+        writer.create_event({
+            "apiVersion": "v1", "kind": "Event", "metadata": {"name": name, "namespace": namespace},
+            "involvedObject": self._involved(event), "reason": event.reason, "message": message, "type": event.type,
+            "action": event.action, "eventTime": micro_time_text(now), "reportingComponent": component,
+            "reportingInstance": _instance(component), "source": _NO_SOURCE, "firstTimestamp": None, "lastTimestamp": None,
+        })  # fmt: skip
+        self._recorded.pop(key, None)
+        _add(self._recorded, key, _Recorded(name, now))
+
+
+# All Events of one source share these parts.
+
+_NO_SOURCE: Obj = {}
+
+
+@lru_cache(maxsize=MAX_ENTRIES)
+def _source(component: str, host: str) -> Obj:
+    return {"component": component, "host": host} if host else {"component": component}
+
+
+@lru_cache(maxsize=16)
+def _instance(component: str) -> str:
+    return f"{component}-quorate"
