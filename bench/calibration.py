@@ -10,7 +10,7 @@ from scenarios.catalogue import SCENARIOS
 from scenarios.record import recorded
 from typer.testing import CliRunner
 
-from quorate.cli.main import app
+from quorate.cli.app import app
 
 CASES = Path(__file__).parents[1] / "tests" / "diagnosis" / "cases"
 PROGRESS = ("rollout-in-progress", "grace-period-running")

@@ -29,7 +29,7 @@ from quorate.change import resize, rollout
 from quorate.change.decision import Done
 from quorate.change.rollout_state import Plan
 from quorate.change.view import read_view
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.observe.promql import selectors

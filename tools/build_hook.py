@@ -1,4 +1,4 @@
-"""What a build does besides packing: it compiles the phrases of logs. Also for a checkout: python tools/build_hook.py"""
+"""What a build does besides packing: it compiles folders of YAML files. Also for a checkout: python tools/build_hook.py"""
 
 import sys
 from pathlib import Path
@@ -7,12 +7,14 @@ from typing import Any
 SOURCE = Path(__file__).parents[1] / "src"
 
 
-def compile_phrases() -> None:
+def compile_folders() -> None:
     sys.path.insert(0, str(SOURCE))
-    from quorate.diagnosis.log_phrases import COMPILED, compile_folder
+    from quorate.diagnosis import log_phrases, playbook
+    from quorate.kernel.compiled import COMPILED
+    from quorate.software import entry
 
-    folder = SOURCE / "quorate" / "diagnosis" / "logs"
-    (folder / COMPILED).write_bytes(compile_folder(folder))
+    for files in (log_phrases.phrase_folder(), playbook.FILES, entry.FILES):
+        (files.folder / COMPILED).write_bytes(files.compile())
 
 
 def get_build_hook() -> type:
@@ -20,11 +22,11 @@ def get_build_hook() -> type:
 
     class Hook(BuildHookInterface):
         def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-            compile_phrases()
+            compile_folders()
             build_data["artifacts"].append("*.pickle")  # git ignores it
 
     return Hook
 
 
 if __name__ == "__main__":
-    compile_phrases()
+    compile_folders()

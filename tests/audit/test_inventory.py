@@ -15,7 +15,8 @@ from quorate.audit.inventory.days import further_days
 from quorate.audit.inventory.entries import inventory_of
 from quorate.audit.inventory.report import InventoryReport, inventory_html, inventory_markdown, inventory_text
 from quorate.audit.report.commands import KubeconfigOptions
-from quorate.cli.main import app, main
+from quorate.cli.app import app
+from quorate.cli.main import main
 from quorate.diagnosis.evidence import Evidence, collect
 from quorate.kernel.clock import DAY, HOUR
 

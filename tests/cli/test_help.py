@@ -14,7 +14,7 @@ import yaml
 from typer.testing import CliRunner
 
 from quorate import __version__
-from quorate.cli.main import app
+from quorate.cli.app import app
 
 ROOT = Path(__file__).parents[2]
 

@@ -11,8 +11,8 @@ import yaml
 from tests.programs import program
 from typer.testing import CliRunner
 
+from quorate.cli.app import app
 from quorate.cli.errors import UsageError
-from quorate.cli.main import app
 from quorate.observe.dashboards import NAMES, SCHEMAS, dashboard
 from quorate.testing.applying import apply
 from quorate.testing.cluster import in_memory_world

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from quorate.cli.main import app
+from quorate.cli.app import app
 
 CASES = sorted((Path(__file__).parent / "cases").glob("*.json"))
 

@@ -10,7 +10,7 @@ import pytest
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster
 from typer.testing import CliRunner
 
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.diagnosis.engine import diagnose
 from quorate.diagnosis.evidence import Evidence, collect
 from quorate.kernel.clock import HOUR, MINUTE

@@ -12,16 +12,16 @@ from quorate.cli.main import main
 from quorate.diagnosis.log_lines import parse_lines
 from quorate.diagnosis.log_messages import HARMLESS, message_in
 from quorate.diagnosis.log_phrases import (
-    COMPILED,
     FOLDER,
     Phrase,
+    PhraseIndex,
     SlowPatternError,
     built_in,
     built_in_index,
-    compile_folder,
     parse,
-    read_folder,
+    phrase_folder,
 )
+from quorate.kernel.compiled import COMPILED
 
 FILES = sorted(f.name for f in resources.files(FOLDER).iterdir() if f.name.endswith(".yaml"))
 
@@ -109,11 +109,15 @@ def test_a_user_at_the_end_of_a_pattern_is_named_in_full(line: str, user: str) -
     assert Phrase("login-denied", "door shut for '?{user}", "Ledger").names_in(line) == {"user": user}
 
 
+def read_folder(folder: Path) -> tuple[Phrase, ...]:
+    return PhraseIndex(files=phrase_folder(folder).values()).all_phrases()
+
+
 def test_only_a_changed_file_of_phrases_is_parsed_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     changed = OWN.replace("door", "window")
     for name in ("a.yaml", "b.yaml"):
         (tmp_path / name).write_text(OWN)
-    (tmp_path / COMPILED).write_bytes(compile_folder(tmp_path))
+    (tmp_path / COMPILED).write_bytes(phrase_folder(tmp_path).compile())
     (tmp_path / "b.yaml").write_text(changed)
     spy = Mock(wraps=parse)
     monkeypatch.setattr("quorate.diagnosis.log_phrases.parse", spy)
@@ -124,7 +128,7 @@ def test_only_a_changed_file_of_phrases_is_parsed_again(tmp_path: Path, monkeypa
 
 def test_phrases_are_read_although_their_compiled_file_is_cut_off(tmp_path: Path) -> None:
     (tmp_path / "a.yaml").write_text(OWN)
-    (tmp_path / COMPILED).write_bytes(compile_folder(tmp_path)[:100])
+    (tmp_path / COMPILED).write_bytes(phrase_folder(tmp_path).compile()[:100])
     assert read_folder(tmp_path) == parse(OWN, "", checked=False)
 
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner
 
-from quorate.cli.main import app
+from quorate.cli.app import app
 
 CASES = Path(__file__).parent / "cases"
 

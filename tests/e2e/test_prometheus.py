@@ -15,7 +15,7 @@ import pytest
 import yaml
 from typer.testing import CliRunner
 
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.observe.alerting import Rule, rule_groups, rules, to_yaml
 from quorate.testing.cluster import Cluster
 

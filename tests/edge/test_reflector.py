@@ -12,7 +12,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from typer.testing import CliRunner
 
 from quorate.assemble.exporting import ClusterMetrics, ExportOptions
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.edge import reflector
 from quorate.edge.cluster_client import ClusterError
 from quorate.edge.connect import connect

@@ -127,3 +127,18 @@ def test_replace_gives_and_raises_what_the_standard_one_does(value: Any, changes
 
 def test_an_instance_keeps_its_class() -> None:
     assert type(Plain(1)) is Plain and type(pickle.loads(pickle.dumps(Checked(1)))) is Checked
+
+
+@dataclass(slots=True)
+class Mutable:
+    a: int
+    b: list[int] = field(default_factory=list)
+
+
+def test_one_that_is_not_frozen_can_be_changed_and_has_no_hash() -> None:
+    value = Mutable(1)
+    value.a = 2
+    assert pickle.loads(pickle.dumps(value)) == value == replace(Mutable(1), a=2) != Mutable(1)
+    assert repr(value) == "Mutable(a=2, b=[])"
+    with pytest.raises(TypeError, match="unhashable"):
+        hash(value)

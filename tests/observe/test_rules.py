@@ -12,7 +12,7 @@ from tests.programs import program
 from typer.testing import CliRunner
 
 from quorate.assemble.world import create_world
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.diagnosis.alerts import Alert, playbook_for, target_of, targets_of_alerts
 from quorate.kernel.clock import SECOND
 from quorate.observe.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import typer.main
 
-from quorate.cli.main import app
+from quorate.cli.app import app
 
 ROOT = Path(__file__).parents[2]
 PAGES = sorted(p for p in (*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")))

@@ -1,15 +1,12 @@
 """What --help prints: as wide as the terminal, nothing cut off, and the same with every version of typer."""
 
-import re
-import textwrap
 from typing import Any
 
 from typer.core import TyperCommand, TyperGroup
 
+from quorate.cli.help_text import epilog_text
 from quorate.cli.values import SimpleValues
 
-MAX_WIDTH = 120
-"""Columns that the help fills at most."""
 VALUES = {
     "--alert": "FILE", "--dns": "PORT", "--dump": "PATH", "--every": "DURATION", "--from": "FILE", "--kubeconfig": "FILE",
     "--node-monitor-grace-period": "DURATION", "--nodes": "N", "--now": "TIME", "--output": "FORMAT", "--playbook": "NAME",
@@ -38,10 +35,7 @@ class _Common:
                     formatter.write_dl(rows)
 
     def format_epilog(self, ctx: Any, formatter: Any) -> None:
-        """Write examples, which are indented, and paragraphs, which are not."""
-        text = re.sub(r"^(\S.*)\n(?=\S)", r"\1 ", self.epilog or "", flags=re.M)
-        for line in ("", *text.splitlines()):
-            formatter.write(textwrap.indent("\n".join(_wrap(line, formatter.width - 2)), "  ") + "\n")
+        formatter.write(epilog_text(self.epilog or "", formatter.width))
 
 
 class Command(_Common, TyperCommand):
@@ -77,15 +71,3 @@ def _description(parameter: Any) -> str:
     if parameter.required and parameter.param_type_name == "option":
         notes = "[required]"
     return f"{parameter.help or ''}  {notes}".strip()
-
-
-def _wrap(line: str, width: int) -> list[str]:
-    """Wrap a paragraph, or the comment beside a command. The command stays whole, so that it can be pasted."""
-    columns = re.match(r"\s+\S.*\s{2,}|\s{10,}", line)
-    if len(line) <= width or (columns is None and line[0] == " "):
-        return [line]
-    before, command = columns[0] if columns is not None else "", []
-    if len(before) > width / 2:  # too little space beside it
-        before, command = " " * 6, [before.rstrip()] if before.strip() else []
-    comment = line[columns.end() if columns is not None else 0 :]
-    return command + textwrap.wrap(comment, width, initial_indent=before, subsequent_indent=" " * len(before))

@@ -1,50 +1,16 @@
 """The command line. Each command has its own file."""
 
+import atexit
 import errno
+import gc
 import os
 import sys
-import traceback
 import warnings
 from contextlib import suppress
-from typing import Annotated, Any, NoReturn
+from typing import Any, NoReturn
 
-import typer
-
-from quorate.cli.command_groups import GroupedCommands
 from quorate.cli.errors import UsageError
-from quorate.cli.help import MAX_WIDTH
-
-EPILOG = """\
-Examples:
-  quorate rehearse examples/etcd.yaml      run drills against a manifest
-  quorate up                               a Kubernetes control plane for kubectl, on loopback
-  quorate up -- make test                  run a command in a cluster of its own
-  quorate diagnose statefulset/kafka       what is wrong with it, and what to do
-"""
-
-app = typer.Typer(
-    name="quorate", cls=GroupedCommands, no_args_is_help=True, add_completion=False, rich_markup_mode=None, epilog=EPILOG,
-    help="Run, rehearse, diagnose and repair stateful workloads on Kubernetes.",
-    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": MAX_WIDTH}, pretty_exceptions_enable=False,
-)  # fmt: skip
-
-
-def _version(wanted: bool) -> None:
-    if wanted:
-        from quorate.cli.version import version_line
-
-        print(version_line())
-        raise typer.Exit
-
-
-@app.callback()
-def root(
-    version: Annotated[
-        bool, typer.Option("--version", help="Print the version and exit.", callback=_version, is_eager=True)
-    ] = False,
-) -> None:
-    """Run, rehearse, diagnose and repair stateful workloads on Kubernetes."""
-
+from quorate.cli.overview import help_width, overview
 
 BROKEN_PIPE = 141
 """Exit code if the reader of stdout has ended, as in `quorate ... | head`: that of a program that SIGPIPE ends."""
@@ -53,6 +19,7 @@ BROKEN_PIPE = 141
 def main(argv: list[str] | None = None) -> NoReturn:
     """Run the command line and exit. Errors of the user print one line on stderr and exit with code 2."""
     _replace_closed_streams()
+    atexit.register(gc.freeze)  # or Python searches the whole heap for garbage, several times, before it ends
     try:
         try:
             _run(argv)
@@ -69,6 +36,8 @@ def main(argv: list[str] | None = None) -> NoReturn:
         if isinstance(error, OSError) and error.errno == errno.ENOSPC:
             print(f"quorate: cannot write the output: {error.strerror}", file=sys.stderr)
         else:
+            import traceback
+
             traceback.print_exc()
         _discard_stdout()
         sys.exit(2)  # 1 is a result, such as a drill that fails
@@ -95,9 +64,14 @@ def _format_warning(message: Warning | str, *_: Any) -> str:
 
 
 def _run(argv: list[str] | None) -> NoReturn:
+    if (sys.argv[1:] if argv is None else argv) in (["--help"], ["-h"]) and "_QUORATE_COMPLETE" not in os.environ:
+        sys.stdout.write(overview(help_width()))
+        sys.exit(0)
     from quorate.edge.memory import collect_seldom
 
     collect_seldom()
+    from quorate.cli.app import app
+
     warnings.formatwarning = _format_warning  # type: ignore[assignment]
     if "_QUORATE_COMPLETE" in os.environ:  # called by the script of `quorate completion`
         from typer.completion import completion_init

@@ -13,7 +13,7 @@ from quorate.diagnosis.connections.listening import servers_of
 from quorate.diagnosis.connections.settings import pod_spec, secret_settings
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.log_messages import LogMessage, log_of
-from quorate.diagnosis.log_phrases import built_in
+from quorate.diagnosis.log_phrases import built_in_files
 from quorate.diagnosis.logged_problems import LoggedProblem, logged, logged_problems
 from quorate.diagnosis.server_software import PORTS, has_data, runs_one_of
 from quorate.diagnosis.target import workloads
@@ -91,7 +91,7 @@ def server_of(case: Case, message: LogMessage) -> Obj | None:
 @lru_cache(maxsize=1000)
 def _software_named(word: str) -> tuple[str, ...]:
     """Return the names of the images of the software that is called so; empty if it is none that is known."""
-    return next((p.servers for p in built_in() if word.lower() in (*p.servers, p.software.lower())), ())
+    return next((f.servers for f in built_in_files() if word.lower() in (*f.servers, f.software.lower())), ())
 
 
 def _only_server(case: Case, message: LogMessage) -> Obj | None:

@@ -4,8 +4,7 @@ from collections.abc import Mapping
 
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.log_lines import parse_lines
-from quorate.diagnosis.log_messages import HARMLESS, message_in
-from quorate.diagnosis.log_phrases import built_in
+from quorate.diagnosis.log_messages import HARMLESS, message_in, phrases_for
 from quorate.kernel.dataclass import dataclass
 
 ADVICE: Mapping[str, str] = {
@@ -106,8 +105,9 @@ def meaning_of(evidence: Evidence, message: str) -> Meaning | None:
 
     The last line counts of which it is known exactly, or else the last telling one.
     """
-    phrases = [p for p in (*evidence.phrases, *built_in()) if not p.routine]
-    lines = (message_in(line, phrases) for line in reversed(parse_lines(message.splitlines())))
+    parsed = parse_lines(message.splitlines())
+    phrases = [p for p in (*evidence.phrases, *phrases_for(parsed)) if not p.routine]
+    lines = (message_in(line, phrases) for line in reversed(parsed))
     telling = [found for found in lines if found is not None and found.kind != HARMLESS]
     if not telling:
         return None

@@ -8,7 +8,7 @@ from itertools import takewhile
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.good_news import AILING, CONNECTED, NOT, SERVING, THERE, WAITS, WORKS
 from quorate.diagnosis.log_lines import LogLine, parse_lines, searcher
-from quorate.diagnosis.log_phrases import GENERAL, KINDS, Phrase, PhraseIndex, built_in, built_in_index
+from quorate.diagnosis.log_phrases import GENERAL, KINDS, Phrase, PhraseIndex, built_in_files, built_in_index
 from quorate.diagnosis.pod_state import has_outlived_crash
 from quorate.diagnosis.wrapped_errors import innermost
 from quorate.kernel.clock import MINUTE, Duration, Instant
@@ -200,7 +200,7 @@ def _judged(evidence: Evidence, lines: Sequence[LogLine]) -> Mapping[str, LogMes
     if new:
         if "phrases" not in evidence.cache:
             evidence.cache["phrases"] = (
-                PhraseIndex((*evidence.phrases, *built_in())) if evidence.phrases else built_in_index()
+                PhraseIndex(evidence.phrases, built_in_files()) if evidence.phrases else built_in_index()
             )
         phrases = evidence.cache["phrases"].phrases_in("\n".join(new).lower())
         known.update((text, message_in(line, phrases)) for text, line in new.items())
@@ -298,6 +298,11 @@ def _length_of_a_peer(evidence: Evidence, lines: Sequence[LogLine]) -> LogMessag
     phrases = evidence.cache["phrases"].phrases_in("\n".join(w.text for w in frames).lower())
     found = (message_in(frame, phrases) for frame in frames)
     return next((m for m in found if m is not None and m.kind == "tls-mismatch"), None)
+
+
+def phrases_for(lines: Iterable[LogLine]) -> list[Phrase]:
+    """Return the built-in phrases that one of these lines may say."""
+    return built_in_index().phrases_in("\n".join(line.text for line in lines).lower())
 
 
 def message_in(line: LogLine, phrases: Iterable[Phrase]) -> LogMessage | None:

@@ -13,23 +13,23 @@ later line says when it no longer holds. `meaning`, `advice` and `risk` say more
 
 import pickle
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property, lru_cache
 from itertools import count
 from pathlib import Path
-from typing import Any
-from zlib import crc32
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from quorate.diagnosis import literals
 from quorate.diagnosis.literals import Alternatives, alternatives_of, literals_of, may_match
-from quorate.diagnosis.yaml_map import YamlMap, did_you_mean, read_map
+from quorate.kernel.compiled import CompiledFolder
 from quorate.kernel.dataclass import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 
+if TYPE_CHECKING:
+    from quorate.diagnosis.yaml_map import YamlMap
+
 FOLDER = "quorate.diagnosis.logs"
+LOGS = Path(__file__).with_name("logs")
 GENERAL = "any program"
-COMPILED = "compiled.pickle"
-"""The file that a build adds to logs/: to parse the phrases would take half of the time of a diagnosis."""
 
 KINDS: Mapping[str, str] = {
     "refused": "nothing listens where it connects to, or nothing answers",
@@ -226,18 +226,42 @@ class Phrase:
 _WORD = lazy_regex("[a-z]+")
 
 
+class PhraseFile(NamedTuple):
+    """The phrases of a file, each pickled apart: to unpickle all takes longer than most diagnoses. `parts`: see `_parts_of`."""
+
+    software: str
+    servers: tuple[str, ...]
+    parts: list[tuple[str, ...]]
+    pickled: list[bytes]
+
+
 class PhraseIndex:
     """Finds out which of many phrases a text can say: by its words, which are the same in most lines of logs."""
 
-    def __init__(self, phrases: Sequence[Phrase]) -> None:
-        self._phrases = phrases
-        self._parts: dict[str, set[int]] = {}
+    def __init__(self, phrases: Sequence[Phrase] = (), files: Iterable[PhraseFile] = ()) -> None:
+        self._phrases: list[Phrase | bytes] = [*phrases]
+        parts = [_parts_of(phrase) for phrase in phrases]
+        for file in files:
+            self._phrases += file.pickled
+            parts += file.parts
+        self._parts: dict[str, list[int]] = {}
         """The phrases of which a match contains this part of a word."""
         self._known: dict[str, set[int]] = {}
         """The phrases that a word can belong to."""
-        for i, phrase in enumerate(phrases):
-            for literal in phrase.literals:
-                self._parts.setdefault(max(_WORD.findall(literal), key=len, default=""), set()).add(i)
+        for i, of_phrase in enumerate(parts):
+            for part in of_phrase:
+                self._parts.setdefault(part, []).append(i)
+
+    def all_phrases(self) -> tuple[Phrase, ...]:
+        return tuple(map(self._phrase, range(len(self._phrases))))
+
+    def _phrase(self, i: int) -> Phrase:
+        phrase = self._phrases[i]
+        if isinstance(phrase, Phrase):
+            return phrase
+        unpacked: Phrase = pickle.loads(phrase)
+        self._phrases[i] = unpacked
+        return unpacked
 
     def phrases_in(self, text: str) -> list[Phrase]:
         """Return the phrases that may be in a text in lower case."""
@@ -250,7 +274,12 @@ class PhraseIndex:
         for word in new:
             self._known[word] = set().union(*(self._parts[part] for part in parts if part in word))
         found = set().union(*(self._known[word] for word in words))
-        return [phrase for i in sorted(found) if (phrase := self._phrases[i]).may_be_in(text)]
+        return [phrase for i in sorted(found) if (phrase := self._phrase(i)).may_be_in(text)]
+
+
+def _parts_of(phrase: Phrase) -> tuple[str, ...]:
+    """Return parts of words of which each match contains one."""
+    return tuple({max(_WORD.findall(literal), key=len, default=""): None for literal in phrase.literals})
 
 
 def has_phrases(text: bytes) -> bool:
@@ -260,44 +289,31 @@ def has_phrases(text: bytes) -> bool:
 
 @lru_cache(maxsize=1)
 def built_in() -> tuple[Phrase, ...]:
-    return read_folder(Path(__file__).with_name("logs"))
+    """Return all phrases of logs/. For a given text `built_in_index` is much faster."""
+    return built_in_index().all_phrases()
 
 
 @lru_cache(maxsize=1)
 def built_in_index() -> PhraseIndex:
-    return PhraseIndex(built_in())
+    return PhraseIndex(files=built_in_files())
 
 
-def read_folder(folder: Path) -> tuple[Phrase, ...]:
-    """Return the phrases of a folder's files. Those that have not changed since `compile_folder` are not parsed again."""
-    try:
-        compiled = pickle.loads((folder / COMPILED).read_bytes())
-    except (OSError, EOFError, pickle.UnpicklingError):
-        compiled = {}
-    return tuple(
-        phrase
-        for key, file, text in _files(folder)
-        for phrase in (pickle.loads(compiled[key]) if key in compiled else parse(text, file.name, checked=False))
+@lru_cache(maxsize=1)
+def built_in_files() -> tuple[PhraseFile, ...]:
+    return tuple(file for file in phrase_folder().values() if file.pickled)
+
+
+def phrase_folder(folder: Path = LOGS) -> CompiledFolder[PhraseFile]:
+    return CompiledFolder(
+        folder, _phrase_file, (f"diagnosis/{name}.py" for name in ("log_phrases", "literals", "yaml_map"))
     )
 
 
-def compile_folder(folder: Path) -> bytes:
-    """Return the content of the folder's file COMPILED. Raises PlaybookError."""
-    compiled = {}
-    for key, file, text in _files(folder):
-        phrases = parse(text, file.name, checked=False)
-        for phrase in phrases:
-            _ = phrase.literals  # they are kept, too
-        compiled[key] = pickle.dumps(phrases)
-    return pickle.dumps(compiled)
-
-
-def _files(folder: Path) -> Iterator[tuple[tuple[str, int], Path, bytes]]:
-    """Yield each file with its content, after a key that changes with it, and with the modules that parse it."""
-    of_modules = crc32(b"".join(Path(file).read_bytes() for file in (__file__, literals.__file__)))
-    for file in sorted(folder.glob("*.yaml")):
-        text = file.read_bytes()
-        yield (file.name, crc32(text, of_modules)), file, text
+def _phrase_file(name: str, text: bytes) -> PhraseFile:
+    phrases = parse(text, name, checked=False)
+    parts = [_parts_of(phrase) for phrase in phrases]  # first, so that the literals are pickled, too
+    software, servers = (phrases[0].software, phrases[0].servers) if phrases else ("", ())
+    return PhraseFile(software, servers, parts, [pickle.dumps(phrase) for phrase in phrases])
 
 
 def parse(text: str | bytes, where: str, *, checked: bool = True) -> tuple[Phrase, ...]:
@@ -305,6 +321,8 @@ def parse(text: str | bytes, where: str, *, checked: bool = True) -> tuple[Phras
 
     `checked`: compile the patterns and try them on their examples, too, which takes longer than reading them.
     """
+    from quorate.diagnosis.yaml_map import read_map
+
     top = read_map(text, where, "a file of phrases", ("software", "servers", "phrases"))
     software, servers = top.text("software", needed=True), top.texts("servers")
     phrases = top.each(
@@ -315,7 +333,9 @@ def parse(text: str | bytes, where: str, *, checked: bool = True) -> tuple[Phras
     return tuple(_phrase(entry, software, servers, checked) for entry in phrases)
 
 
-def _phrase(entry: YamlMap, software: str, servers: tuple[str, ...], checked: bool) -> Phrase:
+def _phrase(entry: "YamlMap", software: str, servers: tuple[str, ...], checked: bool) -> Phrase:
+    from quorate.diagnosis.yaml_map import did_you_mean
+
     (kind, *_) = entry.names("kind", "kind", KINDS, needed=True)
     pattern = entry.text("pattern", needed=True)
     more = (entry.text(key) for key in ("over", "meaning", "advice", "risk", "command"))

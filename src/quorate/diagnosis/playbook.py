@@ -5,10 +5,11 @@ playbook_file.py reads their files.
 
 from collections.abc import Iterable
 from functools import lru_cache
-from importlib import resources
 from itertools import chain
+from pathlib import Path
 
 from quorate.kernel.clock import Duration
+from quorate.kernel.compiled import CompiledFolder
 from quorate.kernel.dataclass import dataclass
 
 FOLDER = "quorate.diagnosis.playbooks"
@@ -66,10 +67,22 @@ class Playbook:
         return not self.kinds or kind in self.kinds
 
 
+def _parse(name: str, text: bytes) -> Playbook:
+    from quorate.diagnosis.playbook_file import parse  # It imports this module.
+
+    return parse(text, name)
+
+
+FILES = CompiledFolder(
+    Path(__file__).with_name("playbooks"),
+    _parse,
+    ("diagnosis/playbook.py", "diagnosis/playbook_file.py", "diagnosis/yaml_map.py"),
+)
+
+
 @lru_cache(maxsize=1)
 def built_in_names() -> tuple[str, ...]:
-    folder = resources.files(FOLDER)
-    return tuple(sorted(f.name.removesuffix(".yaml") for f in folder.iterdir() if f.name.endswith(".yaml")))
+    return tuple(sorted(name.removesuffix(".yaml") for name in FILES.names))
 
 
 @lru_cache(maxsize=64)
@@ -77,14 +90,12 @@ def built_in(name: str) -> Playbook:
     """Return the built-in playbook. Raises KeyError if there is none of that name."""
     if name not in built_in_names():
         raise KeyError(name)
-    from quorate.diagnosis.playbook_file import parse  # It imports this module.
-
-    return parse(_text(name), f"{name}.yaml")
+    return FILES.value(f"{name}.yaml")
 
 
 @lru_cache(maxsize=64)
 def _text(name: str) -> bytes:
-    return resources.files(FOLDER).joinpath(f"{name}.yaml").read_bytes()
+    return FILES.content(f"{name}.yaml")
 
 
 def choose_playbook(symptoms: Iterable[str], kind: str, own_playbooks: Iterable[Playbook] = ()) -> Playbook | None:

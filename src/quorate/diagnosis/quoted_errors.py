@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterable, Sequence
 
 from quorate.diagnosis.log_lines import LogLine, parse_lines
-from quorate.diagnosis.log_messages import HARMLESS, LogMessage, end_of, message_in
-from quorate.diagnosis.log_phrases import GENERAL, built_in, built_in_index
+from quorate.diagnosis.log_messages import HARMLESS, LogMessage, end_of, message_in, phrases_for
+from quorate.diagnosis.log_phrases import GENERAL, built_in_index
 from quorate.kernel.lazy_regex import lazy_regex
 
 _WORDS = (
@@ -64,8 +64,9 @@ def message_within(sentence: str) -> str:
 
 def harmless_meaning(lines: Iterable[str]) -> str:
     """Return what the last line of a log means that sounds like an error and is none; "" if there is none."""
-    harmless = [p for p in built_in() if p.kind == HARMLESS and p.meaning]
-    found = (message_in(line, harmless) for line in reversed(parse_lines(lines)))
+    parsed = parse_lines(lines)
+    harmless = [p for p in phrases_for(parsed) if p.kind == HARMLESS and p.meaning]
+    found = (message_in(line, harmless) for line in reversed(parsed))
     return next((message.meaning for message in found if message is not None), "")
 
 
@@ -75,11 +76,12 @@ def deciding_error(lines: Sequence[LogLine], still: int) -> str:
     It no longer counts if more than `still` other messages followed.
     An error right above it belongs to it: many programs say first what failed, and then in which of their parts.
     """
-    phrases = [p for p in built_in() if p.kind == HARMLESS or p.over]
+    errors = {i: line for i, line in enumerate(lines) if _is_error(line)}
+    phrases = [p for p in phrases_for(errors.values()) if p.kind == HARMLESS or p.over] if errors else []
     found = [
         i
-        for i, line in enumerate(lines)
-        if _is_error(line) and ((known := message_in(line, phrases)) is None or not _is_over(known, lines[i + 1 :]))
+        for i, line in errors.items()
+        if (known := message_in(line, phrases)) is None or not _is_over(known, lines[i + 1 :])
     ]
     if not found:
         return ""

@@ -11,10 +11,13 @@ troubles  [{name, all: [...], none: [...], title, text, advice, command, risk, e
 import re
 from functools import lru_cache
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-from quorate.diagnosis.yaml_map import YamlMap, read_map
 from quorate.kernel.dataclass import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
+
+if TYPE_CHECKING:
+    from quorate.diagnosis.yaml_map import YamlMap
 
 FOLDER = Path(__file__).with_name("told")
 LONGEST = 20_000
@@ -59,13 +62,15 @@ def _sentences(text: str) -> str:
 
 @lru_cache(maxsize=1)
 def troubles() -> tuple[ToldTrouble, ...]:
+    from quorate.diagnosis.yaml_map import read_map
+
     files = sorted(FOLDER.glob("*.yaml"))
     tops = [read_map(f.read_bytes(), str(f), "a file of troubles", ("troubles",)) for f in files]
     return tuple(_trouble(entry) for top in tops for entry in top.each("troubles", "a trouble", KEYS))
 
 
-def _trouble(entry: YamlMap) -> ToldTrouble:
-    wanted, unwanted = (tuple(re.compile(p, re.I | re.M) for p in entry.texts(key)) for key in ("all", "none"))
+def _trouble(entry: "YamlMap") -> ToldTrouble:
+    wanted, unwanted = (tuple(lazy_regex(p, re.I | re.M) for p in entry.texts(key)) for key in ("all", "none"))
     title, text, advice, command, risk, example = (entry.text(key) for key in KEYS[3:])
     return ToldTrouble(entry.text("name", needed=True), wanted, unwanted, title, text, advice, command, risk, example)
 
@@ -73,5 +78,7 @@ def _trouble(entry: YamlMap) -> ToldTrouble:
 @lru_cache(maxsize=4)
 def told_trouble(text: str) -> tuple[ToldTrouble, tuple[str, ...]] | None:
     """Return the first trouble that a text tells, with the parts that do; None if it tells none."""
+    if not text:
+        return None
     beginning = text[:LONGEST]
-    return next(((t, parts) for t in troubles() if text and (parts := t.told_in(beginning))), None)
+    return next(((t, parts) for t in troubles() if (parts := t.told_in(beginning))), None)

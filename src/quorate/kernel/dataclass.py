@@ -15,12 +15,12 @@ if TYPE_CHECKING:
 else:
 
     def dataclass(cls: type | None = None, /, **options: bool) -> Any:
-        """Like `dataclasses.dataclass`. Only classes with the options frozen=True, slots=True start faster."""
+        """Like `dataclasses.dataclass`. Only classes with slots=True, and no other option than frozen, start faster."""
         if cls is None:
             return lambda cls: dataclass(cls, **options)
-        if options != {"frozen": True, "slots": True}:
+        if not options.get("slots") or options.keys() - {"frozen", "slots"}:
             return dataclasses.dataclass(cls, **options)
-        return _frozen(cls)
+        return _with_slots(cls, options.get("frozen", False))
 
     def replace(value: Any, /, **changes: Any) -> Any:
         """Like `dataclasses.replace`."""
@@ -35,18 +35,21 @@ _generated_init: set[type] = set()
 _copiers: dict[type, Callable[[Any, dict[str, Any]], Any]] = {}
 
 
-def _frozen(cls: type) -> type:
+def _with_slots(cls: type, frozen: bool) -> type:
     has_text = bool(cls.__doc__)
     cls.__doc__ = cls.__doc__ or cls.__name__  # otherwise the standard library compiles a signature for it
     made: Any = dataclasses.dataclass(init=False, repr=False, eq=False, slots=True)(cls)
     if not has_text:
         made.__doc__ = None
-    for name, write in METHODS.items():
+    for name, write in (FROZEN_METHODS if frozen else METHODS).items():
         if name not in cls.__dict__ or (name == "__hash__" and cls.__dict__[name] is None):  # None: it has an __eq__
             setattr(made, name, _compiled_later(made, name, write))
-    if "__init__" not in cls.__dict__:
+    if frozen and "__init__" not in cls.__dict__:
         _generated_init.add(made)
-    made.__setattr__ = made.__delattr__ = _refuse
+    if frozen:
+        made.__setattr__ = made.__delattr__ = _refuse
+    elif "__hash__" not in cls.__dict__:
+        made.__hash__ = None
     return made
 
 
@@ -79,13 +82,15 @@ def _copier(cls: Any) -> Callable[[Any, dict[str, Any]], Any]:
     return _copiers[cls]
 
 
-def _assignments(cls: type, values: dict[str, str], scope: dict[str, Any]) -> list[str]:
+def _assignments(cls: Any, values: dict[str, str], scope: dict[str, Any]) -> list[str]:
     """Statements that give the fields of `self` the values of these expressions."""
+    assignments = [f"self.{name} = {value}" for name, value in values.items()]
+    if cls.__setattr__ is not _refuse:
+        return assignments
     if len(values) <= FEW_FIELDS:
         scope.update({f"_set_{name}": getattr(cls, name).__set__ for name in values})
         return [f"_set_{name}(self, {value})" for name, value in values.items()]
     scope.update(_set_class=vars(object)["__class__"].__set__, _writable=_writable)
-    assignments = (f"self.{name} = {value}" for name, value in values.items())
     return ["_class = self.__class__", "_set_class(self, _writable(_class))", *assignments, "self.__class__ = _class"]
 
 
@@ -156,11 +161,5 @@ def _setstate(cls: Any, scope: dict[str, Any]) -> str:
     return "def __setstate__(self, state):\n " + "\n ".join(body)
 
 
-METHODS = {
-    "__init__": _init,
-    "__eq__": _eq,
-    "__hash__": _hash,
-    "__repr__": _repr,
-    "__getstate__": _getstate,
-    "__setstate__": _setstate,
-}
+METHODS = {"__init__": _init, "__eq__": _eq, "__repr__": _repr}
+FROZEN_METHODS = {**METHODS, "__hash__": _hash, "__getstate__": _getstate, "__setstate__": _setstate}

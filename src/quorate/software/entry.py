@@ -3,11 +3,11 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import field
 from functools import lru_cache
-from importlib import resources
+from pathlib import Path
 from typing import Any, Literal, get_args
 
+from quorate.kernel.compiled import CompiledFolder
 from quorate.kernel.dataclass import dataclass
-from quorate.objects import go_yaml
 
 Leadership = Literal["elected", "fixed", "shared", "separate"]
 """elected: one leader, and another member can take over. fixed: the same member always. shared: every member leads a part of
@@ -178,6 +178,8 @@ class Software:
 
 def read(id: str, content: bytes) -> Software:
     """Return the entry of a file. Raises EntryError."""
+    from quorate.objects import go_yaml
+
     try:
         return parse(id, go_yaml.load(content))
     except go_yaml.YamlError as error:
@@ -215,7 +217,7 @@ def _signs(value: Sequence[Any]) -> tuple[Sign, ...]:
 
 
 def _hook(value: Mapping[str, str]) -> Hook:
-    script = resources.files("quorate.software") / "hooks" / value["script"]
+    script = Path(__file__).with_name("hooks") / value["script"]
     return Hook(script.read_text("utf-8"), value.get("unless", ""))
 
 
@@ -254,9 +256,14 @@ _PARSERS: Mapping[str, Any] = {
 }  # fmt: skip
 
 
+def _entry_of_file(name: str, content: bytes) -> Software:
+    return read(name.removesuffix(".yaml"), content)
+
+
+FILES = CompiledFolder(Path(__file__).with_name("catalogue"), _entry_of_file, ("software/entry.py", "software/hooks/*"))
+
+
 @lru_cache(maxsize=1)
 def catalogue() -> Mapping[str, Software]:
     """Return all entries by id, the most special first: Redis Cluster before Redis."""
-    folder = resources.files("quorate.software") / "catalogue"
-    found = [read(f.name.removesuffix(".yaml"), f.read_bytes()) for f in folder.iterdir() if f.name.endswith(".yaml")]
-    return {entry.id: entry for entry in sorted(found, key=lambda entry: (entry.rank, entry.id))}
+    return {entry.id: entry for entry in sorted(FILES.values(), key=lambda entry: (entry.rank, entry.id))}

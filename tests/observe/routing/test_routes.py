@@ -15,7 +15,7 @@ from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, needs
 from tests.e2e.prometheus import until, webhooks
 from typer.testing import CliRunner
 
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.kernel.clock import SECOND
 from quorate.objects.times import parse_duration
 from quorate.observe.routing.routes import NEVER_SILENCED

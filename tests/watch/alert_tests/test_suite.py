@@ -13,7 +13,7 @@ from tests.programs import program
 from typer.testing import CliRunner
 
 from quorate.assemble.alert_tests import Selection, check_folder, play_suite, read_suite, write_unit_tests
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.edge.manifests import read_manifests
 from quorate.watch.alert_tests import formats
 from quorate.watch.alert_tests.report import report_data

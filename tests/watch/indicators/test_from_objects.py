@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 from quorate.assemble.audit_cluster import input_of_cluster
 from quorate.audit.volume_stats import VolumeStats
-from quorate.cli.main import app
+from quorate.cli.app import app
 from quorate.edge.connect import connect
 from quorate.objects.attachments import VOLUME_ATTACHMENTS
 from quorate.observe.indicators import INDICATORS

@@ -10,8 +10,8 @@ from quorate.diagnosis.connections.calls import all_callers_of
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.finding import Advice, Assessment, Finding
 from quorate.diagnosis.log_lines import LogLine, searcher
-from quorate.diagnosis.log_messages import ASIDE, is_probed, is_request, log_of, message_in
-from quorate.diagnosis.log_phrases import built_in
+from quorate.diagnosis.log_messages import ASIDE, is_probed, is_request, log_of, message_in, phrases_for
+from quorate.diagnosis.log_phrases import built_in_files
 from quorate.diagnosis.server_software import runs_one_of
 from quorate.diagnosis.workload import WORKLOADS, pods_of
 from quorate.kernel.lazy_regex import lazy_regex
@@ -75,7 +75,7 @@ def detect(case: Case) -> Finding | None:
 
 @lru_cache(maxsize=1)
 def _servers() -> frozenset[str]:
-    return frozenset(name for phrase in built_in() for name in phrase.servers)
+    return frozenset(name for file in built_in_files() for name in file.servers)
 
 
 def _repeated_to_callers(lines: Sequence[LogLine], complaints: list[str]) -> tuple[LogLine, int, float] | None:
@@ -94,9 +94,11 @@ def _own_error(lines: Sequence[LogLine]) -> tuple[LogLine, int, float] | None:
         if (w.level in ("error", "fatal") or is_thrown(w.text)) and not NO_PAGE.search(w.text)
     ]
     errors = [(i, w) for i, w in errors if not ASIDE.search(w.text)]
-    others = [w for _, w in errors[-STILL:] if OF_OTHERS.search(w.text) or message_in(w, built_in())]
+    others = [w for _, w in errors[-STILL:] if OF_OTHERS.search(w.text) or message_in(w, phrases_for([w]))]
     # What a server does to it may be the reason of all the rest. A few errors of clients are not.
-    if len(others) * FEW > len(errors[-STILL:]) or any(is_wrapped(w.text) or message_in(w, built_in()) for w in others):
+    if len(others) * FEW > len(errors[-STILL:]) or any(
+        is_wrapped(w.text) or message_in(w, phrases_for([w])) for w in others
+    ):
         return None
     errors = [(i, w) for i, w in errors if not OF_OTHERS.search(w.text)]
     counts = Counter(PARTS.sub("", w.text) for _, w in errors)

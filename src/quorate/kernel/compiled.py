@@ -1,0 +1,70 @@
+"""Data files of the package that a build has parsed already (tools/build_hook.py). This only saves time.
+
+A file that has changed since, or whose parser has, is parsed again. Contents are compared, as installers change the times of files.
+"""
+
+import os
+import pickle
+from collections.abc import Callable, Iterable
+from functools import cached_property
+from pathlib import Path
+from typing import Generic, TypeVar
+from zlib import crc32
+
+T = TypeVar("T")
+
+PACKAGE = Path(__file__).parents[1]
+COMPILED = "compiled.pickle"
+"""The file that a build adds to a folder."""
+_ALWAYS = ("kernel/compiled.py", "kernel/dataclass.py", "objects/go_yaml.py")
+
+
+class CompiledFolder(Generic[T]):
+    """The YAML files of a folder.
+
+    parse        (name of the file, its content) -> its value, which can be pickled
+    depends_on   the other files on which a value depends, as patterns below PACKAGE: the modules that parse it, above all
+    """
+
+    def __init__(self, folder: Path, parse: Callable[[str, bytes], T], depends_on: Iterable[str]) -> None:
+        self.folder = folder
+        self._parse = parse
+        self._depends_on = (*_ALWAYS, *depends_on)
+
+    @cached_property
+    def names(self) -> list[str]:
+        return sorted(name for name in os.listdir(self.folder) if name.endswith(".yaml"))
+
+    def content(self, name: str) -> bytes:
+        with open(os.path.join(self.folder, name), "rb", buffering=0) as file:
+            return file.read()
+
+    def value(self, name: str) -> T:
+        """Return the value of a file. Raises what `parse` raises."""
+        content = self.content(name)
+        compiled = self._compiled.get(self._key(name, content))
+        return self._parse(name, content) if compiled is None else pickle.loads(compiled)
+
+    def values(self) -> list[T]:
+        return [self.value(name) for name in self.names]
+
+    def compile(self) -> bytes:
+        """Return the content of the folder's file COMPILED."""
+        files = [(name, self.content(name)) for name in self.names]
+        return pickle.dumps({self._key(*file): pickle.dumps(self._parse(*file)) for file in files})
+
+    def _key(self, name: str, content: bytes) -> tuple[str, int]:
+        return name, crc32(content, self._of_dependencies)
+
+    @cached_property
+    def _of_dependencies(self) -> int:
+        found = (sorted(PACKAGE.glob(name)) if "*" in name else [PACKAGE / name] for name in self._depends_on)
+        return crc32(b"".join(file.read_bytes() for files in found for file in files))
+
+    @cached_property
+    def _compiled(self) -> dict[tuple[str, int], bytes]:
+        try:
+            compiled: dict[tuple[str, int], bytes] = pickle.loads(self.content(COMPILED))
+        except (OSError, EOFError, pickle.UnpicklingError):
+            return {}
+        return compiled
