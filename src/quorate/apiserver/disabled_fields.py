@@ -47,9 +47,11 @@ def _rolling(strategy: Obj, old: Obj | None) -> Obj:
 
 def _pod_spec(spec: Obj, old: Obj | None) -> Obj:
     old = old or {}
-    gone = [field for field in _SPEC_FIELDS if field in spec and old.get(field) is None]
-    if gone:
-        spec = {field: value for field, value in spec.items() if field not in gone}
+    if spec is old:
+        return spec
+    for gone in _SPEC_FIELDS:
+        if gone in spec and old.get(gone) is None:
+            spec = {field: value for field, value in spec.items() if field != gone}
     if any("projected" in volume for volume in spec.get("volumes") or ()):
         spec = _without_projections(spec, old)
     if _has_stop_signal(spec) and not _has_stop_signal(old):

@@ -1,6 +1,7 @@
 """Packages with one module for each kind. A module is imported at its first use, which keeps the start fast."""
 
 from importlib import import_module
+from importlib.util import find_spec
 from typing import Any
 
 from quorate.objects.api_resources import built_in_resources, by_resource
@@ -10,11 +11,10 @@ class RuleModules:
     """The modules of one package, by resource.
 
     The module of "statefulsets.apps" is `statefulset`, after the kind. Its RESOURCE names the resource.
-    `names` are the modules that exist.
     """
 
-    def __init__(self, package: str, names: frozenset[str]) -> None:
-        self._package, self._names = package, names
+    def __init__(self, package: str) -> None:
+        self._package = package
         self._found: dict[str, Any] = {}
 
     def get(self, resource: str) -> Any:
@@ -26,9 +26,9 @@ class RuleModules:
         api_resource = by_resource(resource)
         if api_resource is None:
             return None  # custom resources come and go, so they are not cached
-        name, module = api_resource.kind.lower(), None
-        if name in self._names:
-            module = import_module(f"{self._package}.{name}")
+        name, module = f"{self._package}.{api_resource.kind.lower()}", None
+        if find_spec(name) is not None:
+            module = import_module(name)
             if getattr(module, "RESOURCE", None) != resource:
                 module = None
         self._found[resource] = module

@@ -154,7 +154,7 @@ def validate(request: WriteRequest, obj: Obj) -> Obj:
     if errors:
         raise status_error(resource, obj["metadata"]["name"], errors)
     request.warnings += warnings
-    if not request.subresource:
+    if not (request.subresource or request.options.internal):  # clients in this process get no warnings
         request.warnings += request.strategy.warnings(obj, old)
     return obj
 

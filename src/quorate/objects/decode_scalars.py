@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable
-from functools import lru_cache
 from typing import Any
 
 from quorate.kernel.lazy_regex import lazy_regex
@@ -11,7 +10,13 @@ from quorate.objects.times import micro_time_text, parse_time, time_text
 
 _TIME = lazy_regex(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
 _MICRO_TIME = lazy_regex(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}(Z|[+-]\d\d:\d\d)", re.ASCII)
+_FRACTION = lazy_regex(r"\.[0-9]{6}Z")
 _BASE64 = lazy_regex(r"(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?")
+
+MAX_INT32 = 0x7FFFFFFF
+MAX_TIMES = 2048
+CANONICAL_TIMES: set[str] = set()
+"""Recent texts of a metav1.Time that need no change."""
 
 
 class FastPathError(Exception):
@@ -19,7 +24,7 @@ class FastPathError(Exception):
 
 
 def _int32(value: int) -> int:
-    if -0x80000000 <= value <= 0x7FFFFFFF:
+    if -0x80000000 <= value <= MAX_INT32:
         return value
     raise FastPathError
 
@@ -37,7 +42,7 @@ def _double(value: Any) -> Any:
 
 
 def _quantity(value: Any) -> Any:
-    if value.__class__ is not str and value.__class__ is not int and value.__class__ is not float:
+    if type(value) is not str and type(value) is not int and type(value) is not float:
         raise FastPathError
     try:
         new = quantity.canonical(value)
@@ -54,34 +59,41 @@ def _int_or_string(value: Any) -> Any:
     raise FastPathError
 
 
-@lru_cache(maxsize=8192)
-def canonical_time(text: str) -> str:
-    """metav1.Time: in UTC, to the second. Raises FastPathError if it is not an RFC 3339 time."""
-    if not _TIME.fullmatch(text):
-        raise FastPathError
-    try:
-        return time_text(parse_time(text))
-    except ValueError:
-        raise FastPathError from None
+def _time(text: str) -> str:
+    """metav1.Time: in UTC, to the second."""
+    if text in CANONICAL_TIMES:
+        return text
+    new = _rewritten(text, _TIME, time_text)
+    if new != text:
+        return new
+    _remember(text)
+    return text
 
 
-@lru_cache(maxsize=8192)
-def canonical_micro_time(text: str) -> str:
+def _micro_time(text: str) -> str:
     """metav1.MicroTime: in UTC, with exactly six digits of a second."""
-    if not _MICRO_TIME.fullmatch(text):
+    if f"{text[:19]}Z" in CANONICAL_TIMES and _FRACTION.fullmatch(text, 19):
+        return text
+    new = _rewritten(text, _MICRO_TIME, micro_time_text)
+    if new != text:
+        return new
+    _remember(f"{text[:19]}Z")
+    return text
+
+
+def _remember(time: str) -> None:
+    if len(CANONICAL_TIMES) >= MAX_TIMES:
+        CANONICAL_TIMES.clear()
+    CANONICAL_TIMES.add(time)
+
+
+def _rewritten(text: str, layout: re.Pattern[str], write: Callable[[int], str]) -> str:
+    if not layout.fullmatch(text):
         raise FastPathError
     try:
-        return micro_time_text(parse_time(text))
+        return write(parse_time(text))
     except ValueError:
         raise FastPathError from None
-
-
-def _same_if_equal(canonical: Callable[[str], str]) -> Callable[[str], str]:
-    def step(value: str) -> str:
-        new = canonical(value)
-        return value if new == value else new
-
-    return step
 
 
 def _bytes(value: str) -> str:
@@ -100,7 +112,7 @@ SCALARS: dict[str, tuple[Any, Callable[[Any], Any] | None]] = {
     "bytes": (str, _bytes),
     "quantity": (None, _quantity),
     "int-or-string": (None, _int_or_string),
-    "time": (str, _same_if_equal(canonical_time)),
-    "microtime": (str, _same_if_equal(canonical_micro_time)),
+    "time": (str, _time),
+    "microtime": (str, _micro_time),
 }
 """By the scalar's name in the schema. A Python type of None means that the function checks the type itself."""

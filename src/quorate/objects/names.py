@@ -7,11 +7,11 @@ from functools import lru_cache
 
 from quorate.kernel.lazy_regex import lazy_regex
 
-_NAME = lazy_regex(r"([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]")
-_LABEL_VALUE = lazy_regex(r"(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?")
-_DNS1123_LABEL = lazy_regex(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?")
-_DNS1123_SUBDOMAIN = lazy_regex(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")
-_DNS1035_LABEL = lazy_regex(r"[a-z]([-a-z0-9]*[a-z0-9])?")
+# These accept what the expressions in the messages accept, without backtracking.
+_NAME = lazy_regex(r"[A-Za-z0-9][-A-Za-z0-9_.]*+(?<![-_.])")
+_DNS1123_LABEL = lazy_regex(r"[a-z0-9][-a-z0-9]*+(?<!-)")
+_DNS1123_SUBDOMAIN = lazy_regex(r"[a-z0-9][-a-z0-9]*+(?<!-)(?:\.[a-z0-9][-a-z0-9]*+(?<!-))*")
+_DNS1035_LABEL = lazy_regex(r"[a-z][-a-z0-9]*+(?<!-)")
 _WHOLE = lazy_regex(r"[+-]?[0-9]+")
 
 _NAME_MESSAGE = (
@@ -49,7 +49,7 @@ def _is_within(text: str, limit: int) -> bool:
     return len(text) <= limit and len(text.encode()) <= limit
 
 
-@lru_cache(maxsize=8192)
+@lru_cache(maxsize=2048)
 def qualified_name_errors(text: str) -> tuple[str, ...]:
     """A label or annotation key: NAME or PREFIX/NAME."""
     prefix, slash, name = text.rpartition("/")
@@ -73,16 +73,20 @@ def qualified_name_errors(text: str) -> tuple[str, ...]:
     return tuple(errors)
 
 
-@lru_cache(maxsize=8192)
+@lru_cache(maxsize=2048)
 def label_value_errors(text: str) -> tuple[str, ...]:
+    if len(text) <= 63 and _NAME.fullmatch(text):
+        return ()
     errors = [] if _is_within(text, 63) else [_max_length_error(63)]
-    if not _LABEL_VALUE.fullmatch(text):
+    if text and not _NAME.fullmatch(text):
         errors.append(_LABEL_VALUE_MESSAGE)
     return tuple(errors)
 
 
-@lru_cache(maxsize=8192)
+@lru_cache(maxsize=2048)
 def dns1123_label_errors(text: str) -> tuple[str, ...]:
+    if len(text) <= 63 and _DNS1123_LABEL.fullmatch(text):
+        return ()
     errors = [] if _is_within(text, 63) else [_max_length_error(63)]
     if not _DNS1123_LABEL.fullmatch(text):
         # Only the dots are wrong if the text is a valid subdomain, and the API's message says so.
@@ -93,15 +97,17 @@ def dns1123_label_errors(text: str) -> tuple[str, ...]:
     return tuple(errors)
 
 
-@lru_cache(maxsize=8192)
+@lru_cache(maxsize=2048)
 def dns1123_subdomain_errors(text: str) -> tuple[str, ...]:
+    if len(text) <= 253 and _DNS1123_SUBDOMAIN.fullmatch(text):
+        return ()
     errors = [] if _is_within(text, 253) else [_max_length_error(253)]
     if not _DNS1123_SUBDOMAIN.fullmatch(text):
         errors.append(_DNS1123_SUBDOMAIN_MESSAGE)
     return tuple(errors)
 
 
-@lru_cache(maxsize=8192)
+@lru_cache(maxsize=2048)
 def dns1035_label_errors(text: str) -> tuple[str, ...]:
     errors = [] if _is_within(text, 63) else [_max_length_error(63)]
     if not _DNS1035_LABEL.fullmatch(text):

@@ -65,9 +65,11 @@ def _suffix(suffix: str) -> tuple[int, int, Format]:
 
 def _text(q: Quantity) -> str:
     """The text of a quantity without surrounding space, which Kubernetes ignores."""
+    if isinstance(q, str):
+        return q.strip()
     if isinstance(q, bool):
         raise ValueError(_SYNTAX_ERROR)
-    return q.strip() if isinstance(q, str) else repr(q)
+    return repr(q)
 
 
 def parse(q: Quantity) -> Fraction:
@@ -97,12 +99,12 @@ def is_zero(q: Quantity) -> bool:
 
 def canonical(q: Quantity) -> str:
     """As the API writes it back: "1000m" -> "1", "0.5" -> "500m", "1024Mi" -> "1Gi", "1e3" -> "1e3"."""
-    return _canonical(_text(q))
+    return _canonical(q if isinstance(q, str) else _text(q))
 
 
 @lru_cache(maxsize=8192)
 def _canonical(text: str) -> str:
-    return _write(*_parse(text))
+    return _write(*_parse(text.strip()))
 
 
 def add(a: Quantity, b: Quantity) -> str:

@@ -78,6 +78,18 @@ class Type:
             self._fields = {row[0]: _field(*row) for row in self._rows}
         return self._fields
 
+    def field(self, name: str) -> "Field | None":
+        """One field of an object. Unlike `fields`, this does not create the types of the others."""
+        if self._fields is not None:
+            return self._fields.get(name)
+        return next((_field(*row) for row in self._rows if row[0] == name), None)
+
+    def always_written(self) -> "list[Field]":
+        """The fields of an object that Go writes even if they are not set."""
+        if self._fields is not None:
+            return [field for field in self._fields.values() if field.zero == "always"]
+        return [_field(*row) for row in self._rows if _ZEROS[row[2]] == "always"]
+
     def __repr__(self) -> str:
         return f"<Type {self.kind} {self.name or self.scalar or self.element or ''}>"
 

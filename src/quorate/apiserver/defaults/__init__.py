@@ -38,7 +38,7 @@ DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
     "limitranges": (defaulter({}, {"spec.limits[]": core.default_limits}),),
     "namespaces": (core.default_namespace,),
     "nodes": (core.default_node,),
-    "persistentvolumeclaims": (defaulter({}, {"spec": default_claim_spec}), defaulter({}, {"spec": core.default_data_sources})),
+    "persistentvolumeclaims": (core.default_claim,),
     "persistentvolumes": (
         defaulter({
             "spec": {}, "spec.persistentVolumeReclaimPolicy": "Retain", "spec.volumeMode": "Filesystem", "spec.hostPath.type": "",

@@ -1,8 +1,11 @@
 """Defaults of a container, be it regular, init or ephemeral (Kubernetes: SetDefaults_Container, SetDefaults_Probe)."""
 
-from quorate.apiserver.defaults.copy_on_write import ZERO, defaulter, round_resources
+from collections.abc import Sequence
+
+from quorate.apiserver.defaults.copy_on_write import ZERO, defaulter, map_items, round_resources
 from quorate.apiserver.defaults.images import pull_policy
 from quorate.contract.plan import Obj
+from quorate.objects.contents import skipping_unchanged
 
 _HANDLER = {"httpGet.path": "/", "httpGet.scheme": "HTTP", "grpc.service": ""}
 _default_probe = defaulter({
@@ -21,3 +24,9 @@ def default_container(container: Obj) -> Obj:
     if not container.get("imagePullPolicy"):
         container = {**container, "imagePullPolicy": pull_policy(container.get("image", ""))}
     return _set_defaults(container)
+
+
+@skipping_unchanged
+def default_containers(containers: Sequence[Obj]) -> Sequence[Obj]:
+    """Default a list of containers. Those of a pod mostly come from a template that has its defaults."""
+    return map_items(containers, default_container)

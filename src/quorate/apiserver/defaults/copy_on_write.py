@@ -54,7 +54,7 @@ def _set_defaults(
     unset: tuple[Any, ...],
     obj: Obj,
 ) -> Obj:
-    new = with_defaults(obj, values, unset)
+    new = with_defaults(obj, values, unset) if values else obj
     for field, is_list, function in steps:
         old = new.get(field)
         if old is None:
@@ -78,14 +78,14 @@ def map_field(obj: Obj, field: str, function: Callable[[Any], Any]) -> Obj:
 
 def map_items(items: Sequence[Obj], function: Callable[[Obj], Obj]) -> Sequence[Obj]:
     """Return the list with `function` applied to each item."""
-    done = [function(item) for item in items]
-    if all(map(_is, done, items)):
-        return items
-    return done
-
-
-def _is(a: object, b: object) -> bool:
-    return a is b
+    done: list[Obj] | None = None
+    for i, item in enumerate(items):
+        new = function(item)
+        if new is not item:
+            if done is None:
+                done = list(items)
+            done[i] = new
+    return items if done is None else done
 
 
 def map_field_items(obj: Obj, field: str, function: Callable[[Obj], Obj]) -> Obj:
@@ -99,12 +99,17 @@ def map_field_items(obj: Obj, field: str, function: Callable[[Obj], Obj]) -> Obj
 
 def round_quantities(amounts: Obj) -> Obj:
     """Round a ResourceList up to thousandths, as Kubernetes does."""
-    rounded = {
-        n: quantity.from_milli(quantity.milli(q)) for n, q in amounts.items() if isinstance(q, str) and q[-1:] in "nu"
-    }
-    return {**amounts, **rounded} if rounded else amounts
+    rounded = amounts
+    for name, amount in amounts.items():
+        if isinstance(amount, str) and amount[-1:] in "nu":
+            rounded = {**rounded, name: quantity.from_milli(quantity.milli(amount))}
+    return rounded
 
 
 def round_resources(resources: Obj) -> Obj:
     """Round limits and requests up to thousandths."""
-    return map_field(map_field(resources, "limits", round_quantities), "requests", round_quantities)
+    for field in ("limits", "requests"):
+        amounts = resources.get(field)
+        if amounts and (rounded := round_quantities(amounts)) is not amounts:
+            resources = {**resources, field: rounded}
+    return resources

@@ -3,6 +3,7 @@
 from base64 import b64encode
 
 from quorate.apiserver.defaults.copy_on_write import ZERO, defaulter, map_field_items, with_defaults
+from quorate.apiserver.defaults.volumes import default_claim_spec
 from quorate.contract.plan import Obj
 
 NAME_LABEL = "kubernetes.io/metadata.name"
@@ -51,6 +52,14 @@ def default_secret(obj: Obj) -> Obj:
         encoded = {key: b64encode(text.encode()).decode() for key, text in texts.items()}
         out["data"] = {**(out.get("data") or {}), **encoded}
     return out
+
+
+def default_claim(obj: Obj) -> Obj:
+    spec = obj.get("spec")
+    if spec is None:
+        return obj
+    new = default_data_sources(default_claim_spec(spec))
+    return obj if new is spec else {**obj, "spec": new}
 
 
 def default_data_sources(spec: Obj) -> Obj:

@@ -1,6 +1,6 @@
 """Defaults of a pod's spec, of its own or in a template (Kubernetes: SetDefaults_PodSpec)."""
 
-from quorate.apiserver.defaults.containers import default_container
+from quorate.apiserver.defaults.containers import default_containers
 from quorate.apiserver.defaults.copy_on_write import map_field, map_field_items, round_quantities
 from quorate.apiserver.defaults.volumes import default_volume
 from quorate.contract.plan import Obj
@@ -24,11 +24,9 @@ def default_pod_spec(spec: Obj) -> Obj:
     account = out.get("serviceAccountName") or out.get("serviceAccount")
     if account and (out.get("serviceAccount") != account or out.get("serviceAccountName") != account):
         out = {**out, "serviceAccountName": account, "serviceAccount": account}
-    out = map_field_items(out, "containers", default_container)
-    if "initContainers" in out:
-        out = map_field_items(out, "initContainers", default_container)
-    if "ephemeralContainers" in out:
-        out = map_field_items(out, "ephemeralContainers", default_container)
+    for field in ("containers", "initContainers", "ephemeralContainers"):
+        if field in out:
+            out = map_field(out, field, default_containers)
     if "volumes" in out:
         out = map_field_items(out, "volumes", default_volume)
     if "overhead" in out:

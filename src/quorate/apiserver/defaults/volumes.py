@@ -12,6 +12,9 @@ TOKEN_SECONDS = 3600
 
 def default_claim_spec(spec: Obj) -> Obj:
     """Default the spec of a claim or of a claim template."""
+    resources = spec.get("resources")
+    if resources is not None and spec.get("volumeMode") and round_resources(resources) is resources:
+        return spec
     return with_defaults(map_field(spec, "resources", round_resources), {"volumeMode": "Filesystem", "resources": {}})
 
 

@@ -14,12 +14,14 @@ from quorate.apiserver.validation.errors import (
 from quorate.apiserver.validation.quantities import positive
 from quorate.apiserver.validation.selectors import label_selector
 from quorate.contract.plan import Obj
+from quorate.objects.contents import ValidContents
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors
 
 ACCESS_MODES = ("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod")
 VOLUME_MODES = ("Block", "Filesystem")
 SINGLE_POD = "ReadWriteOncePod"
 _NAMED = ("apiGroup", "kind", "name")
+_VALID_SPECS = ValidContents()
 
 
 def access_modes(field: str, modes: list[str]) -> list[FieldError]:
@@ -39,6 +41,11 @@ def volume_mode(field: str, mode: str | None) -> list[FieldError]:
 
 def claim_spec(spec: Obj, at: str) -> list[FieldError]:
     """Validate the spec of a claim. `at`: its path, e.g. "spec" or "spec.volumeClaimTemplates[0].spec"."""
+    # The claims of a template differ in their volume, for whose name there is no rule.
+    return _VALID_SPECS.errors({**spec, "volumeName": ""}, _claim_spec, spec, at)
+
+
+def _claim_spec(spec: Obj, at: str) -> list[FieldError]:
     modes: list[str] = spec.get("accessModes") or []
     errors: list[FieldError] = []
     if not modes:

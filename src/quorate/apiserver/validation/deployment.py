@@ -3,6 +3,7 @@
 from quorate.apiserver.validation.errors import FieldError, forbidden, invalid, not_negative, required
 from quorate.apiserver.validation.percents import at_most_100_percent, int_or_percent, is_zero
 from quorate.apiserver.validation.workloads import (
+    has_plausible_counts,
     not_decremented,
     not_greater,
     not_negative_counts,
@@ -57,6 +58,8 @@ def validate_update(new: Obj, old: Obj) -> list[FieldError]:
 
 def validate_status_update(new: Obj, old: Obj) -> list[FieldError]:
     status = new.get("status") or {}
+    if has_plausible_counts(status):
+        return not_decremented(new, old)
     errors = not_negative_counts(status, "observedGeneration", *_STATUS, "unavailableReplicas", "collisionCount")
     errors += not_greater(status, "replicas", "status.replicas", *_STATUS[1:])
     errors += not_greater(status, "readyReplicas", "readyReplicas", "availableReplicas")

@@ -1,5 +1,7 @@
 """Validation of Endpoints (Kubernetes: pkg/apis/core/validation, ValidateEndpoints)."""
 
+from functools import lru_cache
+
 from quorate.apiserver.validation.endpointslice import special_errors
 from quorate.apiserver.validation.errors import FieldError, each_invalid, not_supported, required
 from quorate.apiserver.validation.service_ports import PROTOCOLS
@@ -18,11 +20,18 @@ def validate(obj: Obj) -> list[FieldError]:
             errors.append(required(at, "must specify `addresses` or `notReadyAddresses`"))
         for field in ("addresses", "notReadyAddresses"):
             for j, address in enumerate(subset.get(field) or ()):
-                errors += _address(address, f"{at}.{field}[{j}]")
+                if not _is_valid(address.get("ip") or "", address.get("hostname"), address.get("nodeName")):
+                    errors += _address(address, f"{at}.{field}[{j}]")
         ports = subset.get("ports") or []
         for j, port in enumerate(ports):
             errors += _port(port, f"{at}.ports[{j}]", len(ports) > 1)
     return errors
+
+
+@lru_cache(maxsize=4096)
+def _is_valid(ip: str, hostname: str | None, node: str | None) -> bool:
+    """Whether an address is valid. Each update of the Endpoints repeats almost all addresses."""
+    return not _address({"ip": ip, "hostname": hostname, "nodeName": node}, "")
 
 
 def _address(address: Obj, at: str) -> list[FieldError]:

@@ -14,13 +14,14 @@ from quorate.apiserver.validation.errors import (
 )  # fmt: skip
 from quorate.apiserver.validation.meta import labels
 from quorate.apiserver.validation.service_ports import PROTOCOLS
-from quorate.apiserver.validation.texts import port_errors
+from quorate.apiserver.validation.texts import IPV4, port_errors
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
 
 RESOURCE = "endpointslices.discovery.k8s.io"
 ADDRESS_TYPES = ("FQDN", "IPv4", "IPv6")
 MAX_ENDPOINTS, MAX_ADDRESSES, MAX_PORTS = 1000, 100, 20_000
+_SPECIAL_IPV4 = ("0.", "127.", "169.254.", "224.")
 
 
 @lru_cache(maxsize=8192)
@@ -28,6 +29,8 @@ def address_errors(address: str, kind: str) -> tuple[str, ...]:
     """Return errors for an endpoint's address of type `kind`."""
     if kind == "FQDN":
         return tuple(dns1123_subdomain_errors(address))
+    if kind == "IPv4" and IPV4.fullmatch(address):
+        return special_errors(address)
     try:
         ip = ip_address(address)
     except ValueError:
@@ -37,9 +40,10 @@ def address_errors(address: str, kind: str) -> tuple[str, ...]:
     return special_errors(address)
 
 
-@lru_cache(maxsize=8192)
 def special_errors(address: str) -> tuple[str, ...]:
     """Return errors for addresses that cannot receive traffic. Addresses that only Go's parser accepts pass."""
+    if ":" not in address and not address.startswith(_SPECIAL_IPV4):
+        return ()
     try:
         ip = ip_address(address)
     except ValueError:

@@ -1,6 +1,6 @@
 """Field errors, worded as Kubernetes words them (apimachinery/pkg/util/validation/field)."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from typing import Any, Literal
 
 import orjson
@@ -51,9 +51,9 @@ def without_value(field: str, detail: str) -> FieldError:
     return FieldError("FieldValueInvalid", field, f"Invalid value: {detail}")
 
 
-def each_invalid(field: str, value: Any, details: Iterable[str]) -> list[FieldError]:
+def each_invalid(field: str, value: Any, details: Sequence[str]) -> list[FieldError]:
     """Return one error for each detail."""
-    return [invalid(field, value, detail) for detail in details]
+    return [invalid(field, value, detail) for detail in details] if details else []
 
 
 def not_supported(field: str, value: Any, supported: Sequence[str]) -> FieldError:

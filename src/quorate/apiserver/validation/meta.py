@@ -6,7 +6,6 @@ its response. So does this module.
 
 import ipaddress
 from collections.abc import Callable, Mapping, Sequence
-from functools import lru_cache
 
 from quorate.apiserver.validation import texts
 from quorate.apiserver.validation.errors import (
@@ -78,18 +77,14 @@ FULL_UPDATE_VALIDATION = frozenset({
 """Resources whose updates are also validated like a new object."""
 
 
-@lru_cache(maxsize=4096)
-def _label_errors(field: str, key: str, value: str) -> tuple[FieldError, ...]:
-    return (
-        *each_invalid(field, key, qualified_name_errors(key)),
-        *each_invalid(field, value, label_value_errors(value)),
-    )
-
-
 def labels(field: str, labels: Mapping[str, str] | None) -> list[FieldError]:
-    if not labels:
-        return []
-    return [error for key, value in labels.items() for error in _label_errors(field, key, value)]
+    errors: list[FieldError] = []
+    if labels:
+        for key, value in labels.items():
+            if qualified_name_errors(key) or label_value_errors(value):
+                errors += each_invalid(field, key, qualified_name_errors(key))
+                errors += each_invalid(field, value, label_value_errors(value))
+    return errors
 
 
 def label_name(field: str, name: str) -> list[FieldError]:
@@ -103,9 +98,8 @@ def annotations(field: str, annotations: Mapping[str, str] | None) -> list[Field
     errors: list[FieldError] = []
     size = 0
     for key, value in annotations.items():
-        messages = qualified_name_errors(key.lower())
-        if messages:
-            errors += each_invalid(field, key, messages)
+        if qualified_name_errors(key):
+            errors += each_invalid(field, key, qualified_name_errors(key.lower()))
         size += len(key) + len(value)
     if size > MAX_ANNOTATION_BYTES // 4:  # only then can multi-byte characters exceed the limit
         size = sum(len(key.encode()) + len(value.encode()) for key, value in annotations.items())
@@ -155,7 +149,9 @@ def finalizers(names: Sequence[str] | None) -> list[FieldError]:
     if not names:
         return []
     field = "metadata.finalizers"
-    errors = [error for name in names for error in each_invalid(field, name, qualified_name_errors(name))]
+    errors: list[FieldError] = []
+    for name in names:
+        errors += each_invalid(field, name, qualified_name_errors(name))
     if "orphan" in names and "foregroundDeletion" in names:
         errors.append(invalid(field, names, "finalizer orphan and foregroundDeletion cannot be both set"))
     return errors
@@ -168,9 +164,11 @@ def finalizer_name(field: str, name: str) -> list[FieldError]:
 
 
 def _finalizer_names(names: Sequence[str] | None) -> list[FieldError]:
-    if not names:
-        return []
-    return [error for i, name in enumerate(names) for error in finalizer_name(f"metadata.finalizers[{i}]", name)]
+    errors: list[FieldError] = []
+    for i, name in enumerate(names or ()):
+        if "/" not in name:
+            errors += finalizer_name(f"metadata.finalizers[{i}]", name)
+    return errors
 
 
 def validate(resource: str, meta: Obj) -> list[FieldError]:
@@ -178,7 +176,7 @@ def validate(resource: str, meta: Obj) -> list[FieldError]:
     name_rule, prefix_rule = NAMES.get(resource, _SUBDOMAIN)
     errors: list[FieldError] = []
     prefix = meta.get("generateName")
-    if prefix:
+    if prefix and prefix_rule(prefix):
         errors += each_invalid("metadata.generateName", prefix, prefix_rule(prefix))
     name = meta.get("name")
     if not name:
@@ -188,18 +186,23 @@ def validate(resource: str, meta: Obj) -> list[FieldError]:
         if messages:
             errors += each_invalid("metadata.name", name, messages)
     errors += _fields(meta)
-    if resource not in GENERIC_METADATA:
+    if "finalizers" in meta and resource not in GENERIC_METADATA:
         errors += _finalizer_names(meta.get("finalizers"))
     return errors
 
 
 def _fields(meta: Obj) -> list[FieldError]:
     """Validate what is the same for all kinds, after the name."""
-    errors = not_negative("metadata.generation", meta.get("generation"))
-    errors += labels("metadata.labels", meta.get("labels"))
-    errors += annotations("metadata.annotations", meta.get("annotations"))
-    errors += owner_references("metadata.ownerReferences", meta.get("ownerReferences"))
-    return errors + finalizers(meta.get("finalizers"))
+    errors = not_negative("metadata.generation", meta["generation"]) if "generation" in meta else []
+    if "labels" in meta:
+        errors += labels("metadata.labels", meta["labels"])
+    if "annotations" in meta:
+        errors += annotations("metadata.annotations", meta["annotations"])
+    if "ownerReferences" in meta:
+        errors += owner_references("metadata.ownerReferences", meta["ownerReferences"])
+    if "finalizers" in meta:
+        errors += finalizers(meta["finalizers"])
+    return errors
 
 
 _IMMUTABLE = ("name", "namespace", "uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds")
@@ -211,6 +214,8 @@ def validate_update(resource: str, new: Obj, old: Obj, status: bool = False) -> 
 
     `status`: the write is to the status subresource, which is not also validated like a new object.
     """
+    if new is old:
+        return []
     errors = _changes(new, old)
     changed = errors or new.get("finalizers") != old.get("finalizers")
     if not changed:
@@ -226,6 +231,17 @@ def validate_update(resource: str, new: Obj, old: Obj, status: bool = False) -> 
 
 
 def _changes(new: Obj, old: Obj) -> list[FieldError]:
+    errors = [] if new == old else _forbidden_changes(new, old)
+    if new.get("labels") is not old.get("labels"):
+        errors += labels("metadata.labels", new.get("labels"))
+    if new.get("annotations") is not old.get("annotations"):
+        errors += annotations("metadata.annotations", new.get("annotations"))
+    if new.get("ownerReferences") is not old.get("ownerReferences"):
+        errors += owner_references("metadata.ownerReferences", new.get("ownerReferences"))
+    return errors
+
+
+def _forbidden_changes(new: Obj, old: Obj) -> list[FieldError]:
     errors: list[FieldError] = []
     if old.get("deletionTimestamp"):
         added = sorted(set(new.get("finalizers") or ()) - set(old.get("finalizers") or ()))
@@ -238,10 +254,4 @@ def _changes(new: Obj, old: Obj) -> list[FieldError]:
     for field in _IMMUTABLE:
         if new.get(field) != old.get(field):
             errors.append(immutable(f"metadata.{field}", new.get(field, _UNSET.get(field))))
-    if new.get("labels") is not old.get("labels"):
-        errors += labels("metadata.labels", new.get("labels"))
-    if new.get("annotations") is not old.get("annotations"):
-        errors += annotations("metadata.annotations", new.get("annotations"))
-    if new.get("ownerReferences") is not old.get("ownerReferences"):
-        errors += owner_references("metadata.ownerReferences", new.get("ownerReferences"))
     return errors

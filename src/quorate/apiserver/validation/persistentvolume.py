@@ -17,6 +17,7 @@ from quorate.apiserver.validation.paths import no_backsteps
 from quorate.apiserver.validation.quantities import positive
 from quorate.apiserver.validation.volume_sources import driver_name, host_path, nfs
 from quorate.contract.plan import Obj
+from quorate.objects.contents import ValidContents
 
 RESOURCE = "persistentvolumes"
 RECLAIM = ("Delete", "Recycle", "Retain")
@@ -26,10 +27,19 @@ SOURCES = (
     "scaleIO", "local", "storageos", "csi",
 )  # fmt: skip
 """Volume sources in the order in which Kubernetes checks them: only the first may be set."""
+_VALID_SPECS = ValidContents()
 
 
 def validate(obj: Obj) -> list[FieldError]:
     spec: Obj = obj.get("spec") or {}
+    # Provisioned volumes differ in their claim, for which there is no rule, and in their handle, which only has to be set.
+    shared, csi = {**spec, "claimRef": None}, spec.get("csi")
+    if csi and csi.get("volumeHandle"):
+        shared["csi"] = {**csi, "volumeHandle": "any"}
+    return _VALID_SPECS.errors(shared, _spec, spec)
+
+
+def _spec(spec: Obj) -> list[FieldError]:
     modes: list[str] = spec.get("accessModes") or []
     errors: list[FieldError] = [] if modes else [required("spec.accessModes")]
     errors += access_modes("spec.accessModes", modes)
@@ -100,6 +110,8 @@ def _source(kind: str, source: Obj, spec: Obj) -> list[FieldError]:
 def validate_update(new: Obj, old: Obj) -> list[FieldError]:
     errors = validate(new)
     spec, old_spec = new.get("spec") or {}, old.get("spec") or {}
+    if spec is old_spec:
+        return errors
     sources, old_sources = ({s: x[s] for s in SOURCES if x.get(s) is not None} for x in (spec, old_spec))
     if sources != old_sources and _without_new_expand_secret(sources, old_sources) != old_sources:
         detail = f"spec.persistentvolumesource is immutable after creation\n{diff_text(old_sources, sources)}"

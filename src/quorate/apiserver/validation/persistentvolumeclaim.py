@@ -35,7 +35,7 @@ def validate_update(new: Obj, old: Obj) -> list[FieldError]:
         errors.append(forbidden("spec", _IMMUTABLE + diff_text(old_spec, compared)))
     size, old_size = requested_storage(new), requested_storage(old)
     capacity = ((old.get("status") or {}).get("capacity") or {}).get("storage") or "0"
-    if compare(size, old_size) < 0 and compare(size, capacity) <= 0:
+    if size != old_size and compare(size, old_size) < 0 and compare(size, capacity) <= 0:
         # A request that could not be fulfilled may be reduced, but must stay above the current capacity.
         errors.append(forbidden("spec.resources.requests.storage", "field can not be less than status.capacity"))
     return errors + _removed_attributes_class(spec, old)
@@ -75,5 +75,7 @@ def _without_allowed_changes(new: Obj, old: Obj) -> Obj:
 
 
 def validate_status_update(new: Obj, old: Obj) -> list[FieldError]:
-    capacity = (new.get("status") or {}).get("capacity") or {}
-    return [e for name, amount in capacity.items() for e in resource_amount(f"status.capacity[{name}]", name, amount)]
+    errors: list[FieldError] = []
+    for name, amount in ((new.get("status") or {}).get("capacity") or {}).items():
+        errors += resource_amount(f"status.capacity[{name}]", name, amount)
+    return errors

@@ -8,9 +8,12 @@ from quorate.apiserver.validation.pod_spec import pod_spec
 from quorate.apiserver.validation.pod_status import status_changes
 from quorate.apiserver.validation.pod_update import ephemeral_changes, spec_changes
 from quorate.contract.plan import Obj
+from quorate.objects.contents import ValidContents
+from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors
 
 RESOURCE = "pods"
 _ANNOTATIONS = "metadata.annotations"
+_VALID_SPECS = ValidContents()
 
 
 def validate(obj: Obj) -> list[FieldError]:
@@ -56,7 +59,31 @@ def _full_validation(obj: Obj) -> list[FieldError]:
     """Validate a Pod, new or updated."""
     spec = obj.get("spec") or {}
     errors = pod_annotations(_ANNOTATIONS, obj["metadata"].get("annotations"), spec)
-    errors += pod_spec("spec", spec, obj["metadata"].get("name") or "", in_pod=True)
+    name, shared = obj["metadata"].get("name") or "", _shared_part(spec)
+    return errors + (_spec(spec, name) if shared is None else _VALID_SPECS.errors(shared, _spec, spec, name))
+
+
+def _shared_part(spec: Obj) -> Obj | None:
+    """Return the spec without the names in which the pods of a template differ: hostname, node and claims.
+
+    None if they matter: if one is invalid, or if the name of a claim follows from that of the pod.
+    """
+    hostname, node = spec.get("hostname"), spec.get("nodeName")
+    if (hostname and dns1123_label_errors(hostname)) or (node and dns1123_subdomain_errors(node)):
+        return None
+    volumes = []
+    for volume in spec.get("volumes") or ():
+        if "ephemeral" in volume:
+            return None
+        claim = volume.get("persistentVolumeClaim")
+        if claim and claim.get("claimName"):
+            volume = {**volume, "persistentVolumeClaim": {**claim, "claimName": "any"}}
+        volumes.append(volume)
+    return {**spec, "hostname": "", "nodeName": "", "volumes": volumes}
+
+
+def _spec(spec: Obj, name: str) -> list[FieldError]:
+    errors = pod_spec("spec", spec, name, in_pod=True)
     if not spec.get("serviceAccountName"):
         errors += _tokens(spec)
     for field in ("containers", "initContainers"):

@@ -72,6 +72,8 @@ def _transitions(field: str, new: Sequence[Obj], old: Sequence[Obj], spec: Obj) 
 
 
 def _ips(field: str, pod_ips: Sequence[Obj]) -> list[FieldError]:
+    if len(pod_ips) == 1 and not ip_errors(pod_ips[0].get("ip", "")):
+        return []
     errors: list[FieldError] = []
     texts = [entry.get("ip", "") for entry in pod_ips]
     for i, text in enumerate(texts):

@@ -5,6 +5,9 @@ from quorate.apiserver.validation.errors import FieldError, forbidden
 from quorate.apiserver.validation.pod_annotations import matching_profiles, pod_annotations
 from quorate.apiserver.validation.pod_spec import pod_spec
 from quorate.contract.plan import Obj
+from quorate.objects.contents import ValidContents
+
+_VALID_SPECS = ValidContents()
 
 
 def pod_template(path: str, template: Obj) -> list[FieldError]:
@@ -14,7 +17,7 @@ def pod_template(path: str, template: Obj) -> list[FieldError]:
     errors = meta.labels(f"{path}.labels", metadata.get("labels"))
     errors += meta.annotations(f"{path}.annotations", annotations)
     errors += pod_annotations(f"{path}.annotations", annotations, spec)
-    errors += pod_spec(f"{path}.spec", spec)
+    errors += _VALID_SPECS.errors(spec, pod_spec, f"{path}.spec", spec)
     errors += matching_profiles(f"{path}.spec", annotations, spec)
     if spec.get("ephemeralContainers"):
         errors.append(forbidden(f"{path}.spec.ephemeralContainers", "ephemeral containers not allowed in pod template"))

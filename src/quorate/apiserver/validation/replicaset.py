@@ -2,6 +2,7 @@
 
 from quorate.apiserver.validation.errors import FieldError, not_negative
 from quorate.apiserver.validation.workloads import (
+    has_plausible_counts,
     not_greater,
     not_negative_counts,
     running_template,
@@ -30,6 +31,8 @@ def validate_update(new: Obj, old: Obj) -> list[FieldError]:
 
 def validate_status_update(new: Obj, old: Obj) -> list[FieldError]:
     status = new.get("status") or {}
+    if has_plausible_counts(status):
+        return []
     errors = not_negative_counts(status, *_STATUS, "observedGeneration")
     errors += not_greater(status, "replicas", "status.replicas", *_STATUS[1:])
     return errors + not_greater(status, "readyReplicas", "readyReplicas", "availableReplicas")

@@ -15,6 +15,7 @@ from quorate.apiserver.validation.pod_template import pod_template
 from quorate.apiserver.validation.pod_update import semantic_equal
 from quorate.apiserver.validation.selectors import compiles, internal_selector
 from quorate.apiserver.validation.workloads import (
+    has_plausible_counts,
     labels_match,
     not_decremented,
     not_greater,
@@ -55,6 +56,8 @@ def validate_update(new: Obj, old: Obj) -> list[FieldError]:
 
 def validate_status_update(new: Obj, old: Obj) -> list[FieldError]:
     status = new.get("status") or {}
+    if has_plausible_counts(status):
+        return not_decremented(new, old)
     errors = not_negative_counts(status, *_STATUS, "observedGeneration", "collisionCount")
     errors += not_greater(status, "replicas", "status.replicas", *_STATUS[1:])
     errors += not_greater(status, "readyReplicas", "status.readyReplicas", "availableReplicas")

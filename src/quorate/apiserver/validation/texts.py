@@ -4,22 +4,25 @@ Each function returns Kubernetes' error messages; an empty tuple for a valid val
 """
 
 import ipaddress
-import re
 from functools import lru_cache
 
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors
 
 Errors = tuple[str, ...]
 
-_RELAXED_ENV_NAME = re.compile(r"[ -<>-~]*")
-_CONFIG_KEY = re.compile(r"[-._a-zA-Z0-9]+")
-_PORT_CHARACTERS = re.compile(r"[-a-z0-9]+")
-_LETTER = re.compile(r"[a-z]")
-_PERCENT = re.compile(r"[0-9]+%")
-_HEADER = re.compile(r"[-A-Za-z0-9]+")
+_RELAXED_ENV_NAME = lazy_regex(r"[ -<>-~]*")
+_CONFIG_KEY = lazy_regex(r"[-._a-zA-Z0-9]+")
+_PORT_CHARACTERS = lazy_regex(r"[-a-z0-9]+")
+_LETTER = lazy_regex(r"[a-z]")
+_PERCENT = lazy_regex(r"[0-9]+%")
+_HEADER = lazy_regex(r"[-A-Za-z0-9]+")
 _SEARCH_LABEL = "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?"
-_SEARCH = re.compile(rf"{_SEARCH_LABEL}(\.{_SEARCH_LABEL})*")
-_UNPREFIXED = re.compile(r"\d+\.\d+\.\d+\.\d+")
+_SEARCH = lazy_regex(rf"{_SEARCH_LABEL}(\.{_SEARCH_LABEL})*")
+_UNPREFIXED = lazy_regex(r"\d+\.\d+\.\d+\.\d+")
+_OCTET = "(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"
+IPV4 = lazy_regex(rf"(?:{_OCTET}\.){{3}}{_OCTET}")
+"""An IPv4 address in canonical form. `ipaddress` takes ten times as long to say so."""
 
 MAX_INT32 = (1 << 31) - 1
 
@@ -111,6 +114,8 @@ def _without_leading_zeros(address: str) -> str:
 @lru_cache(maxsize=1024)
 def ip_errors(text: str) -> Errors:
     """Validate an IP address. What Kubernetes before 1.36 accepted gets errors of its own (StrictIPCIDRValidation)."""
+    if IPV4.fullmatch(text):
+        return ()
     plain = _without_leading_zeros(text)
     try:
         address = ipaddress.ip_address(plain)
@@ -155,15 +160,13 @@ def search_domain_errors(text: str) -> Errors:
     return tuple(errors)
 
 
-@lru_cache(maxsize=1024)
 def path_segment_errors(name: str) -> Errors:
     """Validate the name of an object as a segment of a URL path."""
     if name in (".", ".."):
         return (f"may not be '{name}'",)
-    return tuple(f"may not contain '{letter}'" for letter in "/%" if letter in name)
+    return segment_prefix_errors(name) if "/" in name or "%" in name else ()
 
 
-@lru_cache(maxsize=1024)
 def segment_prefix_errors(prefix: str) -> Errors:
     return tuple(f"may not contain '{letter}'" for letter in "/%" if letter in prefix)
 
@@ -173,6 +176,7 @@ def _complete_prefix(prefix: str) -> str:
     return prefix[:-2] + "a" if len(prefix) > 1 and prefix.endswith("-") else prefix
 
 
+@lru_cache(maxsize=1024)
 def subdomain_prefix_errors(prefix: str) -> Errors:
     return dns1123_subdomain_errors(_complete_prefix(prefix))
 

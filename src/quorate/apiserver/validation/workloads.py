@@ -52,7 +52,20 @@ def restart_always(spec: Obj, kind: str) -> list[FieldError]:
 
 
 def not_negative_counts(status: Obj, *names: str) -> list[FieldError]:
-    return [error for name in names for error in not_negative(f"status.{name}", status.get(name))]
+    errors: list[FieldError] = []
+    for name in names:
+        if (status.get(name) or 0) < 0:
+            errors += not_negative(f"status.{name}", status[name])
+    return errors
+
+
+def has_plausible_counts(status: Obj) -> bool:
+    """Whether no counter is negative or above `replicas`, and no more pods are available than ready: the usual case."""
+    replicas = status.get("replicas", 0)
+    for name, count in status.items():
+        if type(count) is int and (count < 0 or (count > replicas and name != "observedGeneration")):
+            return False
+    return bool(status.get("availableReplicas", 0) <= status.get("readyReplicas", 0))
 
 
 def not_greater(status: Obj, bound: str, shown_bound: str, *names: str) -> list[FieldError]:

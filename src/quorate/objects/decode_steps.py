@@ -1,0 +1,238 @@
+"""A function for each type of the schema that decodes its values: it returns the same value, or a changed copy.
+
+The functions raise FastPathError for a value of the wrong type and for an unknown field. Each field is prepared when a body
+first has it, because a command meets few of the fields of the API, and because types can be recursive.
+"""
+
+from collections.abc import Callable
+from functools import cache
+from typing import Any
+
+from quorate.objects.contents import skipping_unchanged
+from quorate.objects.decode_scalars import CANONICAL_TIMES, MAX_INT32, SCALARS, FastPathError
+from quorate.objects.schema import Field, Type
+
+Obj = dict[str, Any]
+Step = Callable[..., Any]
+"""step(value), or step(value, old) for structs and lists: what is identical to its place in `old` is skipped."""
+
+STORED_AS_JSON = "io.k8s.apiextensions-apiserver."
+"""Prefix of the types of CustomResourceDefinitions."""
+POD_SPEC = "io.k8s.api.core.v1.PodSpec"
+SHARED_BY_PODS = frozenset({"containers", "initContainers", "affinity", "tolerations", "topologySpreadConstraints"})
+"""The large fields of a PodSpec that are the same for all pods of a template."""
+
+_OMITTED: Any = object()
+"""Stands for a value that is left out."""
+
+
+class _Struct:
+    """The fields of a struct that bodies had so far, sorted by what has to be done with their values.
+
+    texts, flags, counts, times   fields of these scalars
+    structs                       the steps of fields that are structs
+    nils                          fields that Go writes as null if they are not set
+    zeros                         the values of fields that Go always writes
+    """
+
+    __slots__ = ("_rules", "_type", "counts", "flags", "nils", "structs", "texts", "times", "zeros")
+
+    def __init__(self, struct: Type) -> None:
+        self._type = struct
+        self._rules: dict[str, tuple[Any, bool, Step | None, Step | None]] = {}
+        self.texts: set[str] = set()
+        self.flags: set[str] = set()
+        self.counts: set[str] = set()
+        self.times: set[str] = set()
+        self.structs: dict[str, Step] = {}
+        self.zeros = {field.name: _zero_of(field.type) for field in struct.always_written()}
+        self.nils = frozenset(name for name, zero in self.zeros.items() if zero is None)
+
+    def decode_field(self, name: str, item: Any, old: Any) -> Any:
+        """Return the decoded value of any field, or _OMITTED. `old`: its value in the committed object."""
+        python, drop, step, update = self._rules.get(name) or self._prepare(name)
+        if type(item) is python:
+            if drop and not item:
+                return None if name in self.nils else _OMITTED
+            if old and update is not None:
+                return update(item, old)
+            return item if step is None else step(item)
+        if item is None:
+            # Null counts as absent. Fields that Go always writes get their zero afterwards.
+            return None if name in self.nils else _OMITTED
+        if python is not None or step is None:
+            raise FastPathError
+        return step(item)
+
+    def _prepare(self, name: str) -> tuple[Any, bool, Step | None, Step | None]:
+        """Return (Python type, whether a zero value is dropped, step for a new value, step for one that has an old one)."""
+        field = self._type.field(name)
+        if field is None:
+            raise FastPathError
+        kind, scalar = field.type.kind, field.type.scalar
+        python, step = _step(field.type)
+        update = step if kind in ("object", "list") else None
+        if step is not None and name in SHARED_BY_PODS and self._type.name == POD_SPEC:
+            step = skipping_unchanged(step)
+        elif step is not None and kind == "object":
+            self.structs[name] = step
+        elif scalar == "string":
+            self.texts.add(name)
+        elif scalar == "bool":
+            self.flags.add(name)
+        elif scalar in ("int32", "int64"):
+            self.counts.add(name)
+        elif scalar == "time":
+            self.times.add(name)
+        rule = self._rules[name] = python, self._drops_zero(field), step, update
+        return rule
+
+    def _drops_zero(self, field: Field) -> bool:
+        if field.zero == "omitted":
+            return field.type.kind not in ("object", "any")
+        # Kubernetes stores most kinds as protobuf, from which an empty list comes back as null.
+        is_collection = field.type.kind in ("list", "map")
+        return field.zero == "always" and is_collection and not self._type.name.startswith(STORED_AS_JSON)
+
+
+@cache
+def object_step(struct: Type) -> Step:
+    """Return the function that decodes a dict as this struct."""
+    fields = _Struct(struct)
+    texts, flags, counts, times, structs = fields.texts, fields.flags, fields.counts, fields.times, fields.structs
+    nils, zeros, decode_field = fields.nils, fields.zeros, fields.decode_field
+
+    def run(value: Any, old: Any = None) -> Any:
+        if type(value) is not dict:
+            raise FastPathError
+        out = value
+        for name, item in value.items():
+            if old and old.get(name) is item and item is not None:
+                continue
+            # Most values are scalars that stay as they are. To see that takes less time than a call.
+            if type(item) is str:
+                if (name in texts and item) or (name in times and item in CANONICAL_TIMES):
+                    continue
+            elif item is None:
+                if name in nils:
+                    continue
+            elif type(item) is int:
+                if name in counts and 0 < item <= MAX_INT32:
+                    continue
+            elif item is True and name in flags:
+                continue
+            if name in structs and item is not None:
+                new = structs[name](item, old and old.get(name))
+            else:
+                new = decode_field(name, item, old and old.get(name))
+            if new is not item:
+                if out is value:
+                    out = value.copy()
+                if new is _OMITTED:
+                    del out[name]
+                else:
+                    out[name] = new
+        if zeros:
+            for name in zeros:
+                if name not in value or (value[name] is None and name not in nils):
+                    if out is value:
+                        out = value.copy()
+                    out[name] = zeros[name]
+        return out
+
+    return run
+
+
+def _zero_of(type: Type) -> Any:
+    """The zero value that Go writes: null for lists, maps and times; for structs the fields that are always written."""
+    match type.kind:
+        case "object":
+            return object_step(type)({})
+        case "scalar":
+            return {
+                "string": "", "int32": 0, "int64": 0, "bool": False, "double": 0, "quantity": "0", "int-or-string": 0,
+            }.get(type.scalar)  # fmt: skip
+        case _:
+            return None
+
+
+def _null_item(type: Type) -> Any:
+    """The value for null in a list or a map. Null bytes come back from storage as empty bytes."""
+    return "" if type.kind == "scalar" and type.scalar == "bytes" else _zero_of(type)
+
+
+def _step(type: Type) -> tuple[Any, Step | None]:
+    """(the expected Python type or None for any, a function for the value or None)."""
+    match type.kind:
+        case "object":
+            return dict, object_step(type)
+        case "list":
+            return list, _list_step(type)
+        case "map":
+            return dict, _map_step(type)
+        case "any":
+            return None, _unchanged
+        case _:
+            return SCALARS[type.scalar]
+
+
+def _unchanged(value: Any) -> Any:
+    return value
+
+
+@cache
+def _list_step(items: Type) -> Step:
+    assert items.element is not None
+    element = items.element
+    python, step = _step(element)
+
+    def run(value: list[Any], old: Any = None) -> list[Any]:
+        out = value
+        for i, item in enumerate(value):
+            if old and i < len(old) and old[i] is item and item is not None:
+                continue
+            if type(item) is python:
+                if step is None:
+                    continue
+                new = step(item)
+            elif item is None:
+                new = _null_item(element)
+            elif step is not None and python is None:
+                new = step(item)
+            else:
+                raise FastPathError
+            if new is not item:
+                if out is value:
+                    out = value.copy()
+                out[i] = new
+        return out
+
+    return run
+
+
+@cache
+def _map_step(entries: Type) -> Step:
+    assert entries.element is not None
+    element = entries.element
+    python, step = _step(element)
+
+    def run(value: Obj) -> Obj:
+        out = value
+        for name, item in value.items():
+            if type(item) is python:
+                if step is None:
+                    continue
+                new = step(item)
+            elif item is None:
+                new = _null_item(element)
+            elif step is not None and python is None:
+                new = step(item)
+            else:
+                raise FastPathError
+            if new is not item:
+                if out is value:
+                    out = value.copy()
+                out[name] = new
+        return out
+
+    return run
