@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterable
 from quorate.contract.controller import Index
 from quorate.contract.plan import IGNORE_NOT_FOUND, Action, Key, Obj, Patch, Ref
 from quorate.contract.ports import Reader
-from quorate.objects.indexer import key_of
 from quorate.objects.owners import controller_of, controller_reference
 from quorate.objects.pod import is_terminating
 from quorate.objects.selectors import Selector
@@ -75,13 +74,26 @@ def concerned_keys(
     adopters: Callable[[Reader, Obj], Iterable[Key]] = lambda *_: (),
 ) -> list[Key]:
     """Return the controllers that own or owned a changed object. For an orphan that is new or has new labels also `adopters`."""
-    owners = (owner_of(reader, obj, resource, kind) for obj in (old, new) if obj is not None)
-    keys = [key_of(owner) for owner in owners if owner is not None]
-    if new is not None and controller_of(new) is None:
-        labels = new["metadata"].get("labels")
-        if old is None or controller_of(old) is not None or old["metadata"].get("labels") != labels:
-            keys += adopters(reader, new)
-    return list(dict.fromkeys(keys))
+    keys: list[Key] = []
+    reference = controller_of(new) if new is not None else None
+    old_reference = controller_of(old) if old is not None else None
+    if old is not None and old_reference is not None and old_reference is not reference:
+        keys += _owner_keys(reader, old, old_reference, resource, kind)
+    if new is None:
+        return keys
+    if reference is not None:
+        keys += _owner_keys(reader, new, reference, resource, kind)
+    elif old is None or old_reference is not None or old["metadata"].get("labels") != new["metadata"].get("labels"):
+        keys += adopters(reader, new)
+    return keys if len(keys) < 2 else list(dict.fromkeys(keys))
+
+
+def _owner_keys(reader: Reader, obj: Obj, reference: Obj, resource: str, kind: str) -> tuple[Key, ...]:
+    if reference["kind"] != kind:
+        return ()
+    namespace, name = obj["metadata"]["namespace"], reference["name"]
+    owner = reader.get(resource, namespace, name)
+    return ((namespace, name),) if owner is not None and owner["metadata"]["uid"] == reference["uid"] else ()
 
 
 def orphan_namespace(obj: Obj) -> Iterable[str]:
@@ -112,4 +124,6 @@ ORPHAN_PODS = Index("pods", "orphans", orphan_labels)
 def orphan_pods(reader: Reader, namespace: str, selector: Selector) -> list[Obj]:
     """Return the pods without a controller that the selector matches, except terminating ones. Needs the index ORPHAN_PODS."""
     candidates = reader.indexed("pods", ORPHAN_PODS.name, index_value(namespace, selector))
+    if not candidates:
+        return []
     return [pod for pod in candidates if not is_terminating(pod) and selector.matches(pod["metadata"].get("labels"))]

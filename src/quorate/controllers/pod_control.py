@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from quorate.contract.plan import IGNORE_NOT_FOUND, ActionEvents, Create, Delete, Obj, RecordEvent, Ref
 from quorate.controllers.slowstart import IGNORE_NAMESPACE_TERMINATING
-from quorate.objects.owners import controller_reference
+from quorate.objects.owners import controller_references
 
 
 def pod_metadata(owner: Obj, template: Obj, labels: Mapping[str, str]) -> Obj:
@@ -13,12 +13,15 @@ def pod_metadata(owner: Obj, template: Obj, labels: Mapping[str, str]) -> Obj:
     The API server generates the end of its name.
     """
     meta, template_meta = owner["metadata"], template.get("metadata") or {}
-    copied = {**template_meta, "labels": {**(template_meta.get("labels") or {}), **labels}}
-    return {
-        "generateName": f"{meta['name']}-", "namespace": meta["namespace"],
-        **{field: copied[field] for field in ("labels", "annotations", "finalizers") if copied.get(field)},
-        "ownerReferences": [controller_reference(owner)],
-    }  # fmt: skip
+    metadata: Obj = {"generateName": f"{meta['name']}-", "namespace": meta["namespace"]}
+    template_labels = template_meta.get("labels") or {}
+    if labels or template_labels:
+        metadata["labels"] = {**template_labels, **labels} if labels else template_labels
+    for field in ("annotations", "finalizers"):
+        if template_meta.get(field):
+            metadata[field] = template_meta[field]
+    metadata["ownerReferences"] = controller_references(owner)
+    return metadata
 
 
 def create_pod(owner: Obj, metadata: Obj, spec: Obj) -> Create:

@@ -1,6 +1,6 @@
 """Views to find pods by selector, and selectors by labels, without a full scan. Several controllers share them."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
@@ -12,36 +12,48 @@ Pair = tuple[str, str, str]
 
 
 class PodsByLabel:
-    """An index from label to pod names."""
+    """An index from label to pod names. It has only the labels for which a selector has asked in that namespace."""
 
     resources: tuple[str, ...] = ("pods",)
 
     def __init__(self) -> None:
+        self._labels: dict[str, list[str]] = {}
         self._names: dict[Pair, set[str]] = {}
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if not self._labels:
+            return
         old_labels = (old["metadata"].get("labels") or {}) if old is not None else {}
         new_labels = (new["metadata"].get("labels") or {}) if new is not None else {}
-        if old_labels == new_labels:
+        if old_labels is new_labels:
             return
         obj = new if new is not None else old
         assert obj is not None
         namespace, name = key_of(obj)
-        for pair in old_labels.items():
-            if new_labels.get(pair[0]) != pair[1]:
-                _discard(self._names, (namespace, *pair), name)
-        for pair in new_labels.items():
-            if old_labels.get(pair[0]) != pair[1]:
-                self._names.setdefault((namespace, *pair), set()).add(name)
+        for label in self._labels.get(namespace, ()):
+            old_value, new_value = old_labels.get(label), new_labels.get(label)
+            if old_value is not None and old_value != new_value:
+                _discard(self._names, (namespace, label, old_value), name)
+            if new_value is not None and old_value != new_value:
+                self._names.setdefault((namespace, label, new_value), set()).add(name)
 
-    def names(self, namespace: str, requirement: Requirement) -> set[str] | None:
+    def names(self, reader: Reader, namespace: str, requirement: Requirement) -> Collection[str] | None:
         """Return the pods that match an equality or "in" requirement; None for other operators."""
-        if requirement.operator == "=" or (requirement.operator == "in" and len(requirement.values) == 1):
-            return self._names.get((namespace, requirement.key, requirement.values[0]), set())
-        if requirement.operator == "in":
-            found = [self._names.get((namespace, requirement.key, value), set()) for value in requirement.values]
-            return set().union(*found)
-        return None
+        if requirement.operator not in ("=", "in"):
+            return None
+        label, values = requirement.key, requirement.values
+        if label not in self._labels.get(namespace, ()):
+            self._add_label(namespace, label, reader.list("pods", namespace))
+        if len(values) == 1:
+            return self._names.get((namespace, label, values[0]), ())
+        return {name for value in values for name in self._names.get((namespace, label, value), ())}
+
+    def _add_label(self, namespace: str, label: str, pods: Iterable[Obj]) -> None:
+        self._labels.setdefault(namespace, []).append(label)
+        for pod in pods:
+            value = (pod["metadata"].get("labels") or {}).get(label)
+            if value is not None:
+                self._names.setdefault((namespace, label, value), set()).add(pod["metadata"]["name"])
 
 
 def _discard(names: dict[Pair, set[str]], pair: Pair, name: str) -> None:
@@ -57,23 +69,27 @@ def selected_pods(reader: Reader, namespace: str, selector: Selector) -> list[Ob
     if selector.nothing:
         return []
     view = reader.view(PodsByLabel)
-    candidates: set[str] | None = None
+    candidates: Collection[str] | None = None
     for requirement in selector.requirements:
-        names = view.names(namespace, requirement)
+        names = view.names(reader, namespace, requirement)
         if names is not None and (candidates is None or len(names) < len(candidates)):
             candidates = names
     if candidates is None:
         return [pod for pod in reader.list("pods", namespace) if selector.matches(pod["metadata"].get("labels"))]
-    pods = (reader.get("pods", namespace, name) for name in sorted(candidates))
+    pods = [reader.get("pods", namespace, name) for name in sorted(candidates)]
     return [pod for pod in pods if pod is not None and selector.matches(pod["metadata"].get("labels"))]
 
 
 class Selectors:
-    """An index from labels to the objects that select them. Subclasses define `resources` and `selector_of`."""
+    """An index from labels to the objects that select them.
+
+    Subclasses define `resources` and `selector_of`, which reads only the spec. `count`: the selectors that can match.
+    """
 
     resources: tuple[str, ...] = ()
 
     def __init__(self) -> None:
+        self.count = 0
         self._selectors: dict[tuple[str, str], Selector] = {}
         self._by_label: dict[Pair, set[str]] = {}
         self._without_label: dict[str, set[str]] = {}
@@ -82,6 +98,8 @@ class Selectors:
         raise NotImplementedError
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if old is not None and new is not None and old.get("spec") is new.get("spec"):
+            return
         obj = new if new is not None else old
         assert obj is not None
         namespace, name = key_of(obj)
@@ -91,11 +109,13 @@ class Selectors:
             return
         if old_selector is not None:
             del self._selectors[namespace, name]
+            self.count -= not old_selector.nothing
             for pair in _pairs(namespace, old_selector):
                 _discard(self._by_label, pair, name)
             self._without_label.get(namespace, set()).discard(name)
         if new_selector is not None:
             self._selectors[namespace, name] = new_selector
+            self.count += not new_selector.nothing
             pairs = _pairs(namespace, new_selector)
             for pair in pairs:
                 self._by_label.setdefault(pair, set()).add(name)
@@ -104,10 +124,18 @@ class Selectors:
 
     def matching_names(self, namespace: str, labels: dict[str, str] | None) -> list[str]:
         """Return the sorted names of the objects in the namespace whose selector matches these labels."""
-        found = set(self._without_label.get(namespace, ()))
-        for key, value in (labels or {}).items():
-            found |= self._by_label.get((namespace, key, value), set())
-        return [name for name in sorted(found) if self._selectors[namespace, name].matches(labels)]
+        if not self.count:
+            return []
+        # An object is indexed by one label, of which `labels` has one value: no name is found twice.
+        candidates = [*self._without_label.get(namespace, ())]
+        for label, value in labels.items() if labels else ():
+            names = self._by_label.get((namespace, label, value))
+            if names is not None:
+                candidates += names
+        if not candidates:
+            return candidates
+        candidates.sort()
+        return [name for name in candidates if self._selectors[namespace, name].matches(labels)]
 
 
 def selecting_keys(selectors: type[Selectors], reader: Reader, obj: Obj) -> list[Key]:

@@ -1,5 +1,6 @@
 """Owner references, as garbage collection and adoption use them."""
 
+from functools import lru_cache
 from typing import Any
 
 Obj = dict[str, Any]
@@ -20,8 +21,17 @@ def is_controlled_by(obj: Obj, owner: Obj) -> bool:
 
 def controller_reference(owner: Obj) -> Obj:
     """The ownerReference that a controller sets on objects that it creates or adopts."""
+    return controller_references(owner)[0]
+
+
+def controller_references(owner: Obj) -> list[Obj]:
+    """The ownerReferences of an object that a controller creates. Its objects share the list: never change it."""
     meta = owner["metadata"]
-    return {
-        "apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": meta["name"], "uid": meta["uid"],
-        "controller": True, "blockOwnerDeletion": True,
-    }  # fmt: skip
+    return _references(owner["apiVersion"], owner["kind"], meta["name"], meta["uid"])
+
+
+@lru_cache(maxsize=4096)
+def _references(api_version: str, kind: str, name: str, uid: str) -> list[Obj]:
+    return [
+        {"apiVersion": api_version, "kind": kind, "name": name, "uid": uid, "controller": True, "blockOwnerDeletion": True}
+    ]  # fmt: skip

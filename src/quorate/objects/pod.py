@@ -1,10 +1,10 @@
 """Predicates on pods, each defined once (Kubernetes: pkg/api/v1/pod, pkg/controller)."""
 
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import Any
 
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.objects.conditions import find_condition
 from quorate.objects.quantity import compare
 from quorate.objects.times import parse_time
 
@@ -13,11 +13,16 @@ Obj = dict[str, Any]
 
 def condition(obj: Obj, type: str) -> Obj | None:
     """The condition of this type in an object's status."""
-    return find_condition((obj.get("status") or {}).get("conditions") or (), type)
+    status = obj.get("status")
+    for found in (status and status.get("conditions")) or ():
+        if found["type"] == type:
+            return found
+    return None
 
 
 def phase(pod: Obj) -> str:
-    return (pod.get("status") or {}).get("phase") or ""
+    status = pod.get("status")
+    return (status and status.get("phase")) or ""
 
 
 def is_ready(obj: Obj) -> bool:
@@ -27,11 +32,13 @@ def is_ready(obj: Obj) -> bool:
 
 
 def is_terminating(pod: Obj) -> bool:
-    return bool(pod["metadata"].get("deletionTimestamp"))
+    meta = pod["metadata"]
+    return "deletionTimestamp" in meta and bool(meta["deletionTimestamp"])
 
 
 def is_finished(pod: Obj) -> bool:
-    return phase(pod) in ("Succeeded", "Failed")
+    status = pod.get("status")
+    return status is not None and status.get("phase") in ("Succeeded", "Failed")
 
 
 def available_at(pod: Obj, min_ready_seconds: int) -> Instant | None:
@@ -53,8 +60,10 @@ def is_available(pod: Obj, min_ready_seconds: int, now: Instant) -> bool:
 
 def next_available(pods: Iterable[Obj], min_ready_seconds: int, now: Instant) -> Instant | None:
     """When the next ready pod becomes available by minReadySeconds; None for none."""
-    times = (available_at(pod, min_ready_seconds) for pod in pods) if min_ready_seconds else ()
-    return min((at for at in times if at is not None and at > now), default=None)
+    if not min_ready_seconds:
+        return None
+    times = [available_at(pod, min_ready_seconds) for pod in pods]
+    return min([at for at in times if at is not None and at > now], default=None)
 
 
 def grace_period(pod: Obj) -> Duration:
@@ -94,7 +103,14 @@ def qos_class(spec: Obj) -> str:
         limits, requests = given.get("limits") or {}, given.get("requests") or {}
         for name in ("cpu", "memory"):
             limit = limits.get(name, "0")
-            request = requests.get(name, limit)
-            any_resources = any_resources or compare(limit, "0") > 0 or compare(request, "0") > 0
-            guaranteed = guaranteed and compare(limit, "0") > 0 and compare(request, limit) == 0
+            is_set, is_guaranteed = _set_and_guaranteed(requests.get(name, limit), limit)
+            any_resources = any_resources or is_set
+            guaranteed = guaranteed and is_guaranteed
     return "Guaranteed" if any_resources and guaranteed else "Burstable" if any_resources else "BestEffort"
+
+
+@lru_cache(maxsize=1024)
+def _set_and_guaranteed(request: str, limit: str) -> tuple[bool, bool]:
+    """Return whether the request or the limit is above zero, and whether the request equals such a limit."""
+    has_limit = compare(limit, "0") > 0
+    return has_limit or compare(request, "0") > 0, has_limit and compare(request, limit) == 0

@@ -71,7 +71,14 @@ class Selector:
     def matches(self, labels: Mapping[str, str] | None) -> bool:
         if self.nothing:
             return False
-        return all(requirement.matches(labels or {}) for requirement in self.requirements)
+        labels = labels or {}
+        for requirement in self.requirements:
+            if requirement.operator == "=":
+                if labels.get(requirement.key) not in requirement.values:
+                    return False
+            elif not requirement.matches(labels):
+                return False
+        return True
 
     @property
     def empty(self) -> bool:

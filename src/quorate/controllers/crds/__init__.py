@@ -7,7 +7,7 @@ from quorate.controllers.crds.snapshot import CRDS, definition_changed, object_d
 CONTROLLERS: tuple[Controller, ...] = (
     Controller(
         name="crd-controller",
-        watches=(Watch(CRDS, definition_changed), Watch("*", object_deleted)),
+        watches=(Watch(CRDS, definition_changed), Watch("*", object_deleted, only_with=CRDS)),
         take_snapshot=take_snapshot,
         decide=decide,
         expectations="controller",

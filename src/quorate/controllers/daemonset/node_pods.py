@@ -156,7 +156,8 @@ class DaemonSetIndex:
             nodes.update_node(name, (self._pods.get(uid) or {}).get(name))
 
     def _apply_pod(self, old: Obj | None, new: Obj | None) -> None:
-        old_place = _owner_and_node(old) if old is not None else None
+        # The old pod can only have a place if there are pods of DaemonSets.
+        old_place = _owner_and_node(old) if old is not None and self._pods else None
         new_place = _owner_and_node(new) if new is not None else None
         if old_place is not None and old_place != new_place:
             self._remove_pod(*old_place, (old or {})["metadata"]["name"])

@@ -26,8 +26,11 @@ class DaemonSetSelectors(Selectors):
         return selectors.selector(obj["spec"].get("selector"))
 
 
+_selecting_daemon_sets = partial(selecting_keys, DaemonSetSelectors)
+
+
 def of_owned(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return concerned_keys(reader, old, new, DAEMONSETS, "DaemonSet", partial(selecting_keys, DaemonSetSelectors))
+    return concerned_keys(reader, old, new, DAEMONSETS, "DaemonSet", _selecting_daemon_sets)
 
 
 def of_node(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -47,4 +50,9 @@ def of_node(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     return keys
 
 
-WATCHES = (Watch(DAEMONSETS, own_key), Watch(PODS, of_owned), Watch(REVISIONS, of_owned), Watch(NODES, of_node))
+WATCHES = (
+    Watch(DAEMONSETS, own_key),
+    Watch(PODS, of_owned, only_with=DAEMONSETS),
+    Watch(REVISIONS, of_owned, only_with=DAEMONSETS),
+    Watch(NODES, of_node, only_with=DAEMONSETS),
+)

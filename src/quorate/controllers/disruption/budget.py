@@ -155,7 +155,7 @@ def budget_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]
 
 CONTROLLER = Controller(
     name="disruption-controller",
-    watches=(Watch(BUDGETS, budget_changed), Watch("pods", pod_changed)),
+    watches=(Watch(BUDGETS, budget_changed), Watch("pods", pod_changed, only_with=BUDGETS)),
     take_snapshot=take_snapshot,
     decide=decide,
     views=(PodsByLabel, BudgetSelectors),

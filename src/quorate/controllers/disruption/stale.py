@@ -26,10 +26,9 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
     if new is None:
         return ()
     meta = new["metadata"]
-    budgets = reader.view(BudgetSelectors).matching_names(meta["namespace"], meta.get("labels"))
-    if stale_at(new) is None and len(budgets) < 2:
-        return ()
-    return ((meta["namespace"], meta["name"]),)
+    budgets = reader.view(BudgetSelectors)
+    has_several = budgets.count > 1 and len(budgets.matching_names(meta["namespace"], meta.get("labels"))) > 1
+    return ((meta["namespace"], meta["name"]),) if stale_at(new) is not None or has_several else ()
 
 
 def take_snapshot(reader: Reader, key: Key, _: Any) -> Snapshot | None:

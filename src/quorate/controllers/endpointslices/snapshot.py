@@ -82,24 +82,46 @@ def service_index_values(endpoint_slice: Obj, manager: str) -> Iterable[str]:
     return (f"{endpoint_slice['metadata']['namespace']}/{labels[SERVICE_NAME]}",)
 
 
-SERVICE_INDEX = Index(SLICES, "endpointslice-service", partial(service_index_values, manager=MANAGER))
+SERVICE_INDEX = Index(
+    SLICES, "endpointslice-service", partial(service_index_values, manager=MANAGER), reads=("metadata", "labels")
+)
 
 
-def _endpoint_fields(pod: Obj) -> tuple[Any, ...]:
-    """Return the fields of a pod that its endpoints depend on."""
-    meta, spec, status = pod["metadata"], pod["spec"], pod.get("status") or {}
-    return (
-        meta.get("labels"), meta["uid"], bool(meta.get("deletionTimestamp")), spec.get("nodeName"), spec.get("hostname"),
-        spec.get("subdomain"), status.get("podIP"), status.get("podIPs"), is_ready(pod), is_finished(pod),
-    )  # fmt: skip
+def _same_endpoint(old: Obj, new: Obj) -> bool:
+    """Whether the fields of a pod that its endpoints depend on are unchanged."""
+    old_meta, meta, old_spec, spec = old["metadata"], new["metadata"], old["spec"], new["spec"]
+    if old_meta.get("labels") != meta.get("labels") or old_meta["uid"] != meta["uid"]:
+        return False
+    if bool(old_meta.get("deletionTimestamp")) != bool(meta.get("deletionTimestamp")):
+        return False
+    if old_spec is not spec and _host(old_spec) != _host(spec):
+        return False
+    old_status, status = old.get("status") or {}, new.get("status") or {}
+    return old_status is status or (
+        old_status.get("podIP") == status.get("podIP")
+        and old_status.get("podIPs") == status.get("podIPs")
+        and is_ready(old) == is_ready(new)
+        and is_finished(old) == is_finished(new)
+    )
+
+
+def _host(spec: Obj) -> tuple[Any, ...]:
+    return spec.get("nodeName"), spec.get("hostname"), spec.get("subdomain")
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The services that select or selected the pod, if a field changed that its endpoints depend on."""
-    if old is not None and new is not None and _endpoint_fields(old) == _endpoint_fields(new):
+    view = reader.view(ServiceSelectors)
+    if not view.count:
         return ()
-    view, keys = reader.view(ServiceSelectors), dict[Key, None]()
-    for pod in (old, new):
+    pods = (old, new)
+    if old is not None and new is not None:
+        if _same_endpoint(old, new):
+            return ()
+        if old["metadata"].get("labels") is new["metadata"].get("labels"):
+            pods = (None, new)
+    keys: dict[Key, None] = {}
+    for pod in pods:
         if pod is not None:
             namespace = pod["metadata"]["namespace"]
             for name in view.matching_names(namespace, pod["metadata"].get("labels")):
@@ -123,5 +145,6 @@ def services_of_slice(manager: str, _: Reader, old: Obj | None, new: Obj | None)
 
 
 WATCHES = (
-    Watch("services", service_changed), Watch("pods", pod_changed), Watch(SLICES, partial(services_of_slice, MANAGER)),
+    Watch("services", service_changed), Watch("pods", pod_changed, only_with="services"),
+    Watch(SLICES, partial(services_of_slice, MANAGER)),
 )  # fmt: skip

@@ -17,7 +17,7 @@ from quorate.controllers.job.names import (
     pod_prefix,
 )  # fmt: skip
 from quorate.controllers.pod_control import create_pod, delete_pod
-from quorate.objects.owners import controller_reference
+from quorate.objects.owners import controller_references
 from quorate.objects.pod import condition, is_ready, phase
 
 _PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
@@ -41,7 +41,7 @@ def create(job: Obj, index: int | None, replaced: Obj | None) -> Create:
     if annotations:
         metadata["annotations"] = annotations
     metadata |= {"labels": labels, "finalizers": _with_tracking(template_meta.get("finalizers") or [])}
-    metadata["ownerReferences"] = [controller_reference(job)]
+    metadata["ownerReferences"] = controller_references(job)
     return create_pod(job, metadata, spec)
 
 

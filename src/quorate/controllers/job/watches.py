@@ -25,8 +25,11 @@ class JobSelectors(Selectors):
         return selectors.selector(obj["spec"].get("selector"))
 
 
+_selecting_jobs = partial(selecting_keys, JobSelectors)
+
+
 def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    return concerned_keys(reader, old, new, JOBS, "Job", partial(selecting_keys, JobSelectors))
+    return concerned_keys(reader, old, new, JOBS, "Job", _selecting_jobs)
 
 
 def orphan_pod(reader: Reader, _: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -51,5 +54,5 @@ def uncounted_pods(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
     return [key_of(p) for p in pods if is_tracked(p)]
 
 
-WATCHES = (Watch(JOBS, own_key), Watch(PODS, of_pod))
+WATCHES = (Watch(JOBS, own_key), Watch(PODS, of_pod, only_with=JOBS))
 ORPHAN_WATCHES = (Watch(PODS, orphan_pod), Watch(JOBS, uncounted_pods))

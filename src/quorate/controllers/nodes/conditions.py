@@ -82,7 +82,7 @@ def _mark_pod_not_ready(pod: Obj, now: Instant) -> Update:
 
 
 def _relevant_fields(node: Obj) -> tuple[object, ...]:
-    conditions = tuple((c["type"], c["status"]) for c in (node.get("status") or {}).get("conditions") or ())
+    conditions = [(c["type"], c["status"]) for c in (node.get("status") or {}).get("conditions") or ()]
     labels = node["metadata"].get("labels") or {}
     return (
         conditions, bool(node["spec"].get("unschedulable")), [(t["key"], t["effect"]) for t in taints_of(node)],
@@ -90,9 +90,19 @@ def _relevant_fields(node: Obj) -> tuple[object, ...]:
     )  # fmt: skip
 
 
+def _same_relevant_fields(old: Obj, new: Obj) -> bool:
+    if (
+        old["spec"] is new["spec"]
+        and old["metadata"].get("labels") is new["metadata"].get("labels")
+        and (old.get("status") or {}).get("conditions") is (new.get("status") or {}).get("conditions")
+    ):
+        return True
+    return _relevant_fields(old) == _relevant_fields(new)
+
+
 def _node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The node, unless only its heartbeat changed."""
-    if old is not None and new is not None and _relevant_fields(old) == _relevant_fields(new):
+    if old is not None and new is not None and _same_relevant_fields(old, new):
         return ()
     return (("", (new or old or {})["metadata"]["name"]),)
 

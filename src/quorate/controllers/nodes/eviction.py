@@ -138,8 +138,10 @@ def _event(key: Key, message: str) -> RecordEvent:
 def _pod_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The pod, if its node or tolerations change, or it is created or deleted."""
     if old is not None and new is not None:
-        fields = ("nodeName", "tolerations")
-        if all(old["spec"].get(field) == new["spec"].get(field) for field in fields):
+        old_spec, spec = old["spec"], new["spec"]
+        if old_spec is spec or (
+            old_spec.get("nodeName") == spec.get("nodeName") and old_spec.get("tolerations") == spec.get("tolerations")
+        ):
             return ()
     pod = new or old or {}
     if not pod["spec"].get("nodeName"):
@@ -149,6 +151,8 @@ def _pod_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 def _node_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """All pods of the node, if its NoExecute taints change."""
+    if old is not None and new is not None and old["spec"] is new["spec"]:
+        return ()
     old_taints = no_execute(old) if old is not None else ()
     new_taints = no_execute(new) if new is not None else ()
     if old_taints == new_taints:

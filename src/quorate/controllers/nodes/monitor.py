@@ -63,8 +63,9 @@ class Snapshot:
 
 def node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     if old is not None and new is not None:
-        same = ready_status(old) == ready_status(new) and no_execute(old) == no_execute(new)
-        if same and _zone_of(old) == _zone_of(new):
+        same_taints = old["spec"] is new["spec"] or no_execute(old) == no_execute(new)
+        same_zone = old["metadata"].get("labels") is new["metadata"].get("labels") or _zone_of(old) == _zone_of(new)
+        if same_taints and same_zone and ready_status(old) == ready_status(new):
             return ()
     return (KEY,)
 
@@ -130,8 +131,9 @@ def _monitor_node_health(
         health = _process_taints(node, status, health, now, actions)
         updated.append(health)
         if EXCLUDED not in (meta.get("labels") or {}):
-            ready, unready = counts.get(_zone_of(node), (0, 0))
-            counts[_zone_of(node)] = (ready + 1, unready) if new_status == "True" else (ready, unready + 1)
+            zone = _zone_of(node)
+            ready, unready = counts.get(zone, (0, 0))
+            counts[zone] = (ready + 1, unready) if new_status == "True" else (ready, unready + 1)
     for removed in known.values():
         regarding = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": removed.name, "uid": removed.uid}}
         actions.append(_node_event(regarding, "RemovingNode", f"Removing Node {removed.name} from Controller"))

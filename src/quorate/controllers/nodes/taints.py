@@ -1,6 +1,6 @@
 """Taints of the node controllers (Kubernetes: pkg/util/taints)."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from quorate.contract.plan import Obj, Patch, Ref
@@ -27,7 +27,8 @@ def taints_of(node: Obj) -> list[Obj]:
 
 def no_execute(node: Obj) -> tuple[tuple[str, str], ...]:
     """Return (key, value) of the node's NoExecute taints."""
-    return tuple((t["key"], t.get("value") or "") for t in taints_of(node) if t["effect"] == "NoExecute")
+    taints = node["spec"].get("taints")
+    return tuple([(t["key"], t.get("value") or "") for t in taints if t["effect"] == "NoExecute"]) if taints else ()
 
 
 def has_taint(node: Obj, key: str, effect: str) -> bool:
@@ -35,14 +36,16 @@ def has_taint(node: Obj, key: str, effect: str) -> bool:
 
 
 def taint_patch(
-    node: Obj, add: Iterable[str], remove: Iterable[str], effect: str, now: Instant, check: bool = True
+    node: Obj, add: Sequence[str], remove: Iterable[str], effect: str, now: Instant, check: bool = True
 ) -> Patch | None:
     """Return the patch that adds and removes taints by key; None if nothing changes.
 
     `check`: whether the patch has a resourceVersion precondition.
     """
-    removed = set(remove)
     old = taints_of(node)
+    if not old and not add:
+        return None
+    removed = set(remove)
     kept = [t for t in old if not (t["effect"] == effect and t["key"] in removed)]
     present = {t["key"] for t in kept if t["effect"] == effect}
     new = [{"key": k, "effect": effect, "timeAdded": time_text(now)} for k in add if k not in present]

@@ -27,7 +27,7 @@ class FinishedPods:
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if new is not None and is_finished(new):
             self.pods[new["metadata"]["uid"]] = new
-        elif old is not None:
+        elif old is not None and self.pods:
             self.pods.pop(old["metadata"]["uid"], None)
 
 

@@ -70,7 +70,7 @@ def _node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 def _pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The node of a pod that is bound to a missing node, or starts to terminate on an out-of-service one."""
-    if new is None:
+    if new is None or (old is not None and old["spec"] is new["spec"] and "deletionTimestamp" not in new["metadata"]):
         return ()
     name = new["spec"].get("nodeName")
     if not name:

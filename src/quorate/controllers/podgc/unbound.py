@@ -36,13 +36,9 @@ def _is_unscheduled_and_terminating(pod: Obj) -> bool:
 
 
 def _pod_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if (
-        new is None
-        or not _is_unscheduled_and_terminating(new)
-        or (old is not None and _is_unscheduled_and_terminating(old))
-    ):
+    if new is None or new["spec"].get("nodeName") or not is_terminating(new):
         return ()
-    return (key_of(new),)
+    return () if old is not None and _is_unscheduled_and_terminating(old) else (key_of(new),)
 
 
 CONTROLLER = Controller(

@@ -8,7 +8,7 @@ from quorate.objects.quota_usage import QuotaUsage
 CONTROLLERS = (
     Controller(
         name="resourcequota-controller",
-        watches=(Watch("*", quota_keys),),
+        watches=(Watch("*", quota_keys, only_with="resourcequotas"),),
         take_snapshot=take_snapshot,
         decide=decide,
         views=(QuotaUsage,),

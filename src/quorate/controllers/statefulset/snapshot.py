@@ -56,7 +56,10 @@ def orphan_parent(pod: Obj) -> Iterable[str]:
     return (f"{pod['metadata']['namespace']}/{parent}",) if parent else ()
 
 
-INDEXES = (Index(PODS, ORPHAN_PODS, orphan_parent), Index(REVISIONS, ORPHAN_REVISIONS, orphan_namespace))
+INDEXES = (
+    Index(PODS, ORPHAN_PODS, orphan_parent, reads=("metadata", "ownerReferences")),
+    Index(REVISIONS, ORPHAN_REVISIONS, orphan_namespace, reads=("metadata", "ownerReferences")),
+)
 
 
 def take_snapshot(reader: Reader, key: Key, collisions: int | None) -> Snapshot | None:
