@@ -18,7 +18,7 @@ def claim_objects(
     resource: str,
     objects: Iterable[Obj],
     selector: Selector,
-    belongs: Callable[[Obj], bool] = lambda _: True,
+    belongs: Callable[[Obj], bool] | None = None,
     finalizer: str = "",
 ) -> tuple[list[Action], list[Obj]]:
     """Return patches that adopt matching orphans and release objects that no longer match, and the owned objects.
@@ -29,8 +29,12 @@ def claim_objects(
     terminating = is_terminating(owner)
     actions: list[Action] = []
     owned = []
+    last_labels, selected = None, selector.matches(None)
     for obj in objects:
-        matches = selector.matches(obj["metadata"].get("labels")) and belongs(obj)
+        labels = obj["metadata"].get("labels")
+        if labels is not last_labels:  # The pods of a template share their labels.
+            last_labels, selected = labels, selector.matches(labels)
+        matches = selected and (belongs is None or belongs(obj))
         if controller_of(obj) is None:
             if matches and not terminating and not is_terminating(obj):
                 actions.append(adopt(owner, resource, obj, finalizer))

@@ -5,9 +5,11 @@ from functools import lru_cache
 import orjson
 
 from quorate.contract.plan import Obj
+from quorate.kernel.identity_cache import IdentityCache
 
 _SAFE = "bcdfghjklmnpqrstvwxz2456789"
 _START, _PRIME = 2166136261, 16777619
+_HASHES: IdentityCache[tuple[int | None, str]] = IdentityCache(512)
 
 
 def fnv1(raw: bytes) -> int:
@@ -33,8 +35,12 @@ def safe_encode(number: int) -> str:
 
 def template_hash(template: Obj, collisions: int | None) -> str:
     """Return the pod-template-hash. It differs from Kubernetes', which hashes Go's dump of the struct."""
-    raw = orjson.dumps(template, option=orjson.OPT_SORT_KEYS)
-    return _template_hash(raw if collisions is None else raw + str(collisions).encode())
+    known = _HASHES.get(template)
+    if known is None or known[0] != collisions:
+        raw = orjson.dumps(template, option=orjson.OPT_SORT_KEYS)
+        raw += b"" if collisions is None else str(collisions).encode()
+        known = _HASHES.put(template, (collisions, _template_hash(raw)))
+    return known[1]
 
 
 @lru_cache(maxsize=4096)

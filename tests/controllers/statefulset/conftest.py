@@ -1,6 +1,7 @@
 """A test bench for the StatefulSet controller: the runtime executes its plans on a cache; the test makes pods ready."""
 
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -9,6 +10,7 @@ from quorate.contract.errors import StatusError
 from quorate.contract.plan import Action, Create, Delete, Patch, Plan, RecordEvent, Ref, Subresource, Update
 from quorate.contract.ports import Writer
 from quorate.controllers.statefulset import CONTROLLERS
+from quorate.controllers.statefulset.snapshot import Memory
 from quorate.kernel.clock import EPOCH, SECOND, Instant
 from quorate.objects.indexer import Indexer
 from quorate.objects.times import time_text
@@ -161,14 +163,23 @@ class Stage:
     # Controller
 
     def sync(self) -> Plan:
-        """Return the next plan without executing it."""
-        snapshot = CONTROLLER.take_snapshot(self.cache, ("default", "web"), self.memory)
-        return CONTROLLER.decide(snapshot, self.now)
+        """Return the next plan without executing it. Of its memory only the collision count is left; None for none."""
+        return self._checked_plan()[0]
+
+    def _checked_plan(self) -> tuple[Plan, Memory | None]:
+        """Return the next plan and its memory. What is remembered of the last snapshot must not change the plan."""
+        plan, memory = self._plan(self.memory)
+        assert plan == self._plan(self.memory and Memory(self.memory.collisions))[0]
+        return plan, memory
+
+    def _plan(self, memory: Memory | None) -> tuple[Plan, Memory | None]:
+        plan = CONTROLLER.decide(CONTROLLER.take_snapshot(self.cache, ("default", "web"), memory), self.now)
+        remembered: Any = plan.memory
+        return replace(plan, memory=(remembered and remembered.collisions) or None), remembered
 
     def step(self) -> Plan:
         """Execute the next plan as the controller's runner does."""
-        plan = self.sync()
-        self.memory = plan.memory
+        plan, self.memory = self._checked_plan()
         self._executor.execute(plan, self.now)
         status, meta = self.status, self.stateful_set["metadata"]
         assert status.get("observedGeneration", 0) <= meta["generation"]

@@ -3,7 +3,8 @@
 (Kubernetes: pkg/controller/deployment/util/deployment_util.go.)
 """
 
-from collections.abc import Iterable
+from collections.abc import Sequence
+from functools import lru_cache
 
 from quorate.contract.plan import Obj
 
@@ -27,6 +28,7 @@ def annotations_of(obj: Obj) -> Annotations:
     return obj["metadata"].get("annotations") or {}
 
 
+@lru_cache(maxsize=1024)
 def _number(text: str | None) -> int | None:
     """Parse a number as Go's ParseInt does; None if it is invalid."""
     try:
@@ -49,9 +51,9 @@ def max_replicas_of(replica_set: Obj) -> int | None:
     return _number(annotations_of(replica_set).get(MAX_REPLICAS))
 
 
-def max_revision(replica_sets: Iterable[Obj]) -> int:
+def max_revision(replica_sets: Sequence[Obj]) -> int:
     """Return the highest revision of these ReplicaSets; 0 for none."""
-    return max((revision_of(replica_set) or 0 for replica_set in replica_sets), default=0)
+    return max([revision_of(replica_set) or 0 for replica_set in replica_sets]) if replica_sets else 0
 
 
 def replicas_annotations(desired: int, max_replicas: int) -> Annotations:

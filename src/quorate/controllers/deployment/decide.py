@@ -219,6 +219,8 @@ def _cleanup_if_complete(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
 def _cleanup(deployment: Obj, old: Sequence[Obj]) -> list[Action]:
     """Delete the oldest ReplicaSets beyond revisionHistoryLimit, if they are scaled to 0."""
     limit = deployment["spec"].get("revisionHistoryLimit", 2**31 - 1)
+    if len(old) <= limit:
+        return []
     candidates = sorted((replica_set for replica_set in old if not is_terminating(replica_set)), key=_by_revision)
     actions: list[Action] = []
     for replica_set in candidates[: max(0, len(candidates) - limit)]:

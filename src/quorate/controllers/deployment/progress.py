@@ -27,17 +27,21 @@ PAUSED_REASON, RESUMED_REASON = "DeploymentPaused", "DeploymentResumed"
 def is_complete(deployment: Obj, status: Obj) -> bool:
     """Whether all replicas are updated and available, no old pods exist, and the current spec is observed."""
     desired = replicas_of(deployment)
-    fields = ("updatedReplicas", "replicas", "availableReplicas")
-    return all(status.get(field, 0) == desired for field in fields) and status.get(
-        "observedGeneration", 0
-    ) >= deployment["metadata"].get("generation", 0)
+    if (
+        not status.get("availableReplicas", 0)
+        == status.get("updatedReplicas", 0)
+        == status.get("replicas", 0)
+        == desired
+    ):
+        return False
+    return status.get("observedGeneration", 0) >= deployment["metadata"].get("generation", 0)
 
 
 def _is_progressing(old: Obj, new: Obj) -> bool:
     """Whether the new status has more updated, ready or available pods, or fewer old ones."""
-    fields = ("updatedReplicas", "readyReplicas", "availableReplicas")
-    if any(new.get(field, 0) > old.get(field, 0) for field in fields):
-        return True
+    for field in ("updatedReplicas", "readyReplicas", "availableReplicas"):
+        if new.get(field, 0) > old.get(field, 0):
+            return True
     return _old_pods(new) < _old_pods(old)
 
 
@@ -64,7 +68,7 @@ def with_rollout_conditions(
     if not has_progress_deadline(deployment):
         updated = conditions.remove_condition(updated, PROGRESSING)
     else:
-        updated = _progressing_conditions(deployment, {**status, "conditions": updated}, new, now)
+        updated = _progressing_conditions(deployment, status, new, now)
     failure = _replica_set_failure(replica_sets, new)
     if failure is None:
         updated = conditions.remove_condition(updated, FAILURE)

@@ -25,14 +25,20 @@ def _age(replica_set: Obj) -> tuple[str, str]:
 
 def equal_ignoring_hash(left: Obj, right: Obj) -> bool:
     """Whether two pod templates are equal, ignoring the pod-template-hash label."""
-    return _without_hash(left) == _without_hash(right)
+    if left.get("spec") != right.get("spec"):
+        return False
+    return _without_hash(left.get("metadata") or {}) == _without_hash(right.get("metadata") or {})
 
 
-def _without_hash(template: Obj) -> Obj:
-    meta = template.get("metadata") or {}
-    labels = {k: v for k, v in (meta.get("labels") or {}).items() if k != HASH_LABEL}
-    rest = {k: v for k, v in meta.items() if k not in ("labels", "creationTimestamp") and v not in (None, {}, [])}
-    return {"labels": labels, "meta": rest, "spec": template.get("spec")}
+def _without_hash(meta: Obj) -> Obj:
+    """Return a template's metadata without the hash label and without empty fields."""
+    labels = dict(meta.get("labels") or ())
+    labels.pop(HASH_LABEL, None)
+    compared = {"labels": labels}
+    for field, value in meta.items():
+        if field not in ("labels", "creationTimestamp") and value not in (None, {}, []):
+            compared[field] = value
+    return compared
 
 
 def find_new_replica_set(deployment: Obj, replica_sets: Iterable[Obj]) -> Obj | None:

@@ -31,10 +31,12 @@ def reconcile_old_replica_sets(deployment: Obj, old: Sequence[Obj], new: Obj) ->
 
     Unavailable pods of the new ReplicaSet reduce that number, so that a broken template stops the rollout.
     """
-    old = oldest_first(active(old))
+    old = oldest_first(active(old)) if old else ()
+    if not old:
+        return []
     min_available = replicas_of(deployment) - max_unavailable(deployment)
     max_scaled_down = total_replicas([*old, new]) - min_available - (replicas_of(new) - available_replicas_of(new))
-    if not old or max_scaled_down <= 0:
+    if max_scaled_down <= 0:
         return []
     actions: list[Action] = []
     remaining, cleaned_up = [], 0

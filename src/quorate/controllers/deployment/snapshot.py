@@ -45,6 +45,5 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
             replica_set["metadata"]["uid"]: reader.indexed(PODS, "owner", replica_set["metadata"]["uid"])
             for replica_set in replica_sets
         }
-    return Snapshot(
-        deployment, replica_sets, pods, reader.get(REPLICA_SETS, namespace, new_replica_set_name(deployment)[0])
-    )
+    name_conflict = reader.get(REPLICA_SETS, namespace, new_replica_set_name(deployment)[0])
+    return Snapshot(deployment, replica_sets, pods, name_conflict)

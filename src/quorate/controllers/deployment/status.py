@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.contract.plan import Obj, Update
-from quorate.controllers.deployment.amounts import available_replicas_of, max_unavailable, replicas_of, total_replicas
+from quorate.controllers.deployment.amounts import max_unavailable, replicas_of
 from quorate.controllers.deployment.conditions import AVAILABLE, Condition, set_condition
 from quorate.kernel.clock import Instant
 
@@ -22,16 +22,18 @@ def counts(deployment: Obj, replica_sets: Sequence[Obj], new: Obj | None, now: I
     are scaled to 0, it is 0.
     """
     old_status = deployment.get("status") or {}
-    available = sum(available_replicas_of(replica_set) for replica_set in replica_sets)
-    values = (
-        sum(_status(replica_set).get("replicas", 0) for replica_set in replica_sets),
-        _status(new).get("replicas", 0) if new is not None else 0,
-        sum(_status(replica_set).get("readyReplicas", 0) for replica_set in replica_sets),
-        available,
-        max(0, total_replicas(replica_sets) - available),
-    )
+    replicas = ready = available = desired = 0
+    for replica_set in replica_sets:
+        reported = _status(replica_set)
+        replicas += reported.get("replicas", 0)
+        ready += reported.get("readyReplicas", 0)
+        available += reported.get("availableReplicas", 0)
+        desired += replicas_of(replica_set)
+    updated = _status(new).get("replicas", 0) if new is not None else 0
     status: Obj = {"observedGeneration": deployment["metadata"].get("generation", 0)}
-    status |= {field: value for field, value in zip(COUNTS, values, strict=True) if value}
+    for field, value in zip(COUNTS, (replicas, updated, ready, available, max(0, desired - available)), strict=True):
+        if value:
+            status[field] = value
     terminating = _terminating(replica_sets)
     if terminating is not None:
         status["terminatingReplicas"] = terminating

@@ -18,12 +18,13 @@ class UnknownScaleError(Exception):
 def expected_pods(reader: Reader, pods: Iterable[Obj]) -> tuple[int, bool]:
     """Return (replicas of all owners of the pods, whether a pod has no owner). Raises UnknownScaleError."""
     by_owner: dict[str, int] = {}
-    unmanaged = False
+    unmanaged, last_ref = False, None
     for pod in pods:
         ref = controller_of(pod)
         if ref is None:
             unmanaged = True
-        elif ref["uid"] not in by_owner:
+        elif ref is not last_ref and ref["uid"] not in by_owner:
+            last_ref = ref  # The pods of a ReplicaSet share it, but count under the uid of its Deployment.
             scale = scale_of(reader, ref, pod["metadata"]["namespace"])
             if scale is None:
                 raise UnknownScaleError(f'found no controllers for pod "{pod["metadata"]["name"]}"')

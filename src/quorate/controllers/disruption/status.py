@@ -16,25 +16,20 @@ def new_status(
     allowed = max(0, healthy - desired) if expected > 0 else 0
     generation = budget["metadata"].get("generation", 0)
     old = budget.get("status") or {}
-    status: Obj = {
+    counts: Obj = {
         "disruptionsAllowed": allowed, "currentHealthy": healthy, "desiredHealthy": desired, "expectedPods": expected,
         "observedGeneration": generation,
-        "conditions": set_condition(
-            old.get("conditions") or (), "DisruptionAllowed", "True" if allowed else "False", now,
-            reason="SufficientPods" if allowed else "InsufficientPods", message="", observedGeneration=generation,
-        ),
     }  # fmt: skip
-    if disrupted:
-        status["disruptedPods"] = disrupted
-    count_fields = ("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods", "observedGeneration")
-    old_condition = condition(budget, "DisruptionAllowed")
-    unchanged = (
-        all(old.get(field) == status[field] for field in count_fields)
-        and (old.get("disruptedPods") or {}) == disrupted
-        and old_condition is not None
-        and old_condition["status"] == ("True" if allowed else "False")
-    )
-    return None if unchanged else status
+    is_allowed = "True" if allowed else "False"
+    if counts.items() <= old.items() and (old.get("disruptedPods") or {}) == disrupted:
+        old_condition = condition(budget, "DisruptionAllowed")
+        if old_condition is not None and old_condition["status"] == is_allowed:
+            return None
+    conditions = set_condition(
+        old.get("conditions") or (), "DisruptionAllowed", is_allowed, now,
+        reason="SufficientPods" if allowed else "InsufficientPods", message="", observedGeneration=generation,
+    )  # fmt: skip
+    return {**counts, "conditions": conditions, **({"disruptedPods": disrupted} if disrupted else {})}
 
 
 def failed_status(budget: Obj, message: str, now: Instant) -> Obj | None:

@@ -22,13 +22,16 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     replica_set = snapshot.replica_set
     terminating = is_terminating(replica_set)
     selector = snapshot.workload.selector(replica_set)
-    # Finished and terminating pods that no longer match are not released.
-    pods = [pod for pod in snapshot.pods if is_active(pod) or selector.matches(pod["metadata"].get("labels"))]
-    claims, owned = claim_objects(replica_set, PODS, pods, selector)
+    claims, owned = claim_objects(replica_set, PODS, snapshot.pods, selector)
+    if claims:
+        # Finished and terminating pods that no longer match are not released.
+        pods = [pod for pod in snapshot.pods if is_active(pod) or selector.matches(pod["metadata"].get("labels"))]
+        claims, _ = claim_objects(replica_set, PODS, pods, selector)
     if claims:
         return Plan(tuple(claims), status_on_error="none")
-    active = [pod for pod in owned if is_active(pod)]
-    terminating_pods = sum(is_terminating(pod) and not is_finished(pod) for pod in owned)
+    unfinished = [pod for pod in owned if not is_finished(pod)]
+    active = [pod for pod in unfinished if not is_terminating(pod)]
+    terminating_pods = len(unfinished) - len(active)
     batches = () if terminating else _manage_replicas(snapshot, active, now)
     status_update = status.write(
         snapshot.workload,

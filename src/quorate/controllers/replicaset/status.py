@@ -9,8 +9,7 @@ from quorate.objects.conditions import new_condition
 from quorate.objects.pod import condition, is_available, is_ready
 
 FAILURE = "ReplicaFailure"
-_OPTIONAL = ("fullyLabeledReplicas", "readyReplicas", "availableReplicas")
-_COMPARED = ("replicas", "observedGeneration", *_OPTIONAL)
+_COMPARED = ("replicas", "observedGeneration", "fullyLabeledReplicas", "readyReplicas", "availableReplicas")
 
 
 def status_of(
@@ -23,20 +22,29 @@ def status_of(
     spec = replica_set["spec"]
     min_ready = spec.get("minReadySeconds") or 0
     template = ((spec.get("template") or {}).get("metadata") or {}).get("labels") or {}
-    ready = [pod for pod in active if is_ready(pod)]
-    counts = (
-        sum(template.items() <= (pod["metadata"].get("labels") or {}).items() for pod in active),
-        len(ready),
-        sum(is_available(pod, min_ready, now) for pod in ready),
-    )
-    status: Obj = {k: v for k, v in (replica_set.get("status") or {}).items() if k == "conditions"}
-    status["replicas"] = len(active)
-    status |= {field: value for field, value in zip(_OPTIONAL, counts, strict=True) if value}
+    fully_labeled = ready = available = 0
+    for pod in active:
+        labels = pod["metadata"].get("labels") or {}
+        if labels is template or template.items() <= labels.items():
+            fully_labeled += 1
+        if is_ready(pod):
+            ready += 1
+            available += not min_ready or is_available(pod, min_ready, now)
+    status: Obj = {"replicas": len(active)}
+    if fully_labeled:
+        status["fullyLabeledReplicas"] = fully_labeled
+    if ready:
+        status["readyReplicas"] = ready
+    if available:
+        status["availableReplicas"] = available
     if workload.counts_terminating:
         status["terminatingReplicas"] = terminating
     status["observedGeneration"] = replica_set["metadata"].get("generation", 0)
+    old_conditions = (replica_set.get("status") or {}).get("conditions") or ()
+    if not old_conditions and not failed:
+        return status
     failure = condition(replica_set, FAILURE)
-    others = [c for c in status.pop("conditions", ()) if c["type"] != FAILURE]
+    others = [c for c in old_conditions if c["type"] != FAILURE]
     if failed and failure is None:
         reason = "FailedCreate" if len(active) < spec.get("replicas", 1) else "FailedDelete"
         failure = new_condition(FAILURE, "True", now, reason=reason, message="{error}")
@@ -47,10 +55,8 @@ def status_of(
 def write(workload: WorkloadKind, replica_set: Obj, status: Obj) -> Update | None:
     """Return the status update; None if nothing changes."""
     old_status = replica_set.get("status") or {}
-    if (
-        all((old_status.get(field) or 0) == (status.get(field) or 0) for field in _COMPARED)
-        and old_status.get("terminatingReplicas") == status.get("terminatingReplicas")
-        and (old_status.get("conditions") or []) == status.get("conditions", [])
-    ):
-        return None
-    return Update(workload.resource, {**replica_set, "status": status}, "status")
+    changed = old_status.get("terminatingReplicas") != status.get("terminatingReplicas")
+    changed = changed or (old_status.get("conditions") or []) != status.get("conditions", [])
+    for field in _COMPARED:
+        changed = changed or (old_status.get(field) or 0) != (status.get(field) or 0)
+    return Update(workload.resource, {**replica_set, "status": status}, "status") if changed else None

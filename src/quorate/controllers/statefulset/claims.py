@@ -3,7 +3,8 @@
 The controller never deletes claims: after scaling down or deleting the set, the garbage collector does, by their owners.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
+from functools import lru_cache
 from typing import NamedTuple
 
 from quorate.contract.plan import Action, Create, Obj, Update
@@ -16,6 +17,9 @@ class Policy(NamedTuple):
 
     when_scaled: bool
     when_deleted: bool
+
+
+_RETAIN = Policy(when_scaled=False, when_deleted=False)
 
 
 class ClaimOwners(NamedTuple):
@@ -33,7 +37,18 @@ class ClaimOwners(NamedTuple):
 
 def policy_of(stateful_set: Obj) -> Policy:
     policy = stateful_set["spec"].get("persistentVolumeClaimRetentionPolicy") or {}
-    return Policy(policy.get("whenScaled") == "Delete", policy.get("whenDeleted") == "Delete")
+    when_scaled, when_deleted = policy.get("whenScaled") == "Delete", policy.get("whenDeleted") == "Delete"
+    return Policy(when_scaled, when_deleted) if when_scaled or when_deleted else _RETAIN
+
+
+def claim_templates(stateful_set: Obj, ordinal: int) -> dict[str, Obj]:
+    """Return the claim templates by the names of this ordinal's claims. Of two templates with one name the last counts."""
+    templates = {}
+    for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
+        templates[claim_name(template["metadata"].get("name", ""), stateful_set["metadata"]["name"], ordinal)] = (
+            template
+        )
+    return templates
 
 
 def create_missing_claims(
@@ -45,7 +60,7 @@ def create_missing_claims(
     """
     actions: list[Action] = []
     errors = []
-    for template, name in _names(stateful_set, ordinal):
+    for name, template in claim_templates(stateful_set, ordinal).items():
         claim = existing.get(name)
         if claim is None:
             actions.append(
@@ -67,34 +82,41 @@ def _new_claim(stateful_set: Obj, template: Obj, name: str) -> Obj:
     }
     metadata = {**template_meta, "name": name, "namespace": meta["namespace"]}
     if labels:
-        metadata["labels"] = labels
+        metadata["labels"] = _shared_labels(tuple(labels.items()))
     return {**template, "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata}
+
+
+@lru_cache(maxsize=4096)
+def _shared_labels(labels: tuple[tuple[str, str], ...]) -> dict[str, str]:
+    """Return one map for all claims with these labels."""
+    return dict(labels)
 
 
 def has_stale_claim(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
     """Whether a claim is owned by an earlier pod of the same name. The new pod waits for its deletion (PodClaimIsStale)."""
     if not policy_of(owners.stateful_set).when_scaled:
         return False
-    claims = (existing.get(name) for _, name in _names(owners.stateful_set, owners.ordinal))
+    claims = (existing.get(name) for name in claim_templates(owners.stateful_set, owners.ordinal))
     return any(claim is not None and _stale_pod(claim, owners) for claim in claims)
 
 
 def claim_owners_match(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
     """Whether the existing claims have the owners that the retention policy requires."""
-    if not owners.stateful_set["spec"].get("volumeClaimTemplates"):
-        return True
-    claims = (existing.get(name) for _, name in _names(owners.stateful_set, owners.ordinal))
-    return all(claim is None or _owners_match(claim, owners) for claim in claims)
+    for name in claim_templates(owners.stateful_set, owners.ordinal):
+        claim = existing.get(name)
+        if claim is not None and not _owners_match(claim, owners):
+            return False
+    return True
 
 
 def update_claim_owners(owners: ClaimOwners, existing: Mapping[str, Obj]) -> list[Action]:
     """Return the actions that give the existing claims the owners that the retention policy requires."""
     actions: list[Action] = []
-    for _, name in _names(owners.stateful_set, owners.ordinal):
+    for name in claim_templates(owners.stateful_set, owners.ordinal):
         claim = existing.get(name)
         if claim is None:
             continue
-        if _foreign_controller(claim, owners):
+        if _refs(claim) and _foreign_controller(claim, owners):
             actions.append(events.conflicting_controller_event(owners.stateful_set, name))
         if not _owners_match(claim, owners):
             meta = {k: v for k, v in claim["metadata"].items() if k != "ownerReferences"}
@@ -103,14 +125,6 @@ def update_claim_owners(owners: ClaimOwners, existing: Mapping[str, Obj]) -> lis
                 meta["ownerReferences"] = references
             actions.append(Update(CLAIMS, {**claim, "metadata": meta}))
     return actions
-
-
-def _names(stateful_set: Obj, ordinal: int) -> Iterator[tuple[Obj, str]]:
-    """Yield the claim templates with the names of their claims. Of two templates with one name the last counts."""
-    set_name = stateful_set["metadata"]["name"]
-    templates = stateful_set["spec"].get("volumeClaimTemplates") or ()
-    for name, template in {template["metadata"].get("name", ""): template for template in templates}.items():
-        yield template, claim_name(name, set_name, ordinal)
 
 
 def _refs(claim: Obj) -> list[Obj]:
@@ -138,7 +152,7 @@ def _stale_set(claim: Obj, owners: ClaimOwners) -> bool:
 
 def _foreign_controller(claim: Obj, owners: ClaimOwners) -> bool:
     """Whether the claim has another controller, although the policy requires the set or the pod to own it."""
-    if policy_of(owners.stateful_set) == (False, False):
+    if policy_of(owners.stateful_set) == _RETAIN:
         return False
     for ref in _refs(claim):
         if _is_set(ref, owners):

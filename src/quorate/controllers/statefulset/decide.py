@@ -13,71 +13,84 @@ from quorate.contract.plan import NOTHING, Action, Batch, Obj, Plan, Update
 from quorate.controllers.adoption import adopt, claim_objects
 from quorate.controllers.history import template_of
 from quorate.controllers.statefulset import replicas, revisions, rolling, status
-from quorate.controllers.statefulset.names import PODS, REVISIONS, parse_pod_name, pod_name
-from quorate.controllers.statefulset.pods import Replica, new_pod, replica_from_pod
+from quorate.controllers.statefulset.names import PODS, REVISIONS, pod_name
+from quorate.controllers.statefulset.pods import Replica, desired_ordinals, new_pod
 from quorate.controllers.statefulset.replicas import SyncContext, delete
 from quorate.controllers.statefulset.revisions import History
-from quorate.controllers.statefulset.snapshot import Snapshot
+from quorate.controllers.statefulset.snapshot import Memory, Snapshot, belongs_to
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import replace
 from quorate.objects import selectors
 from quorate.objects.owners import controller_of
-from quorate.objects.pod import is_terminating, next_available
+from quorate.objects.pod import is_available, is_terminating, next_available
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
-    stateful_set = snapshot.stateful_set
+    stateful_set, selected = snapshot.stateful_set, snapshot.revisions.selected
     terminating = is_terminating(stateful_set)
-    if terminating and any(controller_of(revision) is None for revision in snapshot.revisions):
+    orphans = [revision for revision in selected if controller_of(revision) is None]
+    if terminating and orphans:
         return NOTHING  # A terminating set cannot adopt its revisions.
-    selector, name = selectors.selector(stateful_set["spec"].get("selector")), stateful_set["metadata"]["name"]
-    claims, pods = claim_objects(
-        stateful_set, PODS, snapshot.pods, selector, belongs=lambda p: parse_pod_name(p["metadata"]["name"])[0] == name
+    if not terminating and (orphans or snapshot.unclaimed):
+        return Plan(_adopt_and_release(stateful_set, orphans, snapshot.unclaimed), memory=Memory(snapshot.collisions))
+    history = snapshot.history or revisions.get_revisions(
+        stateful_set, selected, snapshot.revisions.new_name, snapshot.collisions
     )
-    adoptions = [adopt(stateful_set, REVISIONS, r) for r in snapshot.revisions if controller_of(r) is None]
-    if adoptions or claims:
-        return Plan((*adoptions, *claims), memory=snapshot.collisions or None)
-    history = revisions.get_revisions(stateful_set, snapshot.revisions, snapshot.new_revision, snapshot.collisions)
     if history.write is not None and not terminating:
-        return Plan((history.write,), memory=history.collisions or None)
-    min_ready = stateful_set["spec"].get("minReadySeconds") or 0
-    replicas = [replica_from_pod(pod, min_ready, now) for pod in pods]
+        return Plan((history.write,), memory=Memory(history.collisions))
+    replicas, requeue_at = snapshot.replicas, None
+    min_ready = stateful_set["spec"].get("minReadySeconds")
+    if min_ready:
+        replicas = [_as_of(replica, min_ready, now) for replica in replicas]
+        requeue_at = next_available([r.pod for r in replicas if r.pod is not None and not r.available], min_ready, now)
     update = _update_status_only if terminating else _update_stateful_set
-    return replace(update(snapshot, history, replicas), requeue_at=next_available(pods, min_ready, now))
+    return update(snapshot, history, replicas, requeue_at)
 
 
-def _update_status_only(snapshot: Snapshot, history: History, replicas: Sequence[Replica]) -> Plan:
+def _adopt_and_release(stateful_set: Obj, orphan_revisions: Sequence[Obj], pods: Sequence[Obj]) -> tuple[Action, ...]:
+    selector = selectors.selector(stateful_set["spec"].get("selector"))
+    patches, _ = claim_objects(stateful_set, PODS, pods, selector, belongs=partial(belongs_to, stateful_set))
+    return (*(adopt(stateful_set, REVISIONS, revision) for revision in orphan_revisions), *patches)
+
+
+def _as_of(replica: Replica, min_ready: int, now: Instant) -> Replica:
+    assert replica.pod is not None
+    available = is_available(replica.pod, min_ready, now)
+    return replica if available == replica.available else replica._replace(available=available)
+
+
+def _update_status_only(
+    snapshot: Snapshot, history: History, replicas: Sequence[Replica], requeue_at: Instant | None
+) -> Plan:
     """Only update the status of a terminating set: the garbage collector deletes its pods."""
     actions = [] if history.write is None else [history.write]
-    actions += _truncate_history(snapshot, history, replicas)
+    actions += _truncate_history(snapshot, history)
     status_update = _status_update(snapshot.stateful_set, history, replicas, 0)
-    return Plan(tuple(actions), status_update)
+    return Plan(tuple(actions), status_update, requeue_at, Memory(0, snapshot, history))
 
 
-def _update_stateful_set(snapshot: Snapshot, history: History, replicas: Sequence[Replica]) -> Plan:
+def _update_stateful_set(
+    snapshot: Snapshot, history: History, replicas: Sequence[Replica], requeue_at: Instant | None
+) -> Plan:
     stateful_set = snapshot.stateful_set
-    spec = stateful_set["spec"]
-    start = (spec.get("ordinals") or {}).get("start", 0)
     context = SyncContext(
         stateful_set, snapshot.claims, snapshot.foreign_pods, partial(_build_pod, stateful_set, history),
-        start, start + spec.get("replicas", 1), ordered=spec.get("podManagementPolicy") != "Parallel",
+        desired_ordinals(stateful_set), stateful_set["spec"].get("podManagementPolicy") != "Parallel",
     )  # fmt: skip
     desired, condemned = _desired_and_condemned(context, replicas, history)
     batches, failed, outdated = _process(context, desired, condemned, history)
-    status_update = _status_update(stateful_set, history, [*desired, *condemned], len(outdated))
+    status_update = _status_update(stateful_set, history, desired + condemned, len(outdated))
     unsaved = failed or (status_update is not None and snapshot.collisions)
-    memory = (history.collisions or None) if unsaved else None
-    old_revisions = _truncate_history(snapshot, history, replicas)
+    memory = Memory(history.collisions if unsaved else 0, snapshot, history)
+    old_revisions = _truncate_history(snapshot, history)
     if old_revisions:
         batches.insert(0, (tuple(old_revisions),))
-    plan = Plan(
-        tuple(delete(stateful_set, replica) for replica in outdated), status_update, memory=memory,
-        batches=tuple(batches), retry=failed,
-    )  # fmt: skip
     if not outdated:
-        return plan
+        return Plan((), status_update, requeue_at, memory, batches=tuple(batches), retry=failed)
     # After an error the remaining pods still count as current.
-    return replace(plan, status_on_error=_status_update(stateful_set, history, [*desired, *condemned], 0) or "none")
+    return Plan(
+        tuple(delete(stateful_set, replica) for replica in outdated), status_update, requeue_at, memory,
+        batches=tuple(batches), status_on_error=_status_update(stateful_set, history, desired + condemned, 0) or "none",
+    )  # fmt: skip
 
 
 def _desired_and_condemned(
@@ -87,21 +100,27 @@ def _desired_and_condemned(
 
     An ordered set creates one pod at a time, so only its first missing replica is included.
     """
-    existing = {replica.ordinal: replica for replica in replicas if context.in_ordinal_range(replica.ordinal)}
+    ordinals = context.ordinals
+    start, end = ordinals.start, ordinals.stop
+    existing: dict[int, Replica] = {}
+    condemned = []
+    for replica in replicas:
+        if start <= (ordinal := replica.ordinal) < end:
+            existing[ordinal] = replica
+        elif ordinal >= 0:
+            condemned.append(replica)
     desired = []
-    for ordinal in range(context.start, context.end):
-        replica = existing.get(ordinal)
-        if replica is None:
-            desired.append(_missing_replica(context, ordinal, history))
-            if context.ordered:
-                desired += [existing[o] for o in sorted(existing) if o > ordinal]
-                break
-        else:
-            desired.append(replica)
-    condemned = [
-        replica for replica in replicas if replica.ordinal >= 0 and not context.in_ordinal_range(replica.ordinal)
-    ]
-    return desired, sorted(condemned, key=_ordinal, reverse=True)
+    for ordinal in ordinals:
+        if ordinal in existing:
+            desired.append(existing.pop(ordinal))
+            continue
+        desired.append(_missing_replica(context, ordinal, history))
+        if context.ordered:
+            desired += sorted(existing.values(), key=_ordinal)
+            break
+    if condemned:
+        condemned.sort(key=_ordinal, reverse=True)
+    return desired, condemned
 
 
 def _ordinal(replica: Replica) -> int:
@@ -110,7 +129,9 @@ def _ordinal(replica: Replica) -> int:
 
 def _missing_replica(context: SyncContext, ordinal: int, history: History) -> Replica:
     revision = (
-        history.current if rolling.keeps_current(context.stateful_set, ordinal - context.start) else history.update
+        history.current
+        if rolling.keeps_current(context.stateful_set, ordinal - context.ordinals.start)
+        else history.update
     )
     return Replica(
         None, pod_name(context.stateful_set["metadata"]["name"], ordinal), ordinal, revision["metadata"]["name"]
@@ -127,17 +148,19 @@ def _process(
     context: SyncContext, desired: Sequence[Replica], condemned: Sequence[Replica], history: History
 ) -> tuple[list[Batch], bool, list[Replica]]:  # fmt: skip
     """Return the changes of replicas, whether one failed, and the pods that the rolling update deletes after them."""
-    first_unavailable = next((replica for replica in (*desired, *reversed(condemned)) if replica.unavailable), None)
-    batches: list[Batch] = []
-    for group, process in (
-        (desired, replicas.process_replica),
-        (condemned, replicas.update_condemned_claims),
-        (condemned, partial(replicas.process_condemned, first_unavailable=first_unavailable)),
-    ):
-        changes, last = replicas.run_for_all(context, group, process)
-        batches += changes
-        if last is not None:
-            return batches, last.failed, []
+    batches, last = replicas.run_for_all(context, desired, replicas.process_replica)
+    if last is not None:
+        return batches, last.failed, []
+    if condemned:
+        first_unavailable = next((replica for replica in (*desired, *reversed(condemned)) if replica.unavailable), None)
+        for process in (
+            replicas.update_condemned_claims,
+            partial(replicas.process_condemned, first_unavailable=first_unavailable),
+        ):
+            changes, last = replicas.run_for_all(context, condemned, process)
+            batches += changes
+            if last is not None:
+                return batches, last.failed, []
     return batches, False, rolling.pods_to_delete(context.stateful_set, desired, history.update["metadata"]["name"])
 
 
@@ -152,7 +175,6 @@ def _status_update(stateful_set: Obj, history: History, replicas: Sequence[Repli
     return status.write(stateful_set, status.status_of(stateful_set, counts, current, update, history.collisions))
 
 
-def _truncate_history(snapshot: Snapshot, history: History, replicas: Sequence[Replica]) -> list[Action]:
-    return revisions.truncate_history(
-        snapshot.stateful_set, snapshot.revisions, history, {replica.revision for replica in replicas}
-    )
+def _truncate_history(snapshot: Snapshot, history: History) -> list[Action]:
+    running = (replica.revision for replica in snapshot.replicas)
+    return revisions.truncate_history(snapshot.stateful_set, snapshot.revisions.selected, history, running)

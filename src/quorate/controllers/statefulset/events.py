@@ -6,6 +6,7 @@ from quorate.contract.plan import ActionEvents, Obj, RecordEvent
 
 Verb = Literal["Create", "Update", "Delete"]
 _NOTHING: frozenset[str] = frozenset()
+_ALREADY_EXISTS = frozenset({"AlreadyExists"})
 
 
 def success_event(stateful_set: Obj, verb: Verb, pod: str) -> RecordEvent:
@@ -36,7 +37,7 @@ def claim_events(stateful_set: Obj, claim: str, pod: str, verb: Verb | None) -> 
     failures: tuple[RecordEvent, ...] = (RecordEvent(stateful_set, "Warning", "FailedCreate", message),)
     if verb is not None:
         failures += (failure_event(stateful_set, verb, pod, f"failed to create PVC {claim}: {{error}}"),)
-    return ActionEvents(success, failures, frozenset({"AlreadyExists"}))
+    return ActionEvents(success, failures, _ALREADY_EXISTS)
 
 
 def conflicting_controller_event(stateful_set: Obj, claim: str) -> RecordEvent:

@@ -16,8 +16,10 @@ REVISION_LABEL = "controller-revision-hash"
 class Replica(NamedTuple):
     """The state of one ordinal's pod. `pod`: None if missing.
 
-    ready      Running and Ready
-    available  Ready for minReadySeconds
+    ready        Running and Ready
+    available    Ready for minReadySeconds
+    claim_names  the names of its claims by the set's templates
+    consistent   ready, not terminating, and known to have the right identity, volumes and owners of its claims
     """
 
     pod: Obj | None
@@ -28,6 +30,8 @@ class Replica(NamedTuple):
     terminating: bool = False
     ready: bool = False
     available: bool = False
+    claim_names: tuple[str, ...] = ()
+    consistent: bool = False
 
     @property
     def created(self) -> bool:
@@ -43,15 +47,23 @@ class Replica(NamedTuple):
         return self.terminating or not self.ready or not self.available
 
 
-def replica_from_pod(pod: Obj, min_ready: int, now: Instant) -> Replica:
+def replica_from_pod(pod: Obj, min_ready: int, now: Instant, claim_names: tuple[str, ...] = ()) -> Replica:
     meta, status = pod["metadata"], pod.get("status") or {}
     name, phase = meta["name"], status.get("phase") or ""
     revision = (meta.get("labels") or {}).get(REVISION_LABEL, "")
-    ready = phase == "Running" and is_ready(pod)
+    ready = is_ready(pod)
+    available = ready and (not min_ready or is_available(pod, min_ready, now))
     terminating = bool(meta.get("deletionTimestamp"))
     return Replica(
-        pod, name, parse_pod_name(name)[1], revision, phase, terminating, ready, is_available(pod, min_ready, now)
-    )
+        pod, name, parse_pod_name(name)[1], revision, phase, terminating, ready and phase == "Running", available,
+        claim_names,
+    )  # fmt: skip
+
+
+def desired_ordinals(stateful_set: Obj) -> range:
+    spec = stateful_set["spec"]
+    start = (spec.get("ordinals") or {}).get("start", 0)
+    return range(start, start + spec.get("replicas", 1))
 
 
 def new_pod(stateful_set: Obj, template: Obj, ordinal: int, revision: str) -> Obj:
@@ -60,7 +72,9 @@ def new_pod(stateful_set: Obj, template: Obj, ordinal: int, revision: str) -> Ob
     name = pod_name(meta["name"], ordinal)
     labels = {**_identity(name, ordinal), REVISION_LABEL: revision}
     metadata = {"name": name, **pod_metadata(stateful_set, template, labels)}
-    body = {k: v for k, v in template["spec"].items() if k not in ("hostname", "subdomain", "volumes")}
+    body = dict(template["spec"])
+    for field in ("hostname", "subdomain", "volumes"):
+        body.pop(field, None)
     body["hostname"] = name
     if spec.get("serviceName"):
         body["subdomain"] = spec["serviceName"]
@@ -82,13 +96,13 @@ def storage_matches(stateful_set: Obj, replica: Replica) -> bool:
     if not templates:
         return True
     assert replica.pod is not None
-    claims = {
-        volume["name"]: (volume.get("persistentVolumeClaim") or {}).get("claimName")
-        for volume in replica.pod["spec"].get("volumes") or ()
-    }
-    set_name = stateful_set["metadata"]["name"]
-    names = [template["metadata"].get("name", "") for template in templates]
-    return all(claims.get(name) == claim_name(name, set_name, replica.ordinal) for name in names)
+    volumes = {volume["name"]: volume for volume in replica.pod["spec"].get("volumes") or ()}
+    for template in templates:
+        name = template["metadata"].get("name", "")
+        source = volumes.get(name, {}).get("persistentVolumeClaim") or {}
+        if source.get("claimName") != claim_name(name, stateful_set["metadata"]["name"], replica.ordinal):
+            return False
+    return True
 
 
 def updated_pod(stateful_set: Obj, replica: Replica) -> Obj:
@@ -108,8 +122,9 @@ def _identity(name: str, ordinal: int) -> dict[str, str]:
 
 def _volumes(stateful_set: Obj, spec: Obj, ordinal: int) -> list[Obj]:
     """Return volumes for the claims of the set's templates, and the pod's other volumes."""
-    templates = stateful_set["spec"].get("volumeClaimTemplates") or ()
-    names = [template["metadata"].get("name", "") for template in templates]
-    claims = {name: claim_name(name, stateful_set["metadata"]["name"], ordinal) for name in names}
-    out: list[Obj] = [{"name": n, "persistentVolumeClaim": {"claimName": c}} for n, c in claims.items()]
-    return out + [volume for volume in spec.get("volumes") or () if volume["name"] not in claims]
+    claimed: dict[str, Obj] = {}
+    for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
+        name = template["metadata"].get("name", "")
+        claim = claim_name(name, stateful_set["metadata"]["name"], ordinal)
+        claimed[name] = {"name": name, "persistentVolumeClaim": {"claimName": claim}}
+    return [*claimed.values(), *[volume for volume in spec.get("volumes") or () if volume["name"] not in claimed]]

@@ -29,7 +29,7 @@ class Step:
     failed: bool = False
 
 
-DONE = Step()
+DONE, WAIT = Step(), Step(stop=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,45 +37,49 @@ class SyncContext:
     """What all steps of one sync share.
 
     `claims`: by name. `foreign_pods`: names taken by pods of other owners. `build`: returns the new pod of a missing replica.
-    The desired ordinals are `start` to `end`, `end` excluded.
+    `ordinals`: the desired ones.
     """
 
     stateful_set: Obj
     claims: Mapping[str, Obj]
     foreign_pods: frozenset[str]
     build: Callable[[Replica], Obj]
-    start: int
-    end: int
+    ordinals: range
     ordered: bool
-
-    def in_ordinal_range(self, ordinal: int) -> bool:
-        return self.start <= ordinal < self.end
 
     def claim_owners(self, replica: Replica) -> ClaimOwners:
         uid = replica.pod["metadata"]["uid"] if replica.pod is not None else ""
-        return ClaimOwners(
-            self.stateful_set, replica.name, uid, replica.ordinal, self.in_ordinal_range(replica.ordinal)
-        )
+        return ClaimOwners(self.stateful_set, replica.name, uid, replica.ordinal, replica.ordinal in self.ordinals)
 
 
 def run_for_all(
     context: SyncContext, replicas: Sequence[Replica], process: Callable[[SyncContext, Replica], Step]
 ) -> tuple[list[Batch], Step | None]:
     """Run a step for all replicas (runForAll). Return their actions, and the step that ended the sync; None if none did."""
-    batches = []
-    for batch in slowstart.batches(replicas, 1 if context.ordered else MAX_BATCH_SIZE):
+    batches: list[Batch] = []
+    if context.ordered:
+        for replica in replicas:
+            step = process(context, replica)
+            if step.actions:
+                batches.append((tuple(step.actions),))
+            if step.stop or step.failed:
+                return batches, step
+        return batches, None
+    for batch in slowstart.batches(replicas, MAX_BATCH_SIZE):
         steps = [process(context, replica) for replica in batch]
         chains = [tuple(step.actions) for step in steps if step.actions]
         if chains:
             batches.append(tuple(chains))
         for step in steps:
-            if step.failed or (context.ordered and step.stop):
+            if step.failed:
                 return batches, step
     return batches, None
 
 
 def process_replica(context: SyncContext, replica: Replica) -> Step:
     """Create, replace, wait for or update a desired replica (processReplica)."""
+    if replica.consistent and replica.available:
+        return DONE
     stateful_set = context.stateful_set
     if replica.finished:
         deletions = [] if replica.terminating else [delete(stateful_set, replica)]
@@ -89,7 +93,7 @@ def process_replica(context: SyncContext, replica: Replica) -> Step:
             return Step(actions, failed=True)
         actions += claims.update_claim_owners(context.claim_owners(replica), context.claims)
     if context.ordered and replica.unavailable:
-        return Step(actions, stop=True)
+        return Step(actions, stop=True) if actions else WAIT
     owners_match = claims.claim_owners_match(context.claim_owners(replica), context.claims)
     if owners_match and storage_matches(stateful_set, replica) and identity_matches(stateful_set, replica):
         return Step(actions) if actions else DONE
@@ -100,7 +104,7 @@ def _create_replica(context: SyncContext, replica: Replica) -> Step:
     stateful_set = context.stateful_set
     owners = context.claim_owners(replica)
     if claims.has_stale_claim(owners, context.claims):
-        return Step(stop=True)
+        return WAIT
     actions, error = claims.create_missing_claims(stateful_set, replica.name, replica.ordinal, context.claims, "Create")
     if error:
         actions.append(events.failure_event(stateful_set, "Create", replica.name, error))
@@ -148,9 +152,9 @@ def process_condemned(context: SyncContext, replica: Replica, first_unavailable:
     An ordered set waits for an unavailable replica before it deletes it, except for `first_unavailable`.
     """
     if replica.terminating:
-        return Step(stop=True)
+        return WAIT
     if context.ordered and replica.unavailable and replica is not first_unavailable:
-        return Step(stop=True)
+        return WAIT
     return Step([delete(context.stateful_set, replica)], stop=True)
 
 

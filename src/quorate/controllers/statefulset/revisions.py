@@ -3,7 +3,7 @@
 A revision's name contains a hash of its data, as in Kubernetes.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -146,7 +146,9 @@ def new_revision(stateful_set: Obj, number: int, name: str) -> Obj:
     return history.new_revision(stateful_set, number, name, HASH_LABEL, revision_hash)
 
 
-def truncate_history(stateful_set: Obj, revisions: Sequence[Obj], in_use: History, running: set[str]) -> list[Action]:
+def truncate_history(
+    stateful_set: Obj, revisions: Sequence[Obj], in_use: History, running: Iterable[str]
+) -> list[Action]:
     """Delete the oldest unused revisions beyond revisionHistoryLimit. `running`: names of the pods' revisions."""
     limit = stateful_set["spec"].get("revisionHistoryLimit", 10)
     if limit < 0 or len(revisions) <= limit:

@@ -51,11 +51,12 @@ def status_of(stateful_set: Obj, counts: Counts, current: str, update: str, coll
     if complete and (spec.get("updateStrategy") or {}).get("type", "RollingUpdate") == "RollingUpdate":
         current, current_replicas = update, counts.updated
     status: Obj = {"observedGeneration": stateful_set["metadata"].get("generation", 0), "replicas": counts.replicas}
-    for field, value in (
-        ("readyReplicas", counts.ready), ("currentReplicas", current_replicas), ("updatedReplicas", counts.updated)
-    ):  # fmt: skip
-        if value:
-            status[field] = value
+    if counts.ready:
+        status["readyReplicas"] = counts.ready
+    if current_replicas:
+        status["currentReplicas"] = current_replicas
+    if counts.updated:
+        status["updatedReplicas"] = counts.updated
     status["currentRevision"] = current
     status["updateRevision"] = update
     status["collisionCount"] = collisions
@@ -75,8 +76,7 @@ def write(stateful_set: Obj, status: Obj) -> Update | None:
     Conditions and collisionCount are not compared: changes to them by a client stay until a count changes.
     """
     old = stateful_set.get("status") or {}
-    if status["observedGeneration"] <= old.get("observedGeneration", 0) and all(
-        (old.get(field) or 0) == (status.get(field) or 0) for field in _COMPARED
-    ):
-        return None
-    return Update(STATEFULSETS, {**stateful_set, "status": status}, "status")
+    changed = status["observedGeneration"] > old.get("observedGeneration", 0)
+    for field in _COMPARED:
+        changed = changed or (old.get(field) or 0) != (status.get(field) or 0)
+    return Update(STATEFULSETS, {**stateful_set, "status": status}, "status") if changed else None
