@@ -14,7 +14,7 @@ from quorate.apiserver.subresources import binding, eviction_request
 from quorate.contract.errors import not_found
 from quorate.contract.plan import Obj, Subresource
 from quorate.kernel.dataclass import replace
-from quorate.objects.api_resources import APIResource
+from quorate.objects.api_resources import APIResource, by_resource
 from quorate.objects.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.objects.selectors import parse
 
@@ -30,7 +30,12 @@ class LocalClient:
 
     def _kind(self, resource: str) -> APIResource:
         """Look up a resource. Controllers can still use one whose CRD is gone. Raises StatusError (404)."""
-        obj = self.server.rest_mapper.by_resource(resource) or self.server.custom.storage_resources.get(resource)
+        server = self.server
+        obj = (
+            by_resource(resource)
+            or server.rest_mapper.by_resource(resource)
+            or server.custom.storage_resources.get(resource)
+        )
         if obj is None:
             raise not_served()
         return obj

@@ -3,7 +3,7 @@
 (Kubernetes: rest.BeforeCreate and BeforeUpdate.)
 """
 
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
 from quorate.apiserver.copy_field import copy_field
 from quorate.apiserver.defaults import default, default_status
@@ -15,14 +15,17 @@ from quorate.objects.times import time_text
 
 if TYPE_CHECKING:
     from quorate.apiserver.admission.attributes import AdmissionAttributes
-    from quorate.apiserver.write_steps import WriteRequest
-
-    Request: TypeAlias = WriteRequest | AdmissionAttributes
 
 SUFFIX_LENGTH = 5
 """Number of random characters after generateName."""
 MAX_PREFIX = 63 - SUFFIX_LENGTH
 """Characters of generateName that are used, so that the generated name fits a label."""
+_NOT_IN_NEW_OBJECTS = frozenset(
+    {"selfLink", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds", "generation"}
+)
+_NOT_COMPARED = {"resourceVersion": None, "managedFields": None}
+COPIED_METADATA = ("selfLink", "generation")
+"""Metadata that each update takes from the committed object."""
 
 
 def has_generated_name(obj: Obj, name: str) -> bool:
@@ -37,8 +40,8 @@ def has_generated_name(obj: Obj, name: str) -> bool:
 def new_metadata(resource: APIResource, namespace: str, obj: Obj, now: Instant, rng: RandomStreams) -> Obj:
     """Return the metadata of a new object, with its name and uid."""
     meta = dict(obj.get("metadata") or {})
-    for field in ("selfLink", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds", "generation"):
-        meta.pop(field, None)
+    if not _NOT_IN_NEW_OBJECTS.isdisjoint(meta):
+        meta = {field: value for field, value in meta.items() if field not in _NOT_IN_NEW_OBJECTS}
     if resource.namespaced:
         meta["namespace"] = namespace
     else:
@@ -54,7 +57,7 @@ def new_metadata(resource: APIResource, namespace: str, obj: Obj, now: Instant, 
 def _kept_metadata(resource: APIResource, meta: Obj, old: Obj) -> Obj:
     """Return the metadata of an update with the fields that clients cannot change as in the committed object."""
     meta = dict(meta)
-    for field in ("selfLink", "generation"):
+    for field in COPIED_METADATA:
         copy_field(meta, field, old)
     # A deletionTimestamp cannot be removed or changed. Validation rejects setting one.
     if "deletionTimestamp" in old:
@@ -72,7 +75,7 @@ def _kept_metadata(resource: APIResource, meta: Obj, old: Obj) -> Obj:
     return meta
 
 
-def set_system_fields(request: "Request", obj: Obj) -> Obj:
+def set_system_fields(request: "AdmissionAttributes", obj: Obj) -> Obj:
     """Set the fields that clients cannot set."""
     resource, old = request.resource, request.old
     if old is None:
@@ -82,14 +85,14 @@ def set_system_fields(request: "Request", obj: Obj) -> Obj:
     return request.strategy.prepare_for_update(resource, request.subresource, obj, old)
 
 
-def apply_defaults(request: "Request", obj: Obj) -> Obj:
+def apply_defaults(request: "AdmissionAttributes", obj: Obj) -> Obj:
     """Set the defaults of the kind, and drop the fields of disabled features."""
     if request.subresource == "status":
-        return default_status(request.resource.group_resource, obj)
-    return request.strategy.drop_disabled_fields(default(request.resource.group_resource, obj), request.old)
+        return default_status(request.group_resource, obj)
+    return request.strategy.drop_disabled_fields(default(request.group_resource, obj), request.old)
 
 
-def bump_generation(request: "Request", obj: Obj) -> Obj:
+def bump_generation(request: "AdmissionAttributes", obj: Obj) -> Obj:
     """Increment metadata.generation if the desired state changes."""
     old = request.old
     if old is None or request.subresource == "status" or "generation" not in old["metadata"]:
@@ -110,8 +113,4 @@ def is_unchanged(new: Obj, old: Obj) -> bool:
     for field, value in new.items():
         if field != "metadata" and value is not old[field] and value != old[field]:
             return False
-    return _comparable_metadata(new["metadata"]) == _comparable_metadata(old["metadata"])
-
-
-def _comparable_metadata(meta: Obj) -> Obj:
-    return {k: v for k, v in meta.items() if k not in ("resourceVersion", "managedFields")}
+    return bool(new["metadata"] | _NOT_COMPARED == old["metadata"] | _NOT_COMPARED)

@@ -1,7 +1,6 @@
 """Options and results of write requests."""
 
-from dataclasses import field
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from quorate.apiserver.access.user import ADMIN, User
 from quorate.contract.plan import Obj
@@ -33,10 +32,9 @@ class Options:
     internal: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class WriteResult:
+class WriteResult(NamedTuple):
     """`obj` is an API object or a Status. `warnings` become Warning headers."""
 
     code: int
     obj: Obj
-    warnings: tuple[str, ...] = field(default=())
+    warnings: tuple[str, ...] = ()

@@ -6,11 +6,11 @@ A body is decoded, converted to the kind as which its objects are stored (see `c
 
 from typing import Literal
 
-from quorate.apiserver import deletion, patching, prepare, write_steps
+from quorate.apiserver import deletion, patching, prepare, status_writes, write_steps
 from quorate.apiserver.access.authorizer import AuthorizationMode, Authorizer
-from quorate.apiserver.admission import MUTATING, POSTED, RBAC_PLUGINS, VALIDATING, webhook_rules
+from quorate.apiserver.admission import POSTED, RBAC_PLUGINS, webhook_rules
 from quorate.apiserver.admission.attributes import AdmissionAttributes
-from quorate.apiserver.admission.chain import Plugin, PluginChain
+from quorate.apiserver.admission.chain import PluginChain, without
 from quorate.apiserver.admission.dynamic.configurations import AdmissionConfigurations
 from quorate.apiserver.admission.dynamic.functions import WebhookFunctions
 from quorate.apiserver.admission.dynamic.phases import DynamicAdmission, MutatingPhase, ValidatingPhase
@@ -29,6 +29,7 @@ from quorate.apiserver.naming import (
 from quorate.apiserver.request import Options, WriteResult
 from quorate.apiserver.store.store import Store
 from quorate.apiserver.strategies.registry import strategy_of
+from quorate.apiserver.write_paths import write_paths
 from quorate.contract.errors import StatusError, not_found
 from quorate.contract.plan import Obj
 from quorate.contract.webhook_rules import WebhookRule
@@ -65,31 +66,27 @@ class ApiServer:
         self.dynamic_admission = DynamicAdmission(
             configurations, self.rest_mapper, self.webhook_functions, self.authorizer
         )
-        self.posted_plugins = PluginChain(self._enabled(POSTED))
+        self.posted_plugins = PluginChain(without(POSTED, self.disabled_plugins))
         self.set_webhook_rules(())
 
     def set_webhook_rules(self, rules: tuple[WebhookRule, ...]) -> None:
         """Replace the simulated webhooks."""
         self.webhook_rules = rules
-        self.mutating = MutatingPhase(
-            PluginChain(webhook_rules.add_annotate_rules(self._enabled(MUTATING), rules)), self.dynamic_admission
-        )
-        plugins = webhook_rules.add_deny_rules(self._enabled(VALIDATING), rules)
+        self.paths = write_paths(self.disabled_plugins, rules, self.managed_fields)
+        self.mutating = MutatingPhase(PluginChain(self.paths.mutating), self.dynamic_admission)
+        plugins = self.paths.validating
         quota = tuple(plugin for plugin in plugins if plugin[0] == webhook_rules.QUOTA)
         self.validating = ValidatingPhase(
             PluginChain(plugins[: len(plugins) - len(quota)]), PluginChain(quota), self.dynamic_admission
         )
-
-    def _enabled(self, plugins: tuple[Plugin, ...]) -> tuple[Plugin, ...]:
-        return tuple(plugin for plugin in plugins if plugin[0] not in self.disabled_plugins)
 
     # -- the verbs
 
     def create(self, resource: APIResource, namespace: str, body: Body, options: Options) -> WriteResult:
         obj, warnings = decode_body(self.rest_mapper, resource, body, options.field_validation)
         check_namespace(resource, namespace, obj)
-        version = str((obj.get("metadata") or {}).get("resourceVersion") or "")
-        if version.isdecimal() and int(version):  # Kubernetes ignores what is not a number
+        version = (obj.get("metadata") or {}).get("resourceVersion")
+        if version and str(version).isdecimal() and int(version):  # Kubernetes ignores what is not a number
             raise StatusError("", "resourceVersion should not be set on objects to be created", code=500)
         obj = convert_to_stored(self.rest_mapper, resource, obj)
         return self.write(resource, namespace, "", obj, None, options, warnings)
@@ -97,21 +94,12 @@ class ApiServer:
     def replace(
         self, resource: APIResource, namespace: str, name: str, body: Body, options: Options, subresource: str = ""
     ) -> WriteResult:
-        old, strategy = self.store.get(resource.stored_resource, namespace, name), strategy_of(resource)
+        old = self.store.objects.get(resource.stored_resource, namespace, name)
         obj, warnings = decode_body(self.rest_mapper, resource, body, options.field_validation, old)
-        check_namespace(resource, namespace, obj)
-        check_name(name, obj)
-        check_path_segment(name)
-        given_uid = obj["metadata"].get("uid")
-        if old is None:
-            if subresource or not strategy.allow_create_on_update:
-                raise not_found(resource.plural, resource.group, name)
-            if given_uid:
-                raise uid_conflict(resource, namespace, name, given_uid, "")
-        else:
-            old = strategy.from_storage(resource, old)
-            if given_uid and given_uid != old["metadata"]["uid"]:
-                raise uid_conflict(resource, namespace, name, given_uid, old["metadata"]["uid"])
+        if old is None or obj.get("metadata") is not old["metadata"]:
+            _check_identity(resource, namespace, name, subresource, obj, old)
+        if old is not None and resource.custom is not None:
+            old = strategy_of(resource).from_storage(resource, old)
         obj = convert_to_stored(self.rest_mapper, resource, obj)
         return self.write(resource, namespace, subresource, obj, old, options, warnings)
 
@@ -120,16 +108,17 @@ class ApiServer:
         options: Options, subresource: str = "",
     ) -> WriteResult:  # fmt: skip
         check_path_segment(name)
-        old = self.store.get(resource.stored_resource, namespace, name)
-        if old is not None:
+        old = self.store.objects.get(resource.stored_resource, namespace, name)
+        if old is not None and resource.custom is not None:
             old = strategy_of(resource).from_storage(resource, old)
         if type == "apply":
             return patching.server_side_apply(self, resource, namespace, name, body, options, subresource, old)
         if old is None:
             raise not_found(resource.plural, resource.group, name)
         obj, warnings = patching.patch_object(self.rest_mapper, resource, old, body, type, options)
-        check_namespace(resource, namespace, obj)
-        check_name(name, obj)
+        if obj.get("metadata") is not old["metadata"]:
+            check_namespace(resource, namespace, obj)
+            check_name(name, obj)
         obj = convert_to_stored(self.rest_mapper, resource, obj)
         return self.write(resource, namespace, subresource, obj, old, options, warnings)
 
@@ -141,11 +130,14 @@ class ApiServer:
 
         `applied`: a server-side apply has already set its managed fields.
         """
-        stored = stored_kind(self.rest_mapper, resource)
+        path = self.paths.get(resource, subresource, old is None, self.dynamic_admission.configurations.has_any)
+        if path.is_plain_status and old is not None and obj.get("metadata") is old["metadata"] and not applied:
+            committed = status_writes.commit(self, path, resource, obj, old, options)
+            if committed is not None:
+                return WriteResult(200, committed, warnings)
         request = write_steps.WriteRequest(
-            self, resource, stored, strategy_of(stored), namespace, subresource, old, options, applied, self.loop.now(),
-            list(warnings),
-        )  # fmt: skip
+            self, path, resource, namespace, subresource, old, options, applied, warnings
+        )
         return write_steps.run(request, obj)
 
     def delete(self, resource: APIResource, namespace: str, name: str, options: Options) -> WriteResult:
@@ -224,3 +216,17 @@ class ApiServer:
     def put(self, resource: APIResource, obj: Obj) -> Obj:
         """Commit an object and return it with its resourceVersion."""
         return self.store.put(resource.group_resource, strategy_of(resource).to_storage(resource, obj))
+
+
+def _check_identity(
+    resource: APIResource, namespace: str, name: str, subresource: str, obj: Obj, old: Obj | None
+) -> None:
+    """Raise StatusError (400, 404, 409) unless the body of a PUT is the object that the request names, or may become it."""
+    check_namespace(resource, namespace, obj)
+    check_name(name, obj)
+    check_path_segment(name)
+    if old is None and (subresource or not strategy_of(resource).allow_create_on_update):
+        raise not_found(resource.plural, resource.group, name)
+    given_uid = obj["metadata"].get("uid")
+    if given_uid and (old is None or given_uid != old["metadata"]["uid"]):
+        raise uid_conflict(resource, namespace, name, given_uid, "" if old is None else old["metadata"]["uid"])

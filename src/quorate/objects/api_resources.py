@@ -138,6 +138,7 @@ def built_in_resources() -> tuple[APIResource, ...]:
     return _tables().all
 
 
+@lru_cache(maxsize=1024)
 def by_resource(group_resource: str) -> APIResource | None:
     """The preferred version of a built-in resource: by_resource("statefulsets.apps")."""
     return _tables().by_resource.get(group_resource)

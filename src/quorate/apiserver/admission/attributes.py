@@ -1,6 +1,7 @@
 """The request that admission plugins decide on (Kubernetes: admission.Attributes)."""
 
-from typing import TYPE_CHECKING, Literal, NamedTuple
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Literal
 
 from quorate.apiserver.access.user import User
 from quorate.apiserver.request import Options
@@ -15,8 +16,8 @@ if TYPE_CHECKING:
     from quorate.apiserver.access.authorizer import Authorizer
 
 
-class AdmissionAttributes(NamedTuple):
-    """One write request in admission. A tuple, since each write makes one or more, and a frozen dataclass takes much longer.
+class AdmissionAttributes:
+    """One write request in admission. Plugins, policies and webhooks only read it.
 
     resource      the resource as which the object is stored
     obj           the object as it would be committed; None for DELETE
@@ -30,30 +31,39 @@ class AdmissionAttributes(NamedTuple):
     authorizer    checks permissions in plugins and CEL expressions; None if no built-in plugin needs it
     """
 
-    operation: Literal["CREATE", "UPDATE", "DELETE"]
-    resource: APIResource
-    namespace: str
-    name: str
-    subresource: str
-    obj: Obj | None
-    old: Obj | None
-    user: User
-    now: Instant
-    rng: RandomStreams
-    dry_run: bool = False
-    request_kind: APIResource | None = None
-    options: Options | None = None
-    warnings: tuple[str, ...] = ()
-    object_kind: APIResource | None = None
-    authorizer: "Authorizer | None" = None
+    __slots__ = (
+        "authorizer", "dry_run", "group_resource", "name", "namespace", "now", "obj", "object_kind", "old", "operation",
+        "options", "request_kind", "resource", "rng", "strategy", "subresource", "user", "warnings",
+    )  # fmt: skip
 
-    @property
-    def group_resource(self) -> str:
-        return self.resource.group_resource
-
-    @property
-    def strategy(self) -> Strategy:
-        return strategy_of(self.resource)
+    def __init__(
+        self, operation: Literal["CREATE", "UPDATE", "DELETE"], resource: APIResource, namespace: str, name: str,
+        subresource: str, obj: Obj | None, old: Obj | None, user: User, now: Instant, rng: RandomStreams,
+        dry_run: bool = False, request_kind: APIResource | None = None, options: Options | None = None,
+        warnings: tuple[str, ...] = (), object_kind: APIResource | None = None, authorizer: "Authorizer | None" = None,
+    ) -> None:  # fmt: skip
+        self.operation, self.resource, self.subresource = operation, resource, subresource
+        self.group_resource = resource.group_resource
+        self.strategy: Strategy = strategy_of(resource)
+        self.namespace, self.name = namespace, name
+        self.obj, self.old = obj, old
+        self.user, self.now, self.rng = user, now, rng
+        self.dry_run, self.request_kind, self.options = dry_run, request_kind, options
+        self.warnings, self.object_kind, self.authorizer = warnings, object_kind, authorizer
 
     def with_obj(self, obj: Obj) -> "AdmissionAttributes":
-        return self if obj is self.obj else self._replace(obj=obj)
+        return self if obj is self.obj else self.copy(obj, self.warnings, self.authorizer)
+
+    def with_warnings(self, more: Sequence[str]) -> "AdmissionAttributes":
+        return self.copy(self.obj, (*self.warnings, *more), self.authorizer) if more else self
+
+    def with_authorizer(self, authorizer: "Authorizer") -> "AdmissionAttributes":
+        return self.copy(self.obj, self.warnings, authorizer)
+
+    def copy(
+        self, obj: Obj | None, warnings: tuple[str, ...], authorizer: "Authorizer | None"
+    ) -> "AdmissionAttributes":
+        return AdmissionAttributes(
+            self.operation, self.resource, self.namespace, self.name, self.subresource, obj, self.old, self.user, self.now,
+            self.rng, self.dry_run, self.request_kind, self.options, warnings, self.object_kind, authorizer,
+        )  # fmt: skip

@@ -6,30 +6,40 @@ from typing import Any
 from quorate.apiserver.admission.attributes import AdmissionAttributes
 from quorate.contract.ports import Reader
 
-Plugin = tuple[str, frozenset[str] | None, frozenset[str], Callable[[AdmissionAttributes, Reader], Any]]
-"""(name, resources or None for all, operations, function).
+Handler = Callable[[AdmissionAttributes, Reader], Any]
+"""Returns the changed object, a tuple of warnings, or None. Raises StatusError to deny the request."""
 
-The function returns the changed object, a tuple of warnings, or None. It raises StatusError to deny the request."""
+Plugin = tuple[str, frozenset[str] | None, frozenset[str], Handler]
+"""(name, resources or None for all, operations, function)."""
+
+
+def plugins_for(plugins: tuple[Plugin, ...], operation: str, resource: str) -> tuple[Plugin, ...]:
+    """Return the plugins that handle this operation on this resource."""
+    return tuple(
+        plugin for plugin in plugins if operation in plugin[2] and (plugin[1] is None or resource in plugin[1])
+    )
+
+
+def without(plugins: tuple[Plugin, ...], disabled: frozenset[str]) -> tuple[Plugin, ...]:
+    """Return the plugins except those with these names."""
+    return tuple(plugin for plugin in plugins if plugin[0] not in disabled)
 
 
 class PluginChain:
     def __init__(self, plugins: tuple[Plugin, ...]) -> None:
-        self._plugins = plugins
-        self._handlers: dict[tuple[str, str], tuple[Callable[[AdmissionAttributes, Reader], Any], ...]] = {}
+        self.plugins = plugins
+        self._selected: dict[tuple[str, str], tuple[Plugin, ...]] = {}
 
     def run(self, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
         """Return the request with the plugins' changes and warnings. Raises StatusError."""
-        key = (attributes.operation, attributes.resource.group_resource)
-        plugins = self._handlers.get(key)
+        key = (attributes.operation, attributes.group_resource)
+        plugins = self._selected.get(key)
         if plugins is None:
-            plugins = self._handlers[key] = tuple(
-                handler for _, resources, operations, handler in self._plugins
-                if attributes.operation in operations and (resources is None or attributes.resource.group_resource in resources)
-            )  # fmt: skip
-        for handler in plugins:
+            plugins = self._selected[key] = plugins_for(self.plugins, *key)
+        for _, _, _, handler in plugins:
             result = handler(attributes, reader)
             if isinstance(result, tuple):
-                attributes = attributes._replace(warnings=(*attributes.warnings, *result)) if result else attributes
-            elif result is not None and result is not attributes.obj:
+                attributes = attributes.with_warnings(result)
+            elif result is not None:
                 attributes = attributes.with_obj(result)
         return attributes

@@ -26,8 +26,10 @@ class PodStrategy(Strategy):
     def prepare_for_update(self, resource: APIResource, subresource: str, new: Obj, old: Obj) -> Obj:
         if subresource in SPEC_SUBRESOURCES:
             return prepare_subresource_update(subresource, new, old)
-        result = super().prepare_for_update(resource, subresource, new, old)
-        return keep_status_fields(result, old) if subresource == "status" else result
+        return super().prepare_for_update(resource, subresource, new, old)
+
+    def with_status(self, new: Obj, old: Obj) -> Obj:
+        return keep_status_fields(super().with_status(new, old), old)
 
     def drop_disabled_fields(self, new: Obj, old: Obj | None) -> Obj:
         return drop_pod_fields(new, old, ("spec",))

@@ -56,23 +56,32 @@ def scheduling_gated_status(pod: Obj) -> Obj:
 def keep_status_fields(pod: Obj, old: Obj) -> Obj:
     """Keep the qosClass and observedGeneration fields, which older kubelets leave out of a status."""
     status, old_status = pod.get("status") or {}, old.get("status") or {}
-    changed = dict(status)
+    changed = status
     for field in ("qosClass", "observedGeneration"):
         if field in old_status and not status.get(field):
-            changed[field] = old_status[field]
-    old_generations: dict[str, list[int]] = {}
-    for condition in old_status.get("conditions") or ():
-        old_generations.setdefault(condition["type"], []).append(condition.get("observedGeneration") or 0)
-    conditions = []
+            changed = {**changed, field: old_status[field]}
     for condition in status.get("conditions") or ():
-        old_container = old_generations.get(condition.get("type"))
-        generation = old_container.pop(0) if old_container else 0
+        if not condition.get("observedGeneration"):
+            conditions = _with_generations(status["conditions"], old_status.get("conditions") or ())
+            if conditions != status["conditions"]:
+                changed = {**changed, "conditions": conditions}
+            break
+    return pod if changed is status else {**pod, "status": changed}
+
+
+def _with_generations(conditions: Sequence[Obj], old_conditions: Sequence[Obj]) -> list[Obj]:
+    """Return the conditions, each with the observedGeneration of the old one of its type unless it has its own."""
+    old_generations: dict[str | None, list[int]] = {}
+    for condition in old_conditions:
+        old_generations.setdefault(condition["type"], []).append(condition.get("observedGeneration") or 0)
+    out = []
+    for condition in conditions:
+        of_type = old_generations.get(condition.get("type"))
+        generation = of_type.pop(0) if of_type else 0
         if generation and not condition.get("observedGeneration"):
             condition = {**condition, "observedGeneration": generation}
-        conditions.append(condition)
-    if conditions and conditions != status["conditions"]:
-        changed["conditions"] = conditions
-    return pod if changed == status else {**pod, "status": changed}
+        out.append(condition)
+    return out
 
 
 def apply_match_label_keys(pod: Obj) -> Obj:

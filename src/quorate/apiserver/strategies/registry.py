@@ -70,7 +70,7 @@ STRATEGIES: dict[str, Strategy] = {
         initial_status={}, pod_template=("spec", "jobTemplate", "spec", "template"), warn=kind_warnings.cron_job
     ),
     "jobs.batch": JobStrategy(initial_status={}, garbage_collection="OrphanDependents", warn=kind_warnings.job),
-    "certificatesigningrequests.certificates.k8s.io": SigningRequestStrategy(),
+    "certificatesigningrequests.certificates.k8s.io": SigningRequestStrategy(completes_status=True),
     "leases.coordination.k8s.io": Strategy(allow_create_on_update=True, allow_unconditional_update=False),
     "endpointslices.discovery.k8s.io": EndpointSliceStrategy(has_generation=True, allow_unconditional_update=False),
     "flowschemas.flowcontrol.apiserver.k8s.io": _FLOW_CONTROL,

@@ -32,6 +32,7 @@ class Strategy:
     initial_status              the status of new objects; None for kinds that keep the status that the client sends
     has_generation              whether objects have a metadata.generation
     metadata_kept_by_status     metadata that a write to the status subresource cannot change
+    completes_status            whether `complete` also applies to writes to the status subresource
     allow_create_on_update      whether a PUT creates a missing object
     allow_unconditional_update  whether a PUT needs no resourceVersion
     garbage_collection          what a DELETE without propagationPolicy does to the dependents
@@ -44,6 +45,7 @@ class Strategy:
     initial_status: Obj | None = None
     has_generation: bool = False
     metadata_kept_by_status: tuple[str, ...] = ()
+    completes_status: bool = False
     allow_create_on_update: bool = False
     allow_unconditional_update: bool = True
     garbage_collection: Literal["DeleteDependents", "OrphanDependents", "Unsupported"] = "DeleteDependents"
@@ -51,6 +53,10 @@ class Strategy:
     pod_template: tuple[str, ...] = ()
     warn: Callable[[Obj, Obj | None], list[str]] | None = None
     etcd_prefix: str = ""
+
+    def overrides(self, method: str) -> bool:
+        """Whether the kind has rules of its own in this method."""
+        return getattr(type(self), method) is not getattr(Strategy, method)
 
     # -- versions
 
@@ -85,16 +91,22 @@ class Strategy:
         `new` is a copy with its final metadata, so a strategy may set its fields.
         """
         if subresource == "status":
-            result = {**old, "metadata": new["metadata"]}
+            result = self.with_status(new, old)
+            result["metadata"] = new["metadata"]
             if self.metadata_kept_by_status:
                 result["metadata"] = meta = dict(new["metadata"])
                 for field in self.metadata_kept_by_status:
                     copy_field(meta, field, old["metadata"])
-            copy_field(result, "status", new)
             return result
         if "status" in resource.subresources:
             copy_field(new, "status", old)
         return new
+
+    def with_status(self, new: Obj, old: Obj) -> Obj:
+        """Return a copy of the committed object with the status that a write to the status subresource gives it."""
+        result = old.copy()
+        copy_field(result, "status", new)
+        return result
 
     def drop_disabled_fields(self, new: Obj, old: Obj | None) -> Obj:
         """Drop the fields of disabled features, unless the old object has them."""
@@ -105,7 +117,8 @@ class Strategy:
         if not self.has_generation:
             return False
         if "spec" in new or "spec" in old:
-            return bool(new.get("spec") != old.get("spec"))
+            spec, old_spec = new.get("spec"), old.get("spec")
+            return spec is not old_spec and bool(spec != old_spec)
         return any(new.get(f) != old.get(f) for f in (new.keys() | old.keys()) - SYSTEM_FIELDS)
 
     def complete(self, attributes: "AdmissionAttributes", obj: Obj, reader: Reader) -> Obj:

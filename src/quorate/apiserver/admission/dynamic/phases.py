@@ -37,12 +37,14 @@ class MutatingPhase:
         """Return the request with the object as admission changes it. Raises StatusError."""
         attributes = self.plugins.run(attributes, reader)
         dynamic = self.dynamic
+        if not dynamic.configurations.has_any:
+            return attributes
         policies, hooks = dynamic.configurations.mutating_policies, dynamic.configurations.mutating_webhooks
         if not (policies or hooks):
             return attributes
         from quorate.apiserver.admission.dynamic import mutating_policy, webhooks
 
-        attributes = attributes._replace(authorizer=dynamic.authorizer)
+        attributes = attributes.with_authorizer(dynamic.authorizer)
         for_policies = mutating_policy.MutatingPolicyDispatcher(policies, dynamic.rest_mapper)
         for_webhooks = webhooks.MutatingWebhookDispatcher(hooks, dynamic.rest_mapper, dynamic.webhook_client)
         attributes = for_webhooks.run(for_policies.run(attributes, reader), reader)
@@ -67,9 +69,11 @@ class ValidatingPhase:
     def run_dynamic(self, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
         """Run only the configured policies and webhooks. Raises StatusError."""
         dynamic = self.dynamic
+        if not dynamic.configurations.has_any:
+            return attributes
         bound, hooks = dynamic.configurations.validating_policies, dynamic.configurations.validating_webhooks
         if bound or hooks:
-            attributes = attributes._replace(authorizer=dynamic.authorizer)
+            attributes = attributes.with_authorizer(dynamic.authorizer)
         if bound:
             from quorate.apiserver.admission.dynamic import policies
 

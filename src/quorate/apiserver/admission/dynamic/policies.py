@@ -67,7 +67,7 @@ def validate(
     if denials:
         denials[0].warnings = (*attributes.warnings, *warnings)
         raise denials[0]
-    return attributes._replace(warnings=(*attributes.warnings, *warnings)) if warnings else attributes
+    return attributes.with_warnings(warnings)
 
 
 def match_constraints(

@@ -113,7 +113,7 @@ def validate(
         denial = denial or response.denial
     if denial is not None:
         raise _with_warnings(denial, (*attributes.warnings, *warnings))
-    return attributes._replace(warnings=(*attributes.warnings, *warnings)) if warnings else attributes
+    return attributes.with_warnings(warnings)
 
 
 class MutatingWebhookDispatcher:
@@ -162,7 +162,7 @@ class MutatingWebhookDispatcher:
                 raise _with_warnings(internal_error(str(error)), attributes.warnings) from None
             return attributes
         if response.warnings:
-            attributes = attributes._replace(warnings=(*attributes.warnings, *response.warnings))
+            attributes = attributes.with_warnings(response.warnings)
         if response.denial is not None:
             raise _with_warnings(response.denial, attributes.warnings)
         changed = self._apply_patch(call, attributes, kind, response)
