@@ -26,7 +26,10 @@ VOLUME_PROTECTION = "kubernetes.io/pv-protection"
 
 
 def annotation(obj: Obj, name: str) -> str | None:
-    found = (obj["metadata"].get("annotations") or {}).get(name)
+    annotations = obj["metadata"].get("annotations")
+    if not annotations or name not in annotations:
+        return None
+    found = annotations[name]
     return None if found is None else str(found)
 
 
@@ -82,7 +85,8 @@ def capacity(volume: Obj) -> str:
 
 def access_modes_match(claim: Obj, volume: Obj) -> bool:
     """Whether the volume has all access modes that the claim requests."""
-    return set(claim["spec"].get("accessModes") or ()) <= set(volume["spec"].get("accessModes") or ())
+    wanted, offered = claim["spec"].get("accessModes") or (), volume["spec"].get("accessModes") or ()
+    return wanted == offered or set(wanted) <= set(offered)
 
 
 def volume_mode(obj: Obj) -> str:

@@ -108,8 +108,10 @@ def needs_volumes(pod: Obj) -> bool:
     """Whether a pod still needs its volumes: it has not finished, and if it is terminating, a container still runs."""
     if is_finished(pod):
         return False
+    if not is_terminating(pod):
+        return True
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
-    return not is_terminating(pod) or any("running" in (c.get("state") or {}) for c in statuses)
+    return any("running" in (c.get("state") or {}) for c in statuses)
 
 
 def _has_mounted(node: Obj, volume: Obj) -> bool:

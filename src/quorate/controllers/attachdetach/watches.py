@@ -21,21 +21,25 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
         bound = old["spec"].get("nodeName") == new["spec"].get("nodeName")
         if bound and needs_volumes(old) == needs_volumes(new):
             return ()
-    namespace = pod["metadata"]["namespace"]
-    claims = (reader.get(CLAIMS, namespace, name) for name in claim_names(pod))
-    return [("", c["spec"]["volumeName"]) for c in claims if c is not None and c["spec"].get("volumeName")]
+    namespace, keys = pod["metadata"]["namespace"], []
+    for name in claim_names(pod):
+        claim = reader.get(CLAIMS, namespace, name)
+        if claim is not None and claim["spec"].get("volumeName"):
+            keys.append(("", claim["spec"]["volumeName"]))
+    return keys
 
 
 def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The volumes of a claim whose binding changes."""
-    if old is not None and new is not None and _binding(old) == _binding(new):
-        return ()
-    names = {obj["spec"].get("volumeName") for obj in (old, new) if obj is not None}
-    return [("", name) for name in names if name]
+    before = old["spec"].get("volumeName") if old is not None else None
+    after = new["spec"].get("volumeName") if new is not None else None
+    if before != after:
+        return [("", name) for name in (before, after) if name]
+    return (("", after),) if after and old and new and _phase(old) != _phase(new) else ()
 
 
-def _binding(claim: Obj) -> tuple[str | None, str | None]:
-    return claim["spec"].get("volumeName"), (claim.get("status") or {}).get("phase")
+def _phase(claim: Obj) -> str | None:
+    return (claim.get("status") or {}).get("phase")
 
 
 def attachment_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -60,6 +64,6 @@ def _relevant_fields(node: Obj) -> tuple[bool, bool, list[str]]:
 
 
 WATCHES = (
-    Watch("pods", pod_changed), Watch(CLAIMS, claim_changed), Watch(VOLUME_ATTACHMENTS, attachment_changed),
-    Watch("nodes", node_changed),
+    Watch("pods", pod_changed, only_with=CLAIMS), Watch(CLAIMS, claim_changed),
+    Watch(VOLUME_ATTACHMENTS, attachment_changed), Watch("nodes", node_changed, only_with=VOLUME_ATTACHMENTS),
 )  # fmt: skip

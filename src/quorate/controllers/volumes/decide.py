@@ -1,6 +1,8 @@
 """Bind claims to volumes and reclaim released volumes (Kubernetes: pkg/controller/volume/persistentvolume)."""
 
-from quorate.contract.plan import Action, Delete, Obj, Plan, RecordEvent, Ref, Update
+from functools import lru_cache
+
+from quorate.contract.plan import NOTHING, Action, Delete, Obj, Plan, RecordEvent, Ref, Update
 from quorate.controllers.volumes.matching import check_volume_satisfies_claim, find_matching_volume
 from quorate.controllers.volumes.snapshot import ClaimState, VolumeState
 from quorate.controllers.volumes.writes import (
@@ -34,12 +36,16 @@ RESYNC_PERIOD = 15 * SECOND
 
 def decide(snapshot: ClaimState | VolumeState, now: Instant) -> Plan:
     if isinstance(snapshot, VolumeState):
-        return Plan(sync_volume(snapshot, now))
+        return _plan(sync_volume(snapshot, now))
     if annotation(snapshot.claim, BIND_COMPLETED) is not None:
-        return Plan(sync_bound_claim(snapshot, now))
+        return _plan(sync_bound_claim(snapshot, now))
     if snapshot.claim["spec"].get("volumeName"):
         return _sync_claim_with_volume_name(snapshot, now)
     return _sync_unbound_claim(snapshot, now)
+
+
+def _plan(actions: tuple[Action, ...]) -> Plan:
+    return Plan(actions) if actions else NOTHING
 
 
 # -- claims
@@ -49,7 +55,7 @@ def _sync_unbound_claim(snapshot: ClaimState, now: Instant) -> Plan:
     """Bind a claim to a matching volume, or provision one."""
     claim = snapshot.claim
     delayed = waits_for_consumer(snapshot.storage_class)
-    volume = find_matching_volume(claim, snapshot.candidates, delayed)
+    volume = find_matching_volume(claim, snapshot.candidates, delayed) if snapshot.candidates else None
     if volume is not None:
         return Plan(bind(volume, claim, now))
     if snapshot.default_class is not None:
@@ -81,17 +87,21 @@ def _provision_claim(snapshot: ClaimState, now: Instant) -> Plan:
     if provisioner.startswith("kubernetes.io/"):
         message = f"no volume plugin matched name: {provisioner}"
         return _wait(snapshot, now, RecordEvent(claim, "Warning", "ProvisioningFailed", message), status=False)
-    message = (
-        f"Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually by the "
-        "system administrator. If volume creation is delayed, please verify that the provisioner is running and "
-        "correctly registered."
-    )
-    event = RecordEvent(claim, "Normal", "ExternalProvisioning", message)
+    event = RecordEvent(claim, "Normal", "ExternalProvisioning", _external_provisioning(provisioner))
     actions: tuple[Action, ...] = ()
     if annotation(claim, STORAGE_PROVISIONER) != provisioner:
         annotations = {BETA_STORAGE_PROVISIONER: provisioner, STORAGE_PROVISIONER: provisioner}
         actions = (Update(CLAIMS, with_annotations(claim, annotations)),)
     return _wait(snapshot, now, event, actions, status=False)
+
+
+@lru_cache(maxsize=64)
+def _external_provisioning(provisioner: str) -> str:
+    return (
+        f"Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually by the "
+        "system administrator. If volume creation is delayed, please verify that the provisioner is running and "
+        "correctly registered."
+    )
 
 
 def _wait(

@@ -30,7 +30,7 @@ def claim_name(pod: Obj, volume: Obj) -> str:
 
 
 def pod_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None or old is not None or not _ephemeral_volumes(new):
+    if new is None or old is not None or "volumes" not in new["spec"] or not _ephemeral_volumes(new):
         return ()
     return (key_of(new),)
 

@@ -6,6 +6,7 @@ from typing import Any
 from quorate.contract.controller import Controller, Watch
 from quorate.contract.plan import NOTHING, Key, Obj, Plan, RecordEvent
 from quorate.contract.ports import Reader
+from quorate.controllers.volumes.writes import phase
 from quorate.kernel.clock import Instant
 from quorate.objects.claims import requested_storage
 from quorate.objects.indexer import key_of
@@ -13,13 +14,16 @@ from quorate.objects.quantity import compare
 
 
 def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None or (old is not None and compare(requested_storage(new), requested_storage(old)) <= 0):
+    if new is None or (old is not None and old["spec"].get("resources") is new["spec"].get("resources")):
+        return ()
+    if old is not None and compare(requested_storage(new), requested_storage(old)) <= 0:
         return ()
     return (key_of(new),)
 
 
 def take_snapshot(reader: Reader, key: Key, _: Any) -> Obj | None:
-    return reader.get("persistentvolumeclaims", *key)
+    claim = reader.get("persistentvolumeclaims", *key)
+    return claim if claim is not None and phase(claim) == "Bound" else None
 
 
 def decide(claim: Obj, _: Instant) -> Plan:

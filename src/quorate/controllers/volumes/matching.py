@@ -24,6 +24,10 @@ def find_matching_volume(claim: Obj, volumes: Iterable[Obj], delayed: bool) -> O
     reserved volume is returned: the scheduler chooses among the others.
     """
     candidates = [volume for volume in volumes if access_modes_match(claim, volume) and satisfies_claim(volume, claim)]
+    if not candidates:
+        return None
+    if len(candidates) == 1 and is_volume_bound_to(candidates[0], claim):
+        return candidates[0]
     for modes in sorted({_access_modes(volume) for volume in candidates}):
         group = [volume for volume in candidates if _access_modes(volume) == modes]
         reserved = next((volume for volume in group if is_volume_bound_to(volume, claim)), None)

@@ -39,10 +39,10 @@ def decide(snapshot: Protected, _: Instant) -> Plan:
     return Plan((Update(snapshot.resource, {**snapshot.obj, "metadata": new_meta}),))
 
 
-def _needs_update(obj: Obj | None, finalizer: str) -> bool:
-    if obj is None:
-        return False
-    return bool(obj["metadata"].get("deletionTimestamp")) == (finalizer in (obj["metadata"].get("finalizers") or ()))
+def _needs_update(obj: Obj, finalizer: str) -> bool:
+    meta = obj["metadata"]
+    has_finalizer = finalizer in (meta.get("finalizers") or ())
+    return has_finalizer if meta.get("deletionTimestamp") else not has_finalizer
 
 
 # -- claims
@@ -58,13 +58,14 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
     """The claims of a pod that is deleted, finished or without a node: only such a pod may have released a claim."""
     pod = new if new is not None else old
     assert pod is not None
-    if new is not None and pod["spec"].get("nodeName") and not is_finished(pod):
-        return
-    namespace = pod["metadata"]["namespace"]
+    if not pod["spec"].get("volumes") or (new is not None and pod["spec"].get("nodeName") and not is_finished(pod)):
+        return ()
+    namespace, keys = pod["metadata"]["namespace"], []
     for name in claim_names(pod):
         claim = reader.get("persistentvolumeclaims", namespace, name)
         if claim is not None and _needs_update(claim, CLAIM_PROTECTION):
-            yield namespace, name
+            keys.append((namespace, name))
+    return keys
 
 
 def take_claim_snapshot(reader: Reader, key: Key, _: Any) -> Protected | None:
@@ -94,7 +95,10 @@ def _uses_claim(pod: Obj, claim: Obj) -> bool:
 
 CLAIMS = Controller(
     name="pvc-protection-controller",
-    watches=(Watch("persistentvolumeclaims", claim_changed), Watch("pods", pod_changed)),
+    watches=(
+        Watch("persistentvolumeclaims", claim_changed),
+        Watch("pods", pod_changed, only_with="persistentvolumeclaims"),
+    ),
     take_snapshot=take_claim_snapshot,
     decide=decide,
     user="system:serviceaccount:kube-system:pvc-protection-controller",

@@ -61,10 +61,10 @@ def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState:
     last_event: LastEvent | None = memory if memory and memory[0] == claim["metadata"]["uid"] else None
     volume_name = claim["spec"].get("volumeName")
     if volume_name or annotation(claim, BIND_COMPLETED) is not None:
-        return ClaimState(
-            claim, reader.get("persistentvolumes", "", volume_name) if volume_name else None, last_event=last_event
-        )
-    storage_class = reader.get("storageclasses.storage.k8s.io", "", storage_class_name(claim))
+        volume = reader.get("persistentvolumes", "", volume_name) if volume_name else None
+        return ClaimState(claim, volume, last_event=last_event)
+    class_name = storage_class_name(claim)
+    storage_class = reader.get("storageclasses.storage.k8s.io", "", class_name)
     meta = claim["metadata"]
     claim_key = f"{meta['namespace']}/{meta['name']}"
     reserved = reader.indexed("persistentvolumes", RESERVED_FOR_CLAIM.name, claim_key)
@@ -78,8 +78,8 @@ def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState:
             unscheduled = [p for p in unscheduled if _version(p) < _version(claim)]
         pods = tuple(p["metadata"]["name"] for p in unscheduled)
     else:
-        free = reader.indexed("persistentvolumes", FREE_IN_CLASS.name, storage_class_name(claim))
-    default = None if has_class(claim) else default_class(reader.list("storageclasses.storage.k8s.io"))
+        free = reader.indexed("persistentvolumes", FREE_IN_CLASS.name, class_name)
+    default = None if class_name or has_class(claim) else default_class(reader.list("storageclasses.storage.k8s.io"))
     return ClaimState(claim, None, (*reserved, *free), storage_class, default, pods, last_event)
 
 
@@ -97,7 +97,7 @@ def _free_in_class(volume: Obj) -> Iterable[str]:
     return () if volume["spec"].get("claimRef") else (storage_class_name(volume),)
 
 
-RESERVED_FOR_CLAIM = Index("persistentvolumes", "binder-reserved", _reserved_for)
+RESERVED_FOR_CLAIM = Index("persistentvolumes", "binder-reserved", _reserved_for, reads=("spec",))
 FREE_IN_CLASS = Index("persistentvolumes", "binder-free", _free_in_class)
 
 
@@ -116,8 +116,8 @@ def volume_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
     volume = new if new is not None else old
     assert volume is not None
     keys: list[Key] = [("", volume["metadata"]["name"])] if new is not None else []
-    old_ref, new_ref = (old or {}).get("spec", {}).get("claimRef"), volume["spec"].get("claimRef")
-    for claim_ref in (old_ref, new_ref):
+    old_ref, new_ref = old["spec"].get("claimRef") if old is not None else None, volume["spec"].get("claimRef")
+    for claim_ref in (new_ref,) if old_ref is new_ref else (old_ref, new_ref):
         if not claim_ref or not claim_ref.get("name"):
             continue
         key = (claim_ref.get("namespace") or "", claim_ref["name"])

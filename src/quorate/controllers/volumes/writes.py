@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.contract.plan import Action, ActionEvents, Obj, Patch, RecordEvent, Ref, Update
+from quorate.contract.plan import NO_EVENTS, Action, ActionEvents, Obj, Patch, RecordEvent, Ref, Update
 from quorate.kernel.clock import Instant
 from quorate.objects.claims import (
     BIND_COMPLETED,
@@ -74,8 +74,11 @@ def update_volume_phase(
     status: dict[str, Any] = {"phase": new_phase, "lastPhaseTransitionTime": time_text(now)}
     if message or (volume.get("status") or {}).get("message"):
         status["message"] = message or None
-    ref = Ref.of(VOLUMES, volume)
-    return Patch(ref, {"status": status}, subresource="status", events=ActionEvents(on_success=event))
+    return _status_patch(Ref(VOLUMES, "", volume["metadata"]["name"]), status, event)
+
+
+def _status_patch(ref: Ref, status: Obj, event: RecordEvent | None) -> Patch:
+    return Patch(ref, {"status": status}, "merge", "status", NO_EVENTS if event is None else ActionEvents(event))
 
 
 def update_claim_status(
@@ -90,7 +93,9 @@ def update_claim_status(
     if status.get("phase") != new_phase:
         changes["phase"] = new_phase
     if volume is None:
-        changes.update({field: None for field in ("accessModes", "capacity") if status.get(field)})
+        for field in ("accessModes", "capacity"):
+            if status.get(field):
+                changes[field] = None
     else:
         if status.get("accessModes") != volume["spec"].get("accessModes"):
             changes["accessModes"] = volume["spec"].get("accessModes")
@@ -103,5 +108,4 @@ def update_claim_status(
                 changes["currentVolumeAttributesClassName"] = attributes
     if not changes:
         return ()
-    ref = Ref.of(CLAIMS, claim)
-    return (Patch(ref, {"status": changes}, subresource="status", events=ActionEvents(on_success=event)),)
+    return (_status_patch(Ref.of(CLAIMS, claim), changes, event),)

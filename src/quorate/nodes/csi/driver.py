@@ -1,6 +1,7 @@
 """The simulated CSI drivers: their names, and the annotations that control them."""
 
 import hashlib
+from functools import lru_cache
 
 from quorate.contract.plan import Obj
 from quorate.kernel.backoff import Backoff
@@ -30,6 +31,7 @@ def stable_uid(text: str) -> str:
     return f"{digits[:8]}-{digits[8:12]}-5{digits[13:16]}-{variant}{digits[17:20]}-{digits[20:]}"
 
 
+@lru_cache(maxsize=64)
 def provisioner(driver: str) -> str:
     """Return the event source of a driver's provisioner: driver, host, identity."""
     return f"{driver}_csi-sim-provisioner-0_{stable_uid(driver)}"

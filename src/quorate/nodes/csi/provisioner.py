@@ -1,10 +1,12 @@
 """Provisions volumes for claims, and deletes released ones with reclaim policy Delete (kubernetes-csi/external-provisioner)."""
 
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import Any, Literal
 
 from quorate.contract.controller import Controller, Index, Watch
 from quorate.contract.plan import (
+    IGNORE_EXISTING,
     IGNORE_NOT_FOUND,
     NOTHING,
     ActionEvents,
@@ -153,13 +155,13 @@ def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
         return Plan((*first_actions, _failed(claim, error)), requeue_at=failed.due, memory=failed)
     volume = new_volume(claim, snapshot.storage_class, snapshot.node)
     event = _event(claim, "Normal", "ProvisioningSucceeded", f"Successfully provisioned volume {volume_name(claim)}")
-    create = Create("persistentvolumes", volume, ActionEvents(on_success=event, ignore=frozenset({"AlreadyExists"})))
+    create = Create("persistentvolumes", volume, ActionEvents(on_success=event, ignore=IGNORE_EXISTING.ignore))
     return Plan((*first_actions, create), memory=attempt)
 
 
 def _event(claim: Obj, type: Literal["Normal", "Warning"], reason: str, message: str) -> RecordEvent:
     """Each driver has its own provisioner, which is the event source."""
-    return RecordEvent(claim, type, reason, message, component=provisioner(driver_for(claim)))
+    return RecordEvent(claim, type, reason, message, provisioner(driver_for(claim)))
 
 
 def _failed(claim: Obj, error: str) -> RecordEvent:
@@ -179,7 +181,7 @@ def new_volume(claim: Obj, storage_class: Obj, node: Obj | None) -> Obj:
     """Return the volume of a claim; all fields follow from the claim, its uid, its class and the selected node."""
     meta, name, driver = claim["metadata"], storage_class_name(claim), storage_class["provisioner"]
     spec: Obj = {
-        "capacity": {"storage": requested_storage(claim)},
+        "capacity": _capacity(requested_storage(claim)),
         "csi": {"driver": driver, "volumeHandle": stable_uid(f"{driver}/{meta['uid']}")},
         "accessModes": claim["spec"].get("accessModes") or [],
         "claimRef": {
@@ -196,22 +198,42 @@ def new_volume(claim: Obj, storage_class: Obj, node: Obj | None) -> Obj:
         spec["volumeAttributesClassName"] = claim["spec"]["volumeAttributesClassName"]
     zone = _zone(claim, storage_class, node)
     if zone:
-        term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}
-        spec["nodeAffinity"] = {"required": {"nodeSelectorTerms": [term]}}
+        spec["nodeAffinity"] = _node_affinity(zone)
     return {
         "apiVersion": "v1", "kind": "PersistentVolume",
-        "metadata": {"name": volume_name(claim), "annotations": {PROVISIONED_BY: driver}},
+        "metadata": {"name": volume_name(claim), "annotations": _annotations(driver)},
         "spec": spec,
     }  # fmt: skip
+
+
+# The parts that many volumes share.
+
+
+@lru_cache(maxsize=256)
+def _capacity(storage: str) -> Obj:
+    return {"storage": storage}
+
+
+@lru_cache(maxsize=64)
+def _annotations(driver: str) -> Obj:
+    return {PROVISIONED_BY: driver}
+
+
+@lru_cache(maxsize=256)
+def _node_affinity(zone: str) -> Obj:
+    term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}
+    return {"required": {"nodeSelectorTerms": [term]}}
 
 
 def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
     """Return the zone of the selected node, else one that the class allows, else None."""
     if waits_for_consumer(storage_class):
         return ((node or {}).get("metadata", {}).get("labels") or {}).get(ZONE)
+    if not storage_class.get("allowedTopologies"):
+        return None
     zones = sorted(
         value
-        for term in storage_class.get("allowedTopologies") or ()
+        for term in storage_class["allowedTopologies"]
         for need in term.get("matchLabelExpressions") or ()
         if need.get("key") == ZONE
         for value in need.get("values") or ()

@@ -56,8 +56,11 @@ def shown_capacity(claim: Obj) -> str | None:
 
 
 def needs_resize(claim: Obj) -> bool:
-    shown = shown_capacity(claim)
-    return shown is not None and bool(claim["spec"].get("volumeName")) and compare(requested_storage(claim), shown) > 0
+    shown = shown_capacity(claim) if claim["spec"].get("volumeName") else None
+    if shown is None:
+        return False
+    requested = requested_storage(claim)
+    return requested != shown and compare(requested, shown) > 0
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
@@ -200,17 +203,21 @@ def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the claims to expand of a pod that has started to run."""
     if new is None or phase(new) != "Running" or (old is not None and phase(old) == "Running"):
-        return
-    namespace = new["metadata"]["namespace"]
+        return ()
+    namespace, keys = new["metadata"]["namespace"], []
     for name in claim_names(new):
         claim = reader.get("persistentvolumeclaims", namespace, name)
         if claim is not None and needs_resize(claim):
-            yield namespace, name
+            keys.append((namespace, name))
+    return keys
 
 
 CONTROLLER = Controller(
     name=RESIZER,
-    watches=(Watch("persistentvolumeclaims", claim_changed), Watch("pods", pod_changed)),
+    watches=(
+        Watch("persistentvolumeclaims", claim_changed),
+        Watch("pods", pod_changed, only_with="persistentvolumeclaims"),
+    ),
     take_snapshot=take_snapshot,
     decide=decide,
     user="system:serviceaccount:kube-system:csi-resizer",

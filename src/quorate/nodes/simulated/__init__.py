@@ -18,9 +18,7 @@ from quorate.objects.indexer import key_of
 def _pod_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the key of a pod that is bound to a node."""
     pod = new or old or {}
-    if not pod["spec"].get("nodeName"):
-        return ()
-    return (key_of(pod),)
+    return (key_of(pod),) if pod["spec"].get("nodeName") else ()
 
 
 def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -42,7 +40,10 @@ def _attachment_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterab
 
 
 KUBELET = Controller(
-    name="kubelet", watches=(Watch("pods", _pod_keys), Watch("nodes", _node_keys), Watch(VOLUME_ATTACHMENTS, _attachment_keys)),
+    name="kubelet",
+    watches=(
+        Watch("pods", _pod_keys), Watch("nodes", _node_keys, only_with="pods"), Watch(VOLUME_ATTACHMENTS, _attachment_keys),
+    ),
     take_snapshot=take_snapshot, decide=decide, views=(NodeAllocations,), user="system:nodes", field_manager="kubelet",
 )  # fmt: skip
 

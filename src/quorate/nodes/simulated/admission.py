@@ -6,8 +6,10 @@ TaintToleration, UnexpectedAdmissionError.
 
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
+from quorate.kernel.identity_cache import by_identity
 from quorate.nodes.simulated.allocations import NodeAllocations
 from quorate.nodes.simulated.annotations import behaviour
+from quorate.nodes.simulated.needs import needs_of
 from quorate.objects.pod import is_finished
 from quorate.objects.pod_resources import host_ports, pod_requests
 from quorate.objects.quantity import milli, value
@@ -19,7 +21,6 @@ DEVICE_UNAVAILABLE = (
     "Allocate failed due to no healthy devices present; cannot allocate unhealthy devices example.com/device, "
     "which is unexpected"
 )
-_COMMON = frozenset({"cpu", "memory"})
 _ANY_ADDRESS = "0.0.0.0"
 
 
@@ -33,17 +34,26 @@ def rejection_of(reader: Reader, pod: Obj, node: Obj) -> tuple[str, str] | None:
     except ValueError:
         return None
     cpu, memory, pods = reader.view(NodeAllocations).requested(name)
-    if _requests_more(pod["spec"]) or pods > capacity["pods"] or cpu > capacity["cpu"] or memory > capacity["memory"]:
+    needs = needs_of(pod["spec"])
+    if needs.other_resources or pods > capacity["pods"] or cpu > capacity["cpu"] or memory > capacity["memory"]:
         # The node is overcommitted. This pod is rejected only if the pods accepted before it leave no room.
         rejection = insufficient_resources(reader, pod, name, capacity)
         if rejection is not None:
             return rejection
-    return _affinity_mismatch(pod, node) or _port_conflict(reader, pod, name) or _untolerated_taint(pod, node)
+    return (
+        _affinity_mismatch(pod, node)
+        or (_port_conflict(reader, pod, name) if needs.host_ports else None)
+        or _untolerated_taint(pod, node)
+    )
 
 
 def capacity_of(node: Obj) -> dict[str, int]:
     """Return what the node has for pods. Raises ValueError if it reports an invalid quantity."""
-    limits = (node.get("status") or {}).get("allocatable") or {}
+    return _capacity((node.get("status") or {}).get("allocatable") or {})
+
+
+@by_identity
+def _capacity(limits: Obj) -> dict[str, int]:
     others = {name: value(amount) for name, amount in limits.items() if name != "cpu"}
     return {"pods": 0, "memory": 0, **others, "cpu": milli(limits.get("cpu", 0))}
 
@@ -84,11 +94,6 @@ def _requests(spec: Obj) -> dict[str, int]:
     return {"pods": 1, "cpu": 0, "memory": 0, **pod_requests(spec)}
 
 
-def _requests_more(spec: Obj) -> bool:
-    """Whether the pod requests other resources than CPU and memory, such as GPUs."""
-    return any(((c.get("resources") or {}).get("requests") or {}).keys() - _COMMON for c in spec["containers"])
-
-
 def _port_conflict(reader: Reader, pod: Obj, node: str) -> tuple[str, str] | None:
     """Return the rejection of a pod whose host port is taken."""
     wanted = set(host_ports(pod["spec"]))
@@ -106,10 +111,11 @@ def _port_conflict(reader: Reader, pod: Obj, node: str) -> tuple[str, str] | Non
 
 
 def _untolerated_taint(pod: Obj, node: Obj) -> tuple[str, str] | None:
-    taints = [t for t in (node.get("spec") or {}).get("taints") or () if t["effect"] == "NoExecute"]
-    if all(tolerated(taint, pod["spec"].get("tolerations") or ()) for taint in taints):
-        return None
-    return "TaintToleration", "Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate"
+    for taint in (node.get("spec") or {}).get("taints") or ():
+        if taint["effect"] == "NoExecute" and not tolerated(taint, pod["spec"].get("tolerations") or ()):
+            detail = "node(s) had taints that the pod didn't tolerate"
+            return "TaintToleration", f"Predicate TaintToleration failed: {detail}"
+    return None
 
 
 def _affinity_mismatch(pod: Obj, node: Obj) -> tuple[str, str] | None:

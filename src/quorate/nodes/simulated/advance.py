@@ -1,13 +1,17 @@
 """Advances a pod on its node: mount volumes, create the sandbox, run containers, terminate."""
 
+from functools import lru_cache
+
 from quorate.contract.plan import IGNORE_MISSING_OR_CHANGED, Delete, Obj, Ref
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MILLISECOND, SECOND, Duration, Instant
 from quorate.kernel.dataclass import replace
 from quorate.nodes.simulated import hooks
+from quorate.nodes.simulated.allocations import NO_IMAGES
 from quorate.nodes.simulated.annotations import END_FAULTS
 from quorate.nodes.simulated.containers import step
 from quorate.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
+from quorate.nodes.simulated.replicas import Containers, step_once
 from quorate.nodes.simulated.restarts import exit_reason
 from quorate.nodes.simulated.sync import Role, SyncContext
 from quorate.objects.pod import grace_period, is_finished
@@ -25,16 +29,21 @@ MIN_RUN_TIME: Duration = 100 * MILLISECOND
 SIGTERM_EXIT_CODE = 143
 """Exit code of a container that SIGTERM has terminated."""
 DEADLINE = "Pod was active on the node longer than the specified deadline"
-"""The pod is already deleted, or another one has its name."""
 
 
 def new_lifecycle(pod: Obj, now: Instant) -> PodLifecycle:
     spec = pod["spec"]
-    init_containers = tuple(Container(c["name"], c["image"], since=now) for c in spec.get("initContainers") or ())
-    containers = tuple(Container(c["name"], c["image"], since=now) for c in spec.get("containers") or ())
-    return PodLifecycle(
-        pod["metadata"]["uid"], now, init_containers=init_containers, containers=containers, mount_retry_at=now
-    )
+    init_containers = _new_containers(spec["initContainers"], now) if spec.get("initContainers") else ()
+    return PodLifecycle(pod["metadata"]["uid"], now, "", init_containers, _new_containers(spec["containers"], now), now)
+
+
+def _new_containers(specs: list[Obj], now: Instant) -> tuple[Container, ...]:
+    return tuple([_new_container(spec["name"], spec["image"], now) for spec in specs])
+
+
+@lru_cache(maxsize=256)
+def _new_container(name: str, image: str, now: Instant) -> Container:
+    return Container(name, image, since=now)
 
 
 def advance(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
@@ -46,25 +55,29 @@ def advance(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
         lifecycle = replace(
             _terminate_all(sync, lifecycle, 137, "Error"), phase=status["phase"], reason=reason, message=message
         )
-    lifecycle = _stop(sync, lifecycle)
-    if lifecycle.phase:
-        return lifecycle
-    lifecycle = _check_active_deadline(sync, lifecycle)
+    if sync.stopping:
+        lifecycle = _stop(sync, lifecycle)
+    elif not lifecycle.phase and "activeDeadlineSeconds" in sync.pod["spec"]:
+        lifecycle = _check_active_deadline(sync, lifecycle)
     if lifecycle.phase:
         return lifecycle
     if not lifecycle.address:
         lifecycle = _mount_volumes(sync, lifecycle)
         if not lifecycle.address:
             return lifecycle
-    specs = sync.pod["spec"]
-    init_containers, done = _run_init_containers(sync, lifecycle, specs.get("initContainers") or ())
-    containers = lifecycle.containers
-    if done:
-        start_at = sync.now if init_containers else _start_at(sync, lifecycle)
-        containers = _run_containers(sync, lifecycle, specs["containers"], start_at)
-    if init_containers != lifecycle.init_containers or containers is not lifecycle.containers:
+    init_containers, containers = step_once(sync, lifecycle, _run_all_containers)
+    if containers != lifecycle.containers or init_containers != lifecycle.init_containers:
         lifecycle = replace(lifecycle, init_containers=init_containers, containers=containers)
     return _check_phase(sync, lifecycle)
+
+
+def _run_all_containers(sync: SyncContext, lifecycle: PodLifecycle) -> Containers:
+    specs = sync.pod["spec"]
+    init_containers, done = _run_init_containers(sync, lifecycle, specs.get("initContainers") or ())
+    if not done:
+        return init_containers, lifecycle.containers
+    start_at = sync.now if init_containers else _start_at(sync, lifecycle)
+    return init_containers, _run_containers(sync, lifecycle, specs["containers"], start_at)
 
 
 def role_of(init: Obj) -> Role:
@@ -101,8 +114,7 @@ def _run_containers(
         if container.due is None and container.state == "waiting":
             container = replace(container, due=start_at)
         out.append(step(sync, spec, container, "main", lifecycle.announced_images))
-    new = tuple(out)
-    return lifecycle.containers if new == lifecycle.containers else new
+    return tuple(out)
 
 
 def _start_at(sync: SyncContext, lifecycle: PodLifecycle) -> Instant:
@@ -133,16 +145,20 @@ def _mount_volumes(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
         wait = CLAIM_RETRY if unbound else MOUNT_BACKOFF.next_delay(lifecycle.mount_backoff)
         sync.requeue(sync.now + wait)
         return replace(lifecycle, mount_retry_at=sync.now + wait, mount_backoff=wait, last_mount_error=error)
+    announced = _announce_pulls(sync) if sync.behaviour.pull_after else NO_IMAGES
+    return replace(lifecycle, address=sync.snapshot.address, mount_retry_at=None, announced_images=announced)
+
+
+def _announce_pulls(sync: SyncContext) -> frozenset[str]:
+    """Record a Pulling event for each image that the node lacks, and return these images."""
     announced: set[str] = set()
-    if sync.behaviour.pull_after:
-        specs = sync.pod["spec"]
-        for field, role in (("initContainers", "init"), ("containers", "main")):
-            for spec in specs.get(field) or ():
-                image = spec["image"]
-                if image not in sync.snapshot.present_images and image not in announced:
-                    announced.add(image)
-                    sync.record_event("Normal", "Pulling", f'Pulling image "{image}"', spec["name"], role)  # type: ignore[arg-type]
-    return replace(lifecycle, address=sync.snapshot.address, mount_retry_at=None, announced_images=frozenset(announced))
+    for field, role in (("initContainers", "init"), ("containers", "main")):
+        for spec in sync.pod["spec"].get(field) or ():
+            image = spec["image"]
+            if image not in sync.snapshot.present_images and image not in announced:
+                announced.add(image)
+                sync.record_event("Normal", "Pulling", f'Pulling image "{image}"', spec["name"], role)  # type: ignore[arg-type]
+    return frozenset(announced)
 
 
 def _wait_for_attach(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
@@ -163,7 +179,7 @@ def _wait_for_attach(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle
 
 def _check_active_deadline(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     seconds = sync.pod["spec"].get("activeDeadlineSeconds")
-    if seconds is None or sync.stopping:
+    if seconds is None:
         return lifecycle
     at = lifecycle.start_time + int(seconds) * SECOND
     if sync.now < at:
@@ -181,13 +197,13 @@ def _check_phase(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     if behaviour.fault in END_FAULTS and not sync.stopping and all(c.state == "running" for c in containers):
         code = 0 if behaviour.fault == "Succeeded" else behaviour.exit_code or 1
         return replace(_terminate_all(sync, lifecycle, code, exit_reason(code)), phase=behaviour.fault)
-    failed_init = any(
-        c.state == "terminated" and c.due is None and c.termination is not None and c.termination.code != 0
-        for c in lifecycle.init_containers
-    )
-    if failed_init:
-        return replace(lifecycle, phase="Failed")
-    if not containers or any(c.state != "terminated" or c.due is not None for c in containers):
+    for init in lifecycle.init_containers:
+        if init.state == "terminated" and init.due is None and init.termination and init.termination.code != 0:
+            return replace(lifecycle, phase="Failed")
+    for container in containers:
+        if container.state != "terminated" or container.due is not None:
+            return lifecycle
+    if not containers:
         return lifecycle
     succeeded = all(c.termination is not None and c.termination.code == 0 for c in containers)
     return replace(_terminate_all(sync, lifecycle, 0, "Completed"), phase="Succeeded" if succeeded else "Failed")
@@ -218,8 +234,6 @@ def _terminated(sync: SyncContext, container: Container, code: int, reason: str)
 
 def _stop(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     """Run preStop hooks and stop the containers within the grace period, then delete the pod."""
-    if not sync.stopping:
-        return lifecycle
     grace = grace_period(sync.pod)
     if lifecycle.stopping_since is None or lifecycle.stop_deadline is None:
         if not lifecycle.phase:

@@ -1,8 +1,8 @@
 """What the pods of each node use: addresses, images, requested resources. Derived from the cache."""
 
-import re
 from typing import Any
 
+from quorate.nodes.simulated.node import ORDINAL
 from quorate.objects.images import full_name
 from quorate.objects.pod import is_finished
 from quorate.objects.pod_resources import pod_requests
@@ -15,6 +15,7 @@ SPARE_SUBNETS = 4096
 """Subnets from here on are for nodes without a number in their name, or whose first subnet is full."""
 SLOTS = 253
 """Pod addresses of a /24: .1 is the node's bridge, .0 and .255 are not used."""
+NO_IMAGES: frozenset[str] = frozenset()
 
 
 class NodeAllocations:
@@ -29,11 +30,11 @@ class NodeAllocations:
     def __init__(self) -> None:
         self._subnets: dict[str, list[int]] = {}
         self._used_subnets: set[int] = set()
-        self._taken: dict[str, dict[int, str]] = {}
+        self._taken: dict[str, set[int]] = {}
         self._next: dict[str, int] = {}
         self._pods: dict[str, tuple[str, int, int, int]] = {}
         self._asked: dict[str, list[int]] = {}
-        self._images: set[tuple[str, str]] = set()
+        self._images: dict[str, set[str]] = {}
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if resource == "nodes":
@@ -63,7 +64,7 @@ class NodeAllocations:
         if statuses and (old is None or (old.get("status") or {}).get("containerStatuses") is not statuses):
             for found in statuses:
                 if found.get("imageID"):
-                    self._images.add((node, found["image"]))
+                    self._images.setdefault(node, set()).add(found["image"])
 
     def address(self, node: str, uid: str) -> str:
         """Return the pod's address; "" if the pod is not on the node or is finished."""
@@ -74,8 +75,13 @@ class NodeAllocations:
         subnet = (FIRST_SUBNET + subnets[slot // SLOTS]) % 65536
         return f"10.{subnet // 256}.{subnet % 256}.{slot % SLOTS + 2}"
 
-    def has_image(self, node: str, image: str) -> bool:
-        return (node, full_name(image)) in self._images
+    def present_images(self, node: str, images: frozenset[str]) -> frozenset[str]:
+        """Return those of the images that the node has."""
+        on_node = self._images.get(node)
+        if on_node is None:
+            return NO_IMAGES
+        missing = [image for image in images if full_name(image) not in on_node]
+        return images.difference(missing) if missing else images
 
     def requested(self, node: str) -> tuple[int, int, int]:
         """Return (millicores, bytes, pods): the sums over the unfinished pods of the node."""
@@ -83,16 +89,20 @@ class NodeAllocations:
         return cpu, memory, pods
 
     def _add_pod(self, node: str, uid: str, pod: Obj) -> None:
-        self._subnets_of(node)
-        taken = self._taken.setdefault(node, {})
-        slot = self._slot_of(node, (pod.get("status") or {}).get("podIP"))
+        taken = self._taken.get(node)
+        if taken is None:
+            self._subnets_of(node)
+            taken = self._taken[node] = set()
+            self._asked[node] = [0, 0, 0]
+        address = (pod.get("status") or {}).get("podIP")
+        slot = self._slot_of(node, address) if address else None
         if slot is None or slot in taken:
             slot = self._free_slot(node, taken)
-        taken[slot] = uid
+        taken.add(slot)
         requested = pod_requests(pod["spec"])
         cpu, memory = requested.get("cpu", 0), requested.get("memory", 0)
         self._pods[uid] = (node, slot, cpu, memory)
-        sums = self._asked.setdefault(node, [0, 0, 0])
+        sums = self._asked[node]
         sums[0] += cpu
         sums[1] += memory
         sums[2] += 1
@@ -109,13 +119,13 @@ class NodeAllocations:
         if known is None:
             return
         node, slot, cpu, memory = known
-        self._taken[node].pop(slot, None)
+        self._taken[node].discard(slot)
         sums = self._asked[node]
         sums[0] -= cpu
         sums[1] -= memory
         sums[2] -= 1
 
-    def _free_slot(self, node: str, taken: dict[int, str]) -> int:
+    def _free_slot(self, node: str, taken: set[int]) -> int:
         subnets = self._subnets[node]
         room = len(subnets) * SLOTS
         if len(taken) >= room:
@@ -127,9 +137,9 @@ class NodeAllocations:
         self._next[node] = (slot + 1) % room
         return slot % room
 
-    def _slot_of(self, node: str, address: str | None) -> int | None:
+    def _slot_of(self, node: str, address: str) -> int | None:
         """Return the slot of an address that a pod already has: it keeps the address after a restart."""
-        parts = (address or "").split(".")
+        parts = address.split(".")
         if len(parts) != 4 or parts[0] != "10" or not all(p.isdecimal() for p in parts):
             return None
         subnet = (int(parts[1]) * 256 + int(parts[2]) - FIRST_SUBNET) % 65536
@@ -141,7 +151,7 @@ class NodeAllocations:
         """A node's subnet follows from the number in its name, so that it is the same after a restart."""
         subnets = self._subnets.get(node)
         if subnets is None:
-            number = re.search(r"(\d+)$", node)
+            number = ORDINAL.search(node)
             wanted = int(number[1]) % SPARE_SUBNETS if number else SPARE_SUBNETS
             if wanted in self._used_subnets:
                 wanted = SPARE_SUBNETS

@@ -46,6 +46,7 @@ from typing import Any
 
 from quorate.kernel.clock import Duration, Instant
 from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.identity_cache import by_identity
 from quorate.nodes.simulated.clients import WORDS, Call, parse_calls
 from quorate.objects.times import parse_duration, parse_time
 
@@ -98,10 +99,13 @@ DEFAULT = Behaviour()
 
 def behaviour(pod: Obj) -> Behaviour:
     annotations = pod["metadata"].get("annotations")
-    if not annotations:
-        return DEFAULT
-    items = tuple((k, str(v)) for k, v in annotations.items() if k.startswith(PREFIX) or k == HUNG)
-    return _read(items) if items else DEFAULT
+    return _of_annotations(annotations) if annotations else DEFAULT
+
+
+@by_identity
+def _of_annotations(annotations: Obj) -> Behaviour:
+    items = [(k, str(v)) for k, v in annotations.items() if k.startswith(PREFIX) or k == HUNG]
+    return _read(tuple(items)) if items else DEFAULT
 
 
 @lru_cache(maxsize=1024)
@@ -171,7 +175,9 @@ def is_down(node: Obj) -> bool:
 def is_unreachable(node: Obj) -> bool:
     """Whether the node's kubelet is stopped, or cannot reach the API server."""
     annotations = node["metadata"].get("annotations")
-    return bool(annotations) and (annotations.get(DOWN) == "true" or bool(annotations.get(NETWORK)))
+    if not annotations or (DOWN not in annotations and NETWORK not in annotations):
+        return False
+    return annotations.get(DOWN) == "true" or bool(annotations.get(NETWORK))
 
 
 def registry_down(node: Obj) -> str:

@@ -2,8 +2,10 @@
 
 from quorate.contract.plan import Delete, Plan, Update
 from quorate.kernel.clock import SECOND, Duration, Instant
+from quorate.kernel.dataclass import replace
 from quorate.nodes.simulated.advance import advance, new_lifecycle
 from quorate.nodes.simulated.lifecycle import PodLifecycle
+from quorate.nodes.simulated.posted import posted
 from quorate.nodes.simulated.resize import advance_resize
 from quorate.nodes.simulated.status import status
 from quorate.nodes.simulated.sync import Snapshot, SyncContext
@@ -14,21 +16,29 @@ REJECTION_DELAY: Duration = 3 * SECOND
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
     """While its node is down, nothing happens to a pod, and its timers do not run."""
-    if snapshot.node_down:
+    if snapshot.idle:
         return Plan(memory=snapshot.lifecycle)
     sync = SyncContext(snapshot, now)
     lifecycle = snapshot.lifecycle or _admit(sync)
-    post_at = lifecycle.start_time + REJECTION_DELAY
-    if lifecycle.phase and now < post_at and not sync.stopping and not (sync.pod.get("status") or {}).get("startTime"):
-        return Plan(tuple(sync.actions), requeue_at=post_at, memory=lifecycle)
+    if lifecycle.phase and not sync.stopping and not (sync.pod.get("status") or {}).get("startTime"):
+        post_at = lifecycle.start_time + REJECTION_DELAY
+        if now < post_at:
+            return Plan(tuple(sync.actions), requeue_at=post_at, memory=lifecycle)
     lifecycle = advance(sync, lifecycle)
     if snapshot.resize is not None or lifecycle.resize:
         lifecycle = advance_resize(sync, lifecycle)
-    update = None
-    if not any(isinstance(a, Delete) for a in sync.actions):
+    update = outcome = None
+    if snapshot.is_posted and lifecycle is snapshot.lifecycle and not lifecycle.resize:
+        outcome = posted(sync, lifecycle, sync.pod["status"])
+    elif not (sync.stopping and any(isinstance(a, Delete) for a in sync.actions)):
         new_status = status(sync, lifecycle)
-        if new_status != sync.pod.get("status"):
+        if new_status == sync.pod.get("status"):
+            new_status = sync.pod["status"]
+        else:
             update = Update("pods", {**sync.pod, "status": new_status}, "status")
+        outcome = posted(sync, lifecycle, new_status)
+    if outcome is not lifecycle.posted:
+        lifecycle = replace(lifecycle, posted=outcome)
     return Plan(tuple(sync.actions), update, sync.requeue_at, lifecycle)
 
 

@@ -4,8 +4,9 @@ All of it is frozen and hashable, as `Plan.memory` must be. `status.py` derives 
 """
 
 from dataclasses import field
-from typing import Literal
+from typing import Literal, NamedTuple
 
+from quorate.contract.plan import Obj
 from quorate.kernel.clock import Duration, Instant
 from quorate.kernel.dataclass import dataclass
 
@@ -84,6 +85,18 @@ class Container:
         return self.state != "waiting" or self.last_termination is not None
 
 
+class Posted(NamedTuple):
+    """The status at the end of a sync, and the pod's spec and annotations then.
+
+    `settled`: nothing happens to the pod until one of them changes.
+    """
+
+    spec: Obj
+    annotations: Obj | None
+    status: Obj
+    settled: bool
+
+
 @dataclass(frozen=True, slots=True)
 class PodLifecycle:
     """A pod on its node.
@@ -96,6 +109,7 @@ class PodLifecycle:
     phase, reason, message                  set once it is Failed or Succeeded
     resize, resized_at                      "Deferred", "Infeasible", or "InProgress" until that time; "": there is none
     announced_images                        images with a Pulling event already
+    posted                                  the outcome of the last sync; it only saves work (posted.py)
     """
 
     uid: str
@@ -114,10 +128,11 @@ class PodLifecycle:
     resize: str = ""
     resized_at: Instant | None = None
     announced_images: frozenset[str] = field(default=frozenset())
+    posted: Posted | None = field(default=None, compare=False, repr=False)
 
     @property
     def all_started(self) -> bool:
         """Whether no container waits for volumes, images or configuration."""
         if self.phase:
             return True
-        return bool(self.address) and all(c.state != "waiting" for c in (*self.init_containers, *self.containers))
+        return bool(self.address) and "waiting" not in [c.state for c in self.init_containers + self.containers]

@@ -40,24 +40,24 @@ def mount_problem(reader: Reader, pod: Obj) -> str:
     )
 
 
-def attachable(reader: Reader, pod: Obj) -> Iterator[tuple[str, Obj]]:
+def attachable(reader: Reader, pod: Obj) -> list[tuple[str, Obj]]:
     """Return (name in the pod, PersistentVolume) of the volumes that must first be attached to its node."""
-    namespace = pod["metadata"]["namespace"]
+    namespace, out = pod["metadata"]["namespace"], []
     for volume in pod["spec"].get("volumes") or ():
         name = _claim_of(volume, pod)
         claim = reader.get("persistentvolumeclaims", namespace, name) if name else None
-        bound = (
-            reader.get("persistentvolumes", "", claim["spec"].get("volumeName") or "") if claim is not None else None
-        )
+        if claim is None:
+            continue
+        bound = reader.get("persistentvolumes", "", claim["spec"].get("volumeName") or "")
         if bound is not None and must_attach(bound, reader.get(CSI_DRIVERS, "", driver_of(bound))):
-            yield volume["name"], bound
+            out.append((volume["name"], bound))
+    return out
 
 
 def find_unattached(reader: Reader, pod: Obj) -> tuple[str, ...]:
     """Return the names of the volumes that are not attached yet."""
-    return tuple(
-        name for name, volume in attachable(reader, pod) if not _attached(reader, volume, pod["spec"]["nodeName"])
-    )
+    volumes, node = attachable(reader, pod), pod["spec"]["nodeName"]
+    return tuple(name for name, volume in volumes if not _attached(reader, volume, node)) if volumes else ()
 
 
 def _attached(reader: Reader, volume: Obj, node: str) -> bool:

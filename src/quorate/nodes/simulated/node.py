@@ -2,9 +2,11 @@
 
 import hashlib
 import re
+from functools import lru_cache
 from typing import Any
 
 from quorate.kernel.clock import Instant
+from quorate.kernel.identity_cache import by_identity
 from quorate.objects.node_labels import HOSTNAME, REGION, ZONE
 from quorate.objects.times import time_text
 
@@ -20,22 +22,28 @@ HEALTHY = (
     ("Ready", "True", "KubeletReady", "kubelet is posting ready status"),
 )
 """(type, status, reason, message) of the conditions that a healthy kubelet posts, in its order."""
+ORDINAL = re.compile(r"(\d+)$")
+"""The number at the end of a node's name."""
+_ANNOTATIONS = {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}
+_DAEMON_ENDPOINTS = {"kubeletEndpoint": {"Port": 10250}}
 
 
 def node(
     name: str, zone: str = "", region: str = "", cpu: str = "4", memory: str = "16Gi", pods: int = 110,
     ephemeral: str = "100Gi", now: Instant = 0,
 ) -> Obj:  # fmt: skip
-    """Return a Node as its kubelet registers it, ready at `now`. `zone` and `region` "" leave out the labels."""
+    """Return a Node as its kubelet registers it, ready at `now`. `zone` and `region` "" leave out the labels.
+
+    Nodes share their equal parts, as committed objects do: do not change them.
+    """
     labels = own_labels(name)
     if region:
         labels[REGION] = region
     if zone:
         labels[ZONE] = zone
-    annotations = {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}
     status = {**machine_status(name, cpu, memory, pods, ephemeral), "conditions": healthy_conditions((), now)}
     return {
-        "apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels, "annotations": annotations},
+        "apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels, "annotations": _ANNOTATIONS},
         "spec": {}, "status": status,
     }  # fmt: skip
 
@@ -50,12 +58,11 @@ def own_labels(name: str) -> dict[str, str]:
 
 def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 110, ephemeral: str = "100Gi") -> Obj:
     """Return the status that describes the machine: everything but the conditions."""
-    amounts = {"cpu": cpu, "ephemeral-storage": ephemeral, "memory": memory, "pods": str(pods)}
+    amounts = _amounts(cpu, memory, pods, ephemeral)
     identity = hashlib.sha256(name.encode()).hexdigest()
     return {
         "addresses": [{"type": "InternalIP", "address": internal_ip(name)}, {"type": "Hostname", "address": name}],
-        "allocatable": amounts, "capacity": amounts, 
-        "daemonEndpoints": {"kubeletEndpoint": {"Port": 10250}},
+        "allocatable": amounts, "capacity": amounts, "daemonEndpoints": _DAEMON_ENDPOINTS,
         "nodeInfo": {
             "architecture": "amd64", "bootID": _uuid(identity[16:48]), "containerRuntimeVersion": "containerd://2.2.1",
             "kernelVersion": "6.12.0-quorate", "kubeProxyVersion": "", "kubeletVersion": KUBELET_VERSION,
@@ -65,33 +72,54 @@ def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 
     }  # fmt: skip
 
 
+@lru_cache(maxsize=64)
+def _amounts(cpu: str, memory: str, pods: int, ephemeral: str) -> Obj:
+    return {"cpu": cpu, "ephemeral-storage": ephemeral, "memory": memory, "pods": str(pods)}
+
+
 def healthy_conditions(before: tuple[Obj, ...] | list[Obj], now: Instant) -> list[Obj]:
     """Return the kubelet's conditions, posted at `now`. A transition time changes only with its status.
 
     Conditions of other writers in `before` (NetworkUnavailable, a node problem detector's) are kept.
     """
     stamp = time_text(now)
+    if not before:
+        return _healthy_conditions(stamp, (stamp,) * len(HEALTHY))
     was = {c["type"]: c for c in before}
-    out = []
-    for kind, status, reason, message in HEALTHY:
+    transitions = []
+    for kind, status, _, _ in HEALTHY:
         old = was.pop(kind, None)
-        since = old["lastTransitionTime"] if old is not None and old["status"] == status else stamp
-        out.append({
+        transitions.append(old["lastTransitionTime"] if old is not None and old["status"] == status else stamp)
+    own = _healthy_conditions(stamp, tuple(transitions))
+    return [*was.values(), *own] if was else own
+
+
+@lru_cache(maxsize=64)
+def _healthy_conditions(stamp: str, transitions: tuple[str, ...]) -> list[Obj]:
+    return [
+        {
             "type": kind, "status": status, "lastHeartbeatTime": stamp, "lastTransitionTime": since,
             "reason": reason, "message": message,
-        })  # fmt: skip
-    return [*was.values(), *out]
+        }
+        for (kind, status, reason, message), since in zip(HEALTHY, transitions, strict=True)
+    ]  # fmt: skip
 
 
 def is_healthy(found: Obj) -> bool:
     """Whether the API already has the conditions that this kubelet posts."""
-    posted = {c["type"]: (c["status"], c.get("reason")) for c in (found.get("status") or {}).get("conditions") or ()}
+    conditions = (found.get("status") or {}).get("conditions")
+    return _are_healthy(conditions) if conditions else False
+
+
+@by_identity
+def _are_healthy(conditions: list[Obj]) -> bool:
+    posted = {c["type"]: (c["status"], c.get("reason")) for c in conditions}
     return all(posted.get(kind) == (status, reason) for kind, status, reason, _ in HEALTHY)
 
 
 def internal_ip(name: str) -> str:
     """Return 172.18.x.y, from the number at the end of the node's name, else from a hash of the name."""
-    ordinal = re.search(r"(\d+)$", name)
+    ordinal = ORDINAL.search(name)
     number = int(ordinal[1]) if ordinal else int.from_bytes(hashlib.sha256(name.encode()).digest()[:2], "big")
     high, low = divmod(number % 65_000 + 2, 250)
     return f"172.18.{high % 256}.{low + 1}"

@@ -25,7 +25,9 @@ WARN_INTERVAL = 5 * MINUTE
 
 def run_probes(sync: SyncContext, spec: Obj, container: Container, role: Role) -> Container:
     """Return the container after its probes: with its readiness, or restarted if its startup or liveness probe failed."""
-    ready_at = container.since + max(sync.behaviour.ready_after, hooks.duration(spec, "postStart"))
+    ready_at = container.since + sync.behaviour.ready_after
+    if "lifecycle" in spec:
+        ready_at = max(ready_at, container.since + hooks.duration(spec, "postStart"))
     hung = sync.behaviour.hung and role == "main"
     if hung and (spec.get("readinessProbe") or container.startup_passed_at is None):
         ready_at = sync.now + NOT_YET
@@ -108,11 +110,11 @@ def _check_readiness(sync: SyncContext, spec: Obj, container: Container, role: R
         if not healthy and sync.now >= ready_at and _should_warn(sync, result):
             container = _warn(sync, spec, None, container, role, starting=False)
         return container if container.ready == healthy else replace(container, ready=healthy)
+    if healthy and container.ready:
+        return container
     answers_since = max(result.since, container.startup_passed_at or 0)
     noticed_at = _tick(probe, container.since, answers_since)
     if healthy:
-        if container.ready:
-            return container
         changes_at = noticed_at + (_number(probe, "successThreshold", 1) - 1) * _period(probe)
         if sync.now >= changes_at:
             return replace(container, ready=True)

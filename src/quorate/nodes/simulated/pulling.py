@@ -1,5 +1,7 @@
 """Image pulls: images that are present, pulled, or unavailable (kubelet: images/image_manager)."""
 
+from functools import lru_cache
+
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Duration
 from quorate.kernel.dataclass import replace
@@ -61,7 +63,8 @@ def _has_image(sync: SyncContext, spec: Obj, container: Container) -> bool:
 
 def wait_for_config(sync: SyncContext, container: Container, fault: str, role: Role) -> Container | None:
     """Return the container waiting for its configuration; None if it can be created."""
-    error = dict(sync.snapshot.config_errors).get(container.name, "")
+    errors = sync.snapshot.config_errors
+    error = dict(errors).get(container.name, "") if errors else ""
     if not error and fault == "CreateContainerConfigError":
         error = "simulated by sim.quorate.dev/fault"
     if not error:
@@ -83,10 +86,14 @@ def record_pull(
         return
     if image not in announced_images:
         sync.record_event("Normal", "Pulling", f'Pulling image "{image}"', container.name, role)
-    duration = duration_text(QUICK_PULL if on_node else sync.behaviour.pull_after or QUICK_PULL)
-    duration = f"{duration} ({duration} including waiting)"
-    message = f'Successfully pulled image "{image}" in {duration}. Image size: {size(image)} bytes.'
+    message = _pulled_message(image, QUICK_PULL if on_node else sync.behaviour.pull_after or QUICK_PULL)
     sync.record_event("Normal", "Pulled", message, container.name, role)
+
+
+@lru_cache(maxsize=256)
+def _pulled_message(image: str, duration: Duration) -> str:
+    text = duration_text(duration)
+    return f'Successfully pulled image "{image}" in {text} ({text} including waiting). Image size: {size(image)} bytes.'
 
 
 def _wait(sync: SyncContext, container: Container, reason: str, message: str, wait: Duration, fault: str) -> Container:

@@ -12,8 +12,10 @@ from quorate.nodes.simulated.calls import PEERS
 from quorate.nodes.simulated.connections import call_error
 from quorate.nodes.simulated.lifecycle import PodLifecycle
 from quorate.nodes.simulated.mounts import config_problem, find_unattached, mount_problem
+from quorate.nodes.simulated.needs import needs_of
 from quorate.nodes.simulated.node import address_of
 from quorate.nodes.simulated.peers import find_peers
+from quorate.nodes.simulated.posted import is_current
 from quorate.nodes.simulated.recover import recover
 from quorate.nodes.simulated.resize import requested_resize
 from quorate.nodes.simulated.sync import Snapshot
@@ -28,15 +30,19 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
         return None
     uid = pod["metadata"]["uid"]
     lifecycle: PodLifecycle | None = memory if isinstance(memory, PodLifecycle) and memory.uid == uid else None
-    if is_unreachable(node):
-        return Snapshot(pod, node, lifecycle, node_down=True)
+    last = lifecycle.posted if lifecycle is not None else None
+    is_posted = last is not None and is_current(last, pod, node)
+    settled = is_posted and last is not None and last.settled and last.annotations is pod["metadata"].get("annotations")
+    if settled or is_unreachable(node):
+        return Snapshot(pod, node, lifecycle, idle=True)
     rejection = None
     if lifecycle is None:
         lifecycle = recover(pod, 0)
         if lifecycle is None:
             rejection = rejection_of(reader, pod, node)
     behaviour = behaviour_of(pod)
-    call_errors, peers = _call_errors(reader, pod, behaviour), 0
+    call_errors = _call_errors(reader, pod, behaviour) if behaviour.calls or behaviour.containers else ()
+    peers = 0
     if behaviour.needs_peers:
         peers, error = find_peers(reader, pod, behaviour.client)
         if peers < behaviour.needs_peers:
@@ -44,44 +50,34 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     if lifecycle is not None and lifecycle.all_started:
         resize = requested_resize(reader, pod, node)
         return Snapshot(
-            pod, node, lifecycle, address=lifecycle.address, peers=peers, call_errors=call_errors, resize=resize
-        )
+            pod, node, lifecycle, address=lifecycle.address, peers=peers, call_errors=call_errors, resize=resize,
+            is_posted=is_posted,
+        )  # fmt: skip
     allocations = reader.view(NodeAllocations)
     address = lifecycle.address if lifecycle is not None else ""
     if not address:
         address = address_of(node) if pod["spec"].get("hostNetwork") else allocations.address(name, uid)
-    namespace = pod["metadata"]["namespace"]
-    containers = _containers(pod)
-    config_errors = tuple((c["name"], error) for c in containers if (error := config_problem(reader, namespace, c)))
+    needs = needs_of(pod["spec"])
+    config_errors = _config_errors(reader, pod, needs.configured) if needs.configured else ()
     mount_error = ""
     unattached_volumes: tuple[str, ...] = ()
     if pod["spec"].get("volumes") and not (lifecycle and lifecycle.address):
         mount_error = mount_problem(reader, pod)
         unattached_volumes = find_unattached(reader, pod) if not mount_error else ()
-    present_images = frozenset(c["image"] for c in containers if allocations.has_image(name, c["image"]))
     return Snapshot(
-        pod,
-        node,
-        lifecycle,
-        False,
-        address,
-        rejection,
-        mount_error,
-        config_errors,
-        present_images,
-        unattached_volumes,
-        peers,
-        call_errors,
-    )
+        pod, node, lifecycle, False, address, rejection, mount_error, config_errors,
+        allocations.present_images(name, needs.images), unattached_volumes, peers, call_errors, None, is_posted,
+    )  # fmt: skip
 
 
 def _call_errors(reader: Reader, pod: Obj, behaviour: Behaviour) -> tuple[tuple[str, str], ...]:
     """Return (URL, error) of the calls that fail. A pod without an address does not call yet."""
-    if not (behaviour.calls or behaviour.containers) or not (pod.get("status") or {}).get("podIP"):
+    if not (pod.get("status") or {}).get("podIP"):
         return ()
     calls = dict.fromkeys((*behaviour.calls, *(call for _, own in behaviour.containers for call in own.calls)))
     return tuple((call.url, error) for call in calls if (error := call_error(reader, pod, call)))
 
 
-def _containers(pod: Obj) -> list[Obj]:
-    return [*(pod["spec"].get("initContainers") or ()), *(pod["spec"].get("containers") or ())]
+def _config_errors(reader: Reader, pod: Obj, containers: tuple[Obj, ...]) -> tuple[tuple[str, str], ...]:
+    namespace = pod["metadata"]["namespace"]
+    return tuple((c["name"], error) for c in containers if (error := config_problem(reader, namespace, c)))

@@ -4,6 +4,8 @@ import hashlib
 from functools import lru_cache
 
 from quorate.contract.plan import Obj
+from quorate.kernel.clock import SECOND
+from quorate.kernel.identity_cache import by_identity
 from quorate.nodes.simulated.conditions import conditions
 from quorate.nodes.simulated.images import image_id
 from quorate.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
@@ -13,17 +15,23 @@ from quorate.nodes.simulated.sync import SyncContext
 from quorate.objects.images import full_name
 from quorate.objects.times import time_text
 
+NO_STATE: Obj = {}
+
 
 def status(sync: SyncContext, lifecycle: PodLifecycle) -> Obj:
-    """Return the whole status. Fields of other writers (their conditions, qosClass, resource claims) are kept."""
+    """Return the whole status. Fields of other writers (their conditions, qosClass, resource claims) are kept.
+
+    Parts that are equal for many pods are shared between them.
+    """
     pod = sync.pod
     spec, old_status = pod["spec"], pod.get("status") or {}
     out = {**old_status, "phase": phase(lifecycle, spec), "startTime": time_text(lifecycle.start_time)}
-    for field, value in (("reason", lifecycle.reason), ("message", lifecycle.message)):
-        if value:
-            out[field] = value
-        else:
-            out.pop(field, None)
+    if lifecycle.reason or lifecycle.message or "reason" in out or "message" in out:
+        for field, value in (("reason", lifecycle.reason), ("message", lifecycle.message)):
+            if value:
+                out[field] = value
+            else:
+                out.pop(field, None)
     generation = pod["metadata"].get("generation")
     if sync.stopping:
         # The new generation only marks the deletion, for which the kubelet posts no status.
@@ -33,9 +41,13 @@ def status(sync: SyncContext, lifecycle: PodLifecycle) -> Obj:
     if lifecycle.reason and not lifecycle.address:
         return out
     host = address_of(sync.snapshot.node)
-    out["hostIP"], out["hostIPs"] = host, [{"ip": host}]
+    out["hostIP"] = host
+    out["hostIPs"] = _host_addresses(host)
     if lifecycle.address:
-        out["podIP"], out["podIPs"] = lifecycle.address, [{"ip": lifecycle.address}]
+        out["podIP"] = lifecycle.address
+        addresses = [{"ip": lifecycle.address}]
+        if out.get("podIPs") != addresses:
+            out["podIPs"] = addresses
     waiting = "PodInitializing" if lifecycle.init_containers else "ContainerCreating"
     containers = spec["containers"]
     if lifecycle.resize:
@@ -55,28 +67,38 @@ def status(sync: SyncContext, lifecycle: PodLifecycle) -> Obj:
     return out
 
 
+@lru_cache(maxsize=8192)
+def _host_addresses(address: str) -> list[Obj]:
+    return [{"ip": address}]
+
+
 def phase(lifecycle: PodLifecycle, spec: Obj) -> str:
     if lifecycle.phase:
         return lifecycle.phase
-    init_containers = spec.get("initContainers") or ()
-    for container, init in zip(lifecycle.init_containers, init_containers, strict=False):
-        if init.get("restartPolicy") != "Always" and (container.termination is None or container.termination.code != 0):
+    if lifecycle.init_containers:
+        for container, init in zip(lifecycle.init_containers, spec.get("initContainers") or (), strict=False):
+            termination = container.termination
+            if init.get("restartPolicy") != "Always" and (termination is None or termination.code != 0):
+                return "Pending"
+    for container in lifecycle.containers:
+        if not container.has_run:
             return "Pending"
-    return "Running" if lifecycle.containers and all(c.has_run for c in lifecycle.containers) else "Pending"
+    return "Running" if lifecycle.containers else "Pending"
 
 
 def _container(uid: str, container: Container, spec: Obj, waiting: str) -> Obj:
-    has_run = container.has_run
+    has_run, last = container.has_run, container.last_termination
     image = container.image if has_run else spec["image"]
     out: Obj = {
         "name": container.name,
         "image": full_name(image) if has_run else image, "imageID": image_id(image) if has_run else "",
         "ready": container.ready, "restartCount": container.attempt, "started": container.startup_passed_at is not None,
-        "state": _state(uid, container, waiting), "lastState": _last(uid, container),
+        "state": _running(container.since // SECOND) if container.state == "running" else _stopped(uid, container, waiting),
+        "lastState": NO_STATE if last is None else {"terminated": _terminated(uid, container.name, last)},
     }  # fmt: skip
     if has_run:
         # While it waits to run again, the last run gives the id.
-        previous = container.last_termination if container.state == "waiting" else None
+        previous = last if container.state == "waiting" else None
         out["containerID"] = container_id(uid, container.name, previous.attempt if previous else container.attempt)
     if container.state == "running":
         resources = spec.get("resources")
@@ -87,27 +109,24 @@ def _container(uid: str, container: Container, spec: Obj, waiting: str) -> Obj:
                 out["allocatedResources"] = allocated
     mounts = spec.get("volumeMounts")
     if has_run and mounts:
-        out["volumeMounts"] = [_mount(m) for m in mounts]
+        out["volumeMounts"] = _mounts(mounts)
     return out
 
 
-def _state(uid: str, container: Container, waiting: str) -> Obj:
-    if container.state == "running":
-        return {"running": {"startedAt": time_text(container.since)}}
+@lru_cache(maxsize=1024)
+def _running(second: int) -> Obj:
+    return {"running": {"startedAt": time_text(second * SECOND)}}
+
+
+def _stopped(uid: str, container: Container, waiting: str) -> Obj:
     if container.termination is not None:
         return {"terminated": _terminated(uid, container.name, container.termination)}
-    state = {"reason": container.reason or waiting}
-    if container.message:
-        state["message"] = container.message
-    return {"waiting": state}
+    return _waiting(container.reason or waiting, container.message)
 
 
-def _last(uid: str, container: Container) -> Obj:
-    return (
-        {"terminated": _terminated(uid, container.name, container.last_termination)}
-        if container.last_termination is not None
-        else {}
-    )
+@lru_cache(maxsize=256)
+def _waiting(reason: str, message: str) -> Obj:
+    return {"waiting": {"reason": reason, "message": message} if message else {"reason": reason}}
 
 
 def _terminated(uid: str, name: str, termination: Terminated) -> Obj:
@@ -117,9 +136,14 @@ def _terminated(uid: str, name: str, termination: Terminated) -> Obj:
     }  # fmt: skip
 
 
-@lru_cache(maxsize=8192)
+@lru_cache(maxsize=512)
 def container_id(uid: str, name: str, attempt: int) -> str:
     return "containerd://" + hashlib.sha256(f"{uid}/{name}/{attempt}".encode()).hexdigest()
+
+
+@by_identity
+def _mounts(volume_mounts: list[Obj]) -> list[Obj]:
+    return [_mount(m) for m in volume_mounts]
 
 
 def _mount(volume_mount: Obj) -> Obj:

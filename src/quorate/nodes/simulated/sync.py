@@ -10,6 +10,8 @@ from quorate.nodes.simulated.lifecycle import PodLifecycle
 
 Role = Literal["main", "init", "sidecar"]
 
+COMPONENT = "kubelet"
+
 
 @dataclass(frozen=True, slots=True)
 class Resize:
@@ -24,7 +26,7 @@ class Snapshot:
     """The kubelet's view of one of its pods.
 
     lifecycle            its memory of the pod; None if it has none
-    node_down            the node's kubelet is stopped
+    idle                 nothing happens to the pod: the node's kubelet is stopped, or the pod has settled
     address              for the pod's sandbox
     rejection            (reason, message) if the node cannot run the pod
     mount_error          why its volumes cannot be mounted; "" if they can
@@ -34,12 +36,13 @@ class Snapshot:
     peers                the number of pods of its workload, itself included, that it finds by name; 0 if it needs none
     call_errors          (URL, what the client logs) of the calls that fail; calls.PEERS stands for those to its peers
     resize               None: its containers have the resources of its spec
+    is_posted            it has the status that follows from `lifecycle`
     """
 
     pod: Obj
     node: Obj
     lifecycle: PodLifecycle | None
-    node_down: bool = False
+    idle: bool = False
     address: str = ""
     rejection: tuple[str, str] | None = None
     mount_error: str = ""
@@ -49,6 +52,7 @@ class Snapshot:
     peers: int = 0
     call_errors: tuple[tuple[str, str], ...] = ()
     resize: Resize | None = None
+    is_posted: bool = False
 
 
 class SyncContext:
@@ -76,6 +80,4 @@ class SyncContext:
         path = ""
         if container:
             path = f"spec.containers{{{container}}}" if role == "main" else f"spec.initContainers{{{container}}}"
-        self.actions.append(
-            RecordEvent(self.pod, type, reason, message, component="kubelet", host=self.node, field_path=path)
-        )
+        self.actions.append(RecordEvent(self.pod, type, reason, message, COMPONENT, self.node, path))

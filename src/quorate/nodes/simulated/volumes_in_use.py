@@ -51,7 +51,7 @@ def pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
         return ()
     if old is not None and new is not None and _same(old, new):
         return ()
-    return (("", node),) if any(True for _ in attachable(reader, pod)) else ()
+    return (("", node),) if attachable(reader, pod) else ()
 
 
 def _same(old: Obj, new: Obj) -> bool:
@@ -66,7 +66,7 @@ def node_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 
 CONTROLLER = Controller(
-    name="kubelet-volumes", watches=(Watch("pods", pod_keys), Watch("nodes", node_keys)),
+    name="kubelet-volumes", watches=(Watch("pods", pod_keys, only_with="persistentvolumes"), Watch("nodes", node_keys)),
     take_snapshot=take_snapshot, decide=decide,
     user="system:nodes", field_manager="kubelet",
 )  # fmt: skip

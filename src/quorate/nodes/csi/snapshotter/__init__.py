@@ -14,7 +14,7 @@ CONTROLLERS: tuple[Controller, ...] = (
         watches=WATCHES,
         indexes=(
             Index(SNAPSHOTS, OF_CLAIM, by_claim),
-            Index("persistentvolumeclaims", RESTORING, by_restored),
+            Index("persistentvolumeclaims", RESTORING, by_restored, reads=("spec",)),
         ),
         take_snapshot=take_snapshot,
         decide=decide,
