@@ -148,9 +148,11 @@ class Stage:
     def statuses(self, name: str = "app") -> dict[str, tuple[str, ...]]:
         """Return node -> reasons against it; a PreFilter rejection under "*"."""
         cycle = Cycle(self.info(name), self.cluster())
-        found, diagnosis = cycle.find_nodes()
+        found = cycle.table.members(cycle.find_nodes())
+        diagnosis = cycle.diagnose()
         if diagnosis.pre_filter_message:
             return {"*": (diagnosis.pre_filter_message,)}
+        assert not any(n.name in diagnosis.statuses for n in found)
         return {**{n.name: () for n in found}, **{n: v.reasons for n, v in diagnosis.statuses.items()}}
 
     def plan(self, name: str = "app", namespace: str = "ns") -> Plan | None:

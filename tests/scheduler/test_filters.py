@@ -176,7 +176,7 @@ def container(cpu: str, **more: Any) -> dict[str, Any]:
 )
 def test_pod_requests(stage: Any, spec: dict[str, Any], millis: int) -> None:
     stage.pod(**spec)
-    assert stage.info("app").cpu == millis
+    assert stage.info("app").requests.cpu == millis
 
 
 def test_a_full_node(stage: Any) -> None:

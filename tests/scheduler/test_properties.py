@@ -55,8 +55,8 @@ def check(stage: Any) -> None:
     view, placed = stage.view, [p for p in stage.cache.list("pods") if p["spec"].get("nodeName")]
     for entry in view.nodes():
         own = [view.pods["ns", p["metadata"]["name"]] for p in placed if p["spec"]["nodeName"] == entry.name]
-        assert sum(p.cpu for p in own) == entry.used_cpu <= entry.cpu
-        assert sum(p.memory for p in own) == entry.used_memory <= entry.memory
+        assert sum(p.requests.cpu for p in own) == entry.used_cpu <= entry.cpu
+        assert sum(p.requests.memory for p in own) == entry.used_memory <= entry.memory
         assert {p.key for p in own} == set(entry.pods) and len(own) <= entry.max_pods
     labels = {e.name: e.labels for e in view.nodes()}
     for pod in placed:

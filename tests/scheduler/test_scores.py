@@ -21,7 +21,9 @@ PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 
 def score(plugin: Any, stage: Any, name: str = "app") -> Any:
-    return plugin.score(stage.info(name), stage.cluster(), stage.view.nodes())
+    table = stage.view.table()
+    points = plugin.score(stage.info(name), stage.cluster(), table.all)
+    return points and [number for node in table.nodes for number, nodes in points.items() if nodes & node.bit]
 
 
 def test_the_weights_of_the_default_profile() -> None:
@@ -173,9 +175,9 @@ def test_ties_are_broken_by_pod_and_repeatably(stage: Any) -> None:
     matches = []
     for i in range(30):
         stage.pod(f"p{i}")
-        matches.append(select_host(stage.info(f"p{i}"), stage.cluster(), stage.view.nodes()).name)
+        matches.append(select_host(stage.info(f"p{i}"), stage.cluster(), stage.view.table().all).name)
     assert set(matches) == {"node-0", "node-1", "node-2"}
-    assert matches[0] == select_host(stage.info("p0"), stage.cluster(), stage.view.nodes()).name
+    assert matches[0] == select_host(stage.info("p0"), stage.cluster(), stage.view.table().all).name
 
 
 def test_pods_are_spread_over_empty_nodes(stage: Any) -> None:

@@ -19,7 +19,7 @@ from quorate.scheduler.filters.node_unschedulable import CORDONED
 from quorate.scheduler.obstacles import PLACE, VOLUMES, obstacles
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.view import ClusterView
-from quorate.scheduler.volumes.matching import volume_claim, volume_class
+from quorate.scheduler.volumes.matching import unclaimed_class, volume_claim
 
 Obj = dict[str, Any]
 
@@ -112,7 +112,7 @@ def _to_repair(fit: NodeFit) -> frozenset[str]:
 def _cluster(evidence: Evidence) -> Cluster:
     found: Cluster | None = evidence.cache.get("scheduler-cluster")
     if found is None:
-        evidence.objects.add_index("persistentvolumes", "class", volume_class)
+        evidence.objects.add_index("persistentvolumes", "unclaimed", unclaimed_class)
         evidence.objects.add_index("persistentvolumes", "claim", volume_claim)
         view = ClusterView()
         for resource in view.resources:

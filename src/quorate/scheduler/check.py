@@ -1,6 +1,7 @@
-"""A filter prepared for one pod, which then checks node by node."""
+"""A filter prepared for one pod, which then checks nodes: a set of them to find those that fit, or one to say why it does not."""
 
 from quorate.scheduler.filter_status import FilterStatus
+from quorate.scheduler.node_table import NodeSet, NodeTable, node_set
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 
@@ -16,6 +17,10 @@ class Check:
     def check(self, node: NodeInfo) -> FilterStatus | None:
         """Return None if the node fits."""
         raise NotImplementedError
+
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        """Return those of the nodes that `check` accepts. Most filters can tell without going through them."""
+        return node_set([node for node in table.members(nodes) if self.check(node) is None])
 
     def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
         """Count a pod that was added to the node. Filters that count no pods ignore it."""

@@ -1,18 +1,18 @@
 """What filters and scores read: the scheduler's running sums, and the cache for claims, volumes and services."""
 
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
 from quorate.objects.selectors import node_selector_matches
-from quorate.scheduler.nodeinfo import MAX_CACHED_STATUSES, NodeInfo
-from quorate.scheduler.podinfo import PodInfo, required_node_selector
+from quorate.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo
+from quorate.scheduler.podinfo import PodInfo, required_node_selector, selects_nodes
 from quorate.scheduler.term_counts import PodCounts
 from quorate.scheduler.view import ClusterView
 
 
-@dataclass(frozen=True, slots=True)
 class Cluster:
-    view: ClusterView
-    reader: Reader
+    __slots__ = ("reader", "view")
+
+    def __init__(self, view: ClusterView, reader: Reader) -> None:
+        self.view, self.reader = view, reader
 
     def by_value(self, pod_counts: PodCounts | dict[str, int], key: str) -> dict[str, int]:
         """Sum up counts per node by the value of the node label `key`."""
@@ -29,12 +29,14 @@ class Cluster:
 
 def fits_selector(pod: PodInfo, node: NodeInfo) -> bool:
     """Whether the node matches spec.nodeSelector and the required node affinity; cached per node."""
-    known = node.selector_cache.get(pod.signature)
+    if not selects_nodes(pod.pod["spec"]):
+        return True
+    known = node.selector_cache.get(pod.signature())
     if known is None:
         known = _fits_selector(pod, node)
-        if len(node.selector_cache) >= MAX_CACHED_STATUSES:
+        if len(node.selector_cache) >= MAX_CACHED_SELECTORS:
             node.selector_cache.clear()
-        node.selector_cache[pod.signature] = known
+        node.selector_cache[pod.signature()] = known
     return known
 
 

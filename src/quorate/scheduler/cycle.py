@@ -1,107 +1,117 @@
-"""The scheduling cycle of one pod: which nodes fit, and for every other node one reason why not."""
+"""The scheduling cycle of one pod: which nodes fit, and if none does, one reason for each node why not."""
 
-from dataclasses import field
+from bisect import bisect_left
+from typing import NamedTuple
 from zlib import crc32
 
-from quorate.kernel.dataclass import dataclass
 from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.filter_status import FilterStatus, PreFilterStatus
 from quorate.scheduler.filters import NODE_PLUGINS, PRE_FILTER_PLUGINS, node_affinity, volume_binding
-from quorate.scheduler.nodeinfo import MAX_CACHED_STATUSES, NodeInfo
+from quorate.scheduler.node_table import NodeSet, node_set
+from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo, nominated_node
-from quorate.scheduler.volumes.matching import PodVolumes
+from quorate.scheduler.volumes.matching import NO_VOLUMES, PodVolumes
 
 MIN_FEASIBLE_NODES = 100
 """Up to this number all nodes are checked; beyond it, a share of feasible ones is enough (minFeasibleNodesToFind)."""
 
 NOT_NAMED = FilterStatus((reasons.OTHER_NODES,), unresolvable=True)
-_UNKNOWN = object()
 
 
-@dataclass(slots=True)
-class Diagnosis:
-    """Why no node fits (Kubernetes: framework.Diagnosis). `pre_filter_message`: a reason that holds for every node."""
+class Diagnosis(NamedTuple):
+    """Why no node fits (Kubernetes: framework.Diagnosis): a status per node, or a `pre_filter_message` for all of them."""
 
     nodes: int
-    statuses: dict[str, FilterStatus] = field(default_factory=dict)
+    statuses: dict[str, FilterStatus]
     pre_filter_message: str = ""
 
 
 class Cycle:
-    """One pod, scheduled against the present state of the cluster."""
+    """One pod, scheduled against the present state of the cluster. `first` is the position where the search began."""
+
+    __slots__ = ("_candidates", "_rejection", "checks", "cluster", "first", "pod", "table")
 
     def __init__(self, pod: PodInfo, cluster: Cluster) -> None:
-        self.pod, self.cluster = pod, cluster
+        self.pod, self.cluster, self.table = pod, cluster, cluster.view.table()
         self.checks: list[Check] = []
+        self.first = 0
+        self._candidates = self.table.all
+        self._rejection: PreFilterStatus | None = None
 
-    def find_nodes(self) -> tuple[list[NodeInfo], Diagnosis]:
-        """Return the nodes that fit, and why the others do not."""
-        nodes = self.cluster.view.nodes()
-        diagnosis = Diagnosis(len(nodes))
+    def find_nodes(self) -> NodeSet:
+        """Return the nodes that fit; of a large cluster, enough to choose from."""
+        view = self.cluster.view
         names = node_affinity.named_nodes(self.pod)
-        rejection = names if isinstance(names, PreFilterStatus) else self.run_pre_filters()
-        if isinstance(rejection, PreFilterStatus):
-            diagnosis.pre_filter_message = rejection.reason
-            diagnosis.statuses = dict.fromkeys(
-                (n.name for n in nodes), FilterStatus((rejection.reason,), unresolvable=True)
-            )
-            return [], diagnosis
-        nominated = self.cluster.view.node(nominated_node(self.pod.pod))
-        if nominated is not None and self.check_node(nominated) is None:
-            return [nominated], diagnosis
+        self._rejection = names if isinstance(names, PreFilterStatus) else self.run_pre_filters()
+        if self._rejection is not None:
+            return 0
+        nominated = view.node(nominated_node(self.pod.pod))
+        if nominated is not None and self.fitting(nominated.bit):
+            return nominated.bit
         if isinstance(names, frozenset):
-            diagnosis.statuses = {n.name: NOT_NAMED for n in nodes if n.name not in names}
-            nodes = [n for n in nodes if n.name in names]
-        return self._feasible_nodes(nodes, diagnosis.statuses), diagnosis
+            self._candidates = node_set(view.node_infos[name] for name in names if name in view.node_infos)
+        count = self._candidates.bit_count()
+        enough = feasible_nodes_to_find(count)
+        if enough >= count:
+            return self.fitting(self._candidates)
+        # Kubernetes continues where it stopped for the previous pod. Here the pod's uid decides where to start.
+        self.first = crc32(self.pod.uid.encode()) % count
+        if self._candidates != self.table.all:
+            self.first = self.table.members(self._candidates)[self.first].bit.bit_length() - 1
+        return self._first_fitting(enough)
+
+    def _first_fitting(self, enough: int) -> NodeSet:
+        """Return the first nodes that fit. They are checked in portions, each of which could be enough."""
+        table, unchecked = self.table, self._candidates
+        found = length = 0
+        while unchecked and found.bit_count() < enough:
+            length += enough
+            portion = unchecked & table.span(self.first, length)
+            found |= self.fitting(portion)
+            unchecked ^= portion
+        if found.bit_count() <= enough:
+            return found
+        length = bisect_left(range(length), enough, key=lambda n: (found & table.span(self.first, n)).bit_count())
+        return found & table.span(self.first, length)
 
     def run_pre_filters(self) -> PreFilterStatus | None:
         for plugin in PRE_FILTER_PLUGINS:
             check = plugin.pre_filter(self.pod, self.cluster)
-            if isinstance(check, PreFilterStatus):
-                return check
             if check is not None:
+                if isinstance(check, PreFilterStatus):
+                    return check
                 self.checks.append(check)
         return None
 
-    def _feasible_nodes(self, nodes: list[NodeInfo], statuses: dict[str, FilterStatus]) -> list[NodeInfo]:
-        enough = feasible_nodes_to_find(len(nodes))
-        if enough < len(nodes):
-            # Kubernetes continues where it stopped for the previous pod. Here the pod's uid decides where to start.
-            start = crc32(self.pod.uid.encode()) % len(nodes)
-            nodes = nodes[start:] + nodes[:start]
-        found: list[NodeInfo] = []
-        for node in nodes:
-            status = self.check_node(node)
-            if status is None:
-                found.append(node)
-                if len(found) >= enough:
-                    break
-            else:
-                statuses[node.name] = status
-        return found
-
-    def check_node(self, node: NodeInfo) -> FilterStatus | None:
-        status = node.filter_cache.get(self.pod.signature, _UNKNOWN)
-        if status is _UNKNOWN:
-            status = self._check_node_plugins(node)
-        if status is not None:
-            return status  # type: ignore[return-value]
-        if node.nominated:
-            return self._check_with_nominated_pods(node)
-        return self.run_checks(self.checks, node)
-
-    def _check_node_plugins(self, node: NodeInfo) -> FilterStatus | None:
-        found: FilterStatus | None = None
-        for plugin in NODE_PLUGINS:
-            found = plugin.check(self.pod, node)
-            if found is not None:
+    def fitting(self, nodes: NodeSet) -> NodeSet:
+        """Return those of the nodes that pass all filters. The PreFilters have run."""
+        nodes &= self._by_node_status(nodes).get(None, 0)
+        for check in self.checks:
+            if not nodes:
                 break
-        if len(node.filter_cache) >= MAX_CACHED_STATUSES:
-            node.filter_cache.clear()
-        node.filter_cache[self.pod.signature] = found
-        return found
+            nodes = check.fitting(nodes, self.table)
+        for node in self.cluster.view.with_nominations.values():
+            if nodes & node.bit and self._check_with_nominated_pods(node) is not None:
+                nodes ^= node.bit
+        return nodes
+
+    def diagnose(self) -> Diagnosis:
+        """Return why `find_nodes` rejected nodes."""
+        table = self.table
+        if self._rejection is not None:
+            return Diagnosis(len(table.nodes), {}, self._rejection.reason)
+        statuses = {node.name: NOT_NAMED for node in table.members(table.all ^ self._candidates)}
+        for of_node, nodes in self._by_node_status(self._candidates).items():
+            for node in table.members(nodes & self._candidates):
+                status = of_node or self._check_with_nominated_pods(node) or self.run_checks(self.checks, node)
+                if status is not None:
+                    statuses[node.name] = status
+        return Diagnosis(len(table.nodes), statuses)
+
+    def _by_node_status(self, among: NodeSet) -> dict[FilterStatus | None, NodeSet]:
+        return self.table.by_node(("filters", self.pod.signature()), among, _check_node_plugins, self.pod)
 
     @staticmethod
     def run_checks(checks: list[Check], node: NodeInfo) -> FilterStatus | None:
@@ -113,23 +123,30 @@ class Cycle:
 
     def _check_with_nominated_pods(self, node: NodeInfo) -> FilterStatus | None:
         """Pods nominated for this node, with the same or a higher priority, must fit beside this one."""
+        if not node.nominated:
+            return None
         nominated_pods = [p for k, p in node.nominated.items() if k != self.pod.key and p.priority >= self.pod.priority]
-        if nominated_pods:
-            node_copy, checks = node.copy(), [c.copy() for c in self.checks]
-            for pod in nominated_pods:
-                add_pod(checks, node_copy, pod)
-            status = self.run_checks(checks, node_copy)
-            if status is not None:
-                return status
-        return self.run_checks(self.checks, node)
+        if not nominated_pods:
+            return None
+        node_copy, checks = node.copy(), [c.copy() for c in self.checks]
+        for pod in nominated_pods:
+            add_pod(checks, node_copy, pod)
+        return self.run_checks(checks, node_copy)
 
     def pod_volumes(self, node: NodeInfo) -> PodVolumes:
         """Return the volume bindings for a node that fits."""
         for check in self.checks:
             if isinstance(check, volume_binding.Binding):
-                check.check(node)
-                return check.pod_volumes.get(node.name, PodVolumes())
-        return PodVolumes()
+                return check.pod_volumes(node) or NO_VOLUMES
+        return NO_VOLUMES
+
+
+def _check_node_plugins(pod: PodInfo, node: NodeInfo) -> FilterStatus | None:
+    for plugin in NODE_PLUGINS:
+        status: FilterStatus | None = plugin.check(pod, node)
+        if status is not None:
+            return status
+    return None
 
 
 def add_pod(checks: list[Check], node: NodeInfo, pod: PodInfo) -> None:

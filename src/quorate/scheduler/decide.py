@@ -2,7 +2,19 @@
 
 from typing import Any
 
-from quorate.contract.plan import NOTHING, Action, ActionEvents, Bind, Delete, Patch, Plan, RecordEvent, Ref
+from quorate.contract.plan import (
+    IGNORE_NOT_FOUND,
+    NO_EVENTS,
+    NOTHING,
+    Action,
+    ActionEvents,
+    Bind,
+    Delete,
+    Patch,
+    Plan,
+    RecordEvent,
+    Ref,
+)
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
 from quorate.objects.conditions import new_condition, updated_pod_condition
@@ -32,6 +44,7 @@ BACKOFF = Backoff(SECOND, 10 * SECOND)
 """podInitialBackoffSeconds and podMaxBackoffSeconds."""
 KEEP_NOMINATION: str | None = None
 """Leave status.nominatedNodeName as it is."""
+NOT_FOUND = frozenset(("NotFound",))
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -47,10 +60,10 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     if not view.nodes():
         return _unschedulable(snapshot, reasons.NO_NODES, "", (), now)
     cycle = Cycle(pod, snapshot.cluster)
-    nodes, diagnosis = cycle.find_nodes()
+    nodes = cycle.find_nodes()
     if not nodes:
-        return _reject(snapshot, cycle, diagnosis, now)
-    return _assign(snapshot, cycle, select_host(pod, snapshot.cluster, nodes), now)
+        return _reject(snapshot, cycle, cycle.diagnose(), now)
+    return _assign(snapshot, cycle, select_host(pod, snapshot.cluster, nodes, cycle.first), now)
 
 
 def _assign(snapshot: Snapshot, cycle: Cycle, node: NodeInfo, now: Instant) -> Plan:
@@ -118,12 +131,12 @@ def _preemption_actions(
             f"{SCHEDULER}: preempting to accommodate a higher priority pod", now,
         )  # fmt: skip
         if target is not None:
-            actions.append(_patch_status(victim, {"conditions": [target]}, ignore=frozenset(("NotFound",))))
+            actions.append(_patch_status(victim, {"conditions": [target]}, IGNORE_NOT_FOUND))
         event = RecordEvent(
             victim.pod, "Normal", "Preempted", f"Preempted by pod {snapshot.pod.uid} on node {node}",
             component=SCHEDULER, style="series", action="Preempting",
         )  # fmt: skip
-        events = ActionEvents(event, ignore=frozenset(("NotFound",)))
+        events = ActionEvents(event, ignore=NOT_FOUND)
         actions.append(Delete(Ref("pods", *victim.key), uid=victim.uid, events=events))
     return tuple(actions)
 
@@ -138,7 +151,7 @@ def _bind(pod: PodInfo, node: str) -> Bind:
         pod.pod, "Warning", "FailedScheduling", "binding rejected: {error}",
         component=SCHEDULER, style="series", action="Scheduling",
     )  # fmt: skip
-    return Bind(namespace, name, pod.uid, node, ActionEvents(event, failed, frozenset(("NotFound",))))
+    return Bind(namespace, name, pod.uid, node, ActionEvents(event, failed, NOT_FOUND))
 
 
 def _report(
@@ -166,5 +179,5 @@ def _gated(pod: PodInfo, now: Instant) -> Plan:
     return Plan((), _patch_status(pod, {"conditions": [gated]}))
 
 
-def _patch_status(pod: PodInfo, body: Obj, ignore: frozenset[str] = frozenset()) -> Patch:
-    return Patch(Ref("pods", *pod.key), {"status": body}, "strategic", "status", ActionEvents(ignore=ignore))
+def _patch_status(pod: PodInfo, body: Obj, events: ActionEvents = NO_EVENTS) -> Patch:
+    return Patch(Ref("pods", *pod.key), {"status": body}, "strategic", "status", events)

@@ -56,7 +56,8 @@ def _resources_added(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
     """Whether the node could hold the pod when empty, and is new or has more of a resource that the pod requests."""
     if new is None:
         return False
-    requested = {"cpu": pod.cpu, "memory": pod.memory, "ephemeral-storage": pod.storage, **pod.scalars}
+    own = pod.requests
+    requested = {"cpu": own.cpu, "memory": own.memory, "ephemeral-storage": own.storage, **dict(own.scalars)}
     allocatable = _allocatable(new)
     if (
         any(amount > allocatable.get(name, 0) for name, amount in requested.items() if amount)
@@ -106,7 +107,7 @@ def _always(pod: PodInfo, other: PodInfo, view: ClusterView) -> bool:
 
 
 def _ports_freed(pod: PodInfo, other: PodInfo, view: ClusterView) -> bool:
-    return any(clash(a, b) for a in pod.ports for b in other.ports)
+    return any(clash(a, b) for a in pod.requests.ports for b in other.requests.ports)
 
 
 def _claim_freed(pod: PodInfo, other: PodInfo, view: ClusterView) -> bool:

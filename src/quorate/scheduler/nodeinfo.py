@@ -4,26 +4,30 @@ from typing import Any
 
 from quorate.contract.plan import Key
 from quorate.objects.pod_resources import Amounts, amounts
-from quorate.scheduler.filter_status import FilterStatus
 from quorate.scheduler.podinfo import PodInfo
+from quorate.scheduler.requests import Port
 
 Obj = dict[str, Any]
 
-MAX_CACHED_STATUSES = 512
-"""Distinct (tolerations, node selectors) cached per node. A full cache is emptied."""
+MAX_CACHED_SELECTORS = 512
+"""Distinct node selectors cached per node. A full cache is emptied."""
 
 
 class NodeInfo:
-    """`node` is None if only pods refer to this name; no pod is scheduled to it then."""
+    """`node` is None if only pods refer to this name; no pod is scheduled to it then.
+
+    `bit` stands for the node in sets of nodes (see NodeTable); 0 if it does not exist.
+    """
 
     __slots__ = (
-        "balance", "cpu", "filter_cache", "labels", "max_pods", "memory", "name", "node", "nominated",
+        "bit", "cpu", "encoded_name", "labels", "max_pods", "memory", "name", "node", "nominated",
         "pods", "ports", "scalars", "score_cpu", "score_memory", "selector_cache", "storage", "taints",
         "unschedulable", "used_cpu", "used_memory", "used_scalars", "used_storage",
     )  # fmt: skip
 
     def __init__(self, name: str) -> None:
-        self.name = name
+        self.name, self.encoded_name = name, name.encode()
+        self.bit = 0
         self.node: Obj | None = None
         self.labels: dict[str, str] = {}
         self.taints: tuple[Obj, ...] = ()
@@ -35,11 +39,8 @@ class NodeInfo:
         self.used_scalars: Amounts = {}
         self.pods: dict[Key, PodInfo] = {}
         self.nominated: dict[Key, PodInfo] = {}
-        self.ports: dict[tuple[str, str, int], int] = {}
-        self.filter_cache: dict[bytes, FilterStatus | None] = {}
+        self.ports: dict[Port, int] = {}
         self.selector_cache: dict[bytes, bool] = {}
-        self.balance: int | None = None
-        """Cached result of the balanced-allocation score; None after a change."""
 
     def set_node(self, node: Obj | None) -> None:
         """Apply a new version of the Node object; None if it was deleted."""
@@ -48,13 +49,13 @@ class NodeInfo:
         self.labels = ((node or {}).get("metadata") or {}).get("labels") or {}
         self.taints = tuple(spec.get("taints") or ())
         self.unschedulable = bool(spec.get("unschedulable"))
-        self.filter_cache.clear()
         self.selector_cache.clear()
-        self.balance = None
+        if node is None:
+            self.bit = 0
         has = amounts(((node or {}).get("status") or {}).get("allocatable"))
         self.cpu, self.memory = has.pop("cpu", 0), has.pop("memory", 0)
         self.storage, self.max_pods = has.pop("ephemeral-storage", 0), has.pop("pods", 0)
-        self.scalars = has
+        self.scalars = dict(has)
 
     def add(self, pod: PodInfo) -> None:
         self.pods[pod.key] = pod
@@ -65,15 +66,15 @@ class NodeInfo:
         self._count(pod, -1)
 
     def _count(self, pod: PodInfo, by: int) -> None:
-        self.balance = None
-        self.used_cpu += by * pod.cpu
-        self.used_memory += by * pod.memory
-        self.used_storage += by * pod.storage
-        self.score_cpu += by * pod.score_cpu
-        self.score_memory += by * pod.score_memory
-        for name, amount in pod.scalars.items():
+        cpu, memory, storage, scalars, score_cpu, score_memory, ports = pod.requests
+        self.used_cpu += by * cpu
+        self.used_memory += by * memory
+        self.used_storage += by * storage
+        self.score_cpu += by * score_cpu
+        self.score_memory += by * score_memory
+        for name, amount in scalars:
             self.used_scalars[name] = self.used_scalars.get(name, 0) + by * amount
-        for port in pod.ports:
+        for port in ports:
             left = self.ports.get(port, 0) + by
             if left:
                 self.ports[port] = left

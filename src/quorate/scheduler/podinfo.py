@@ -6,7 +6,7 @@ import orjson
 
 from quorate.contract.plan import Key
 from quorate.objects.pod import claim_names, condition, is_terminating
-from quorate.objects.pod_resources import Amounts, host_ports, pod_requests, scoring_requests
+from quorate.scheduler.requests import requests_of
 from quorate.scheduler.terms import Term, affinity_term
 
 Obj = dict[str, Any]
@@ -21,59 +21,58 @@ class PodInfo:
     nominated         the node that it is nominated for, without being counted there; "" for none
     affinity          required affinity terms; `anti_affinity` the required anti-affinity terms
     preferred_terms   preferred terms with their weight, which is negative for anti-affinity
-    signature         equal for pods with the same tolerations and node selectors
     """
 
     __slots__ = (
-        "affinity", "anti_affinity", "claims", "cpu", "key", "labels", "memory", "node_name", "nominated",
-        "pod", "ports", "preferred_terms", "priority", "scalars", "score_cpu", "score_memory", "signature",
-        "storage", "terminating", "uid",
+        "_signature", "affinity", "anti_affinity", "claims", "key", "labels", "namespace", "node_name", "nominated",
+        "pod", "preferred_terms", "priority", "requests", "terminating", "uid",
     )  # fmt: skip
 
     def __init__(self, pod: Obj) -> None:
         meta, spec = pod["metadata"], pod["spec"]
         self.pod = pod
-        self.key: Key = (meta.get("namespace", ""), meta["name"])
+        self.namespace: str = meta.get("namespace", "")
+        self.key: Key = (self.namespace, meta["name"])
         self.uid: str = meta.get("uid", "")
         self.labels: dict[str, str] = meta.get("labels") or {}
         self.terminating = is_terminating(pod)
         self.priority: int = spec.get("priority") or 0
-        requested = pod_requests(spec)
-        self.cpu, self.memory = requested.pop("cpu", 0), requested.pop("memory", 0)
-        self.storage = requested.pop("ephemeral-storage", 0)
-        self.scalars: Amounts = {n: a for n, a in requested.items() if a and n not in ("pods", "storage")}
-        self.score_cpu, self.score_memory = scoring_requests(spec)
-        self.ports = tuple(host_ports(spec))
-        self.claims = tuple(f"{self.key[0]}/{name}" for name in claim_names(pod)) if spec.get("volumes") else ()
+        self.requests = requests_of(spec)
+        names = claim_names(pod)
+        self.claims = tuple([f"{self.namespace}/{name}" for name in names]) if names else ()
         self.affinity: tuple[Term, ...] = ()
         self.anti_affinity: tuple[Term, ...] = ()
         self.preferred_terms: tuple[tuple[Term, int], ...] = ()
-        self.signature = b""
         self.node_name, self.nominated = "", ""
+        self._signature = b""
         affinity = spec.get("affinity")
         if affinity:
             self._read_affinity(affinity)
-        self.signature = orjson.dumps(
-            (spec.get("tolerations"), spec.get("nodeSelector"), required_node_selector(spec)),
-            option=orjson.OPT_SORT_KEYS,
-        )
+
+    def signature(self) -> bytes:
+        """Return a text that only pods with the same tolerations and node selectors have."""
+        if not self._signature:
+            spec = self.pod["spec"]
+            parts = spec.get("tolerations"), spec.get("nodeSelector"), required_node_selector(spec)
+            self._signature = orjson.dumps(parts)
+        return self._signature
 
     def _read_affinity(self, affinity: Obj) -> None:
-        pod_affinity, pod_anti_affinity = affinity.get("podAffinity") or {}, affinity.get("podAntiAffinity") or {}
-        self.affinity = tuple(self._term(t) for t in pod_affinity.get(REQUIRED) or ())
-        self.anti_affinity = tuple(self._term(t) for t in pod_anti_affinity.get(REQUIRED) or ())
-        preferred_terms = [(self._term(t["podAffinityTerm"]), t["weight"]) for t in pod_affinity.get(PREFERRED) or ()]
-        preferred_terms += [
-            (self._term(t["podAffinityTerm"]), -t["weight"]) for t in pod_anti_affinity.get(PREFERRED) or ()
-        ]
-        self.preferred_terms = tuple(preferred_terms)
+        if near := affinity.get("podAffinity"):
+            self.affinity = self._required(near)
+            self.preferred_terms = self._preferred(near, 1)
+        if apart := affinity.get("podAntiAffinity"):
+            self.anti_affinity = self._required(apart)
+            self.preferred_terms += self._preferred(apart, -1)
+
+    def _required(self, rules: Obj) -> tuple[Term, ...]:
+        return tuple([self._term(t) for t in rules.get(REQUIRED) or ()])
+
+    def _preferred(self, rules: Obj, sign: int) -> tuple[tuple[Term, int], ...]:
+        return tuple([(self._term(t["podAffinityTerm"]), sign * t["weight"]) for t in rules.get(PREFERRED) or ()])
 
     def _term(self, raw: Obj) -> Term:
-        return affinity_term(raw, self.key[0], self.labels)
-
-    @property
-    def namespace(self) -> str:
-        return self.key[0]
+        return affinity_term(raw, self.namespace, self.labels)
 
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
@@ -87,12 +86,18 @@ def required_node_selector(spec: Obj) -> Obj | None:
     return node.get(REQUIRED) if node else None
 
 
+def selects_nodes(spec: Obj) -> bool:
+    """Whether a pod has a nodeSelector or a required node affinity."""
+    return bool(spec.get("nodeSelector")) or required_node_selector(spec) is not None
+
+
 def same_for_scheduling(old: Obj, new: Obj) -> bool:
     """Whether two versions of a pod differ at most in fields that do not affect scheduling (status, annotations)."""
     before, after = old["metadata"], new["metadata"]
     if before.get("deletionTimestamp") != after.get("deletionTimestamp"):
         return False
-    if before.get("labels") is not after.get("labels") and before.get("labels") != after.get("labels"):
+    labels = before.get("labels")
+    if labels is not after.get("labels") and labels != after.get("labels"):
         return False
     return old["spec"] is new["spec"] or bool(old["spec"] == new["spec"])
 

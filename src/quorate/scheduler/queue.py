@@ -17,7 +17,7 @@ from quorate.scheduler.podinfo import PodInfo, is_ours, same_for_scheduling
 from quorate.scheduler.spread import service_labels
 from quorate.scheduler.unschedulable_plugins import ANY, CLAIMS, unschedulable_plugins
 from quorate.scheduler.view import ClusterView, same_node
-from quorate.scheduler.volumes.matching import volume_claim, volume_class
+from quorate.scheduler.volumes.matching import unclaimed_class, volume_claim
 
 Obj = dict[str, Any]
 
@@ -39,13 +39,13 @@ def _pods_to_requeue(view: ClusterView, hints: dict[str, Callable[..., bool]], *
 
 
 def _pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    view = reader.view(ClusterView)
-    was_assigned, is_assigned = _is_assigned(old), _is_assigned(new)
     keys: list[Key] = []
-    if new is not None and not is_assigned and _is_pending(new):
-        keys = [key_of(new)] if _needs_sync(old, new) else []
-    if not any(view.unschedulable_pods.values()):
+    if new is not None and _is_pending(new) and _needs_sync(old, new):
+        keys = [key_of(new)]
+    view = reader.view(ClusterView)
+    if not view.pending or not any(view.unschedulable_pods.values()):
         return keys
+    was_assigned, is_assigned = _is_assigned(old), _is_assigned(new)
     if was_assigned and old is not None and not is_assigned:
         return keys + _pods_to_requeue(view, POD_REMOVED_HINTS, PodInfo(old), view)
     if is_assigned and new is not None:
@@ -136,6 +136,6 @@ WATCHES = (
 
 INDEXES = (
     Index("services", "label", service_labels),
-    Index("persistentvolumes", "class", volume_class),
-    Index("persistentvolumes", "claim", volume_claim),
+    Index("persistentvolumes", "unclaimed", unclaimed_class),
+    Index("persistentvolumes", "claim", volume_claim, reads=("spec",)),
 )

@@ -3,33 +3,38 @@
 from zlib import crc32
 
 from quorate.scheduler.cluster import Cluster
+from quorate.scheduler.node_table import NodeSet
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.scores import SCORES
+from quorate.scheduler.scores.points import Points, added
 
 
-def select_host(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> NodeInfo:
+def select_host(pod: PodInfo, cluster: Cluster, nodes: NodeSet, first: int = 0) -> NodeInfo:
     """Return the node with the highest score.
 
     Kubernetes picks randomly among equal ones. Here a hash of the pod's uid and the node's name decides: it differs from seed
-    to seed, as the uid does, and repeats with the world.
+    to seed, as the uid does, and repeats with the world. Of equal hashes the first from the position `first` on wins.
     """
-    if len(nodes) == 1:
-        return nodes[0]
-    totals = scores(pod, cluster, nodes)
-    top = max(totals)
-    best = [node for node, total in zip(nodes, totals, strict=True) if total == top]
+    if nodes.bit_count() > 1:
+        totals = _totals(pod, cluster, nodes)
+        nodes = totals[max(totals)]
+    best = cluster.view.table().members(nodes)
     if len(best) == 1:
         return best[0]
-    return max(best, key=lambda node: crc32(f"{pod.uid}/{node.name}".encode()))
+    if first:
+        before = (nodes & ((1 << first) - 1)).bit_count()
+        best = best[before:] + best[:before]
+    of_pod = crc32(f"{pod.uid}/".encode())
+    hashes = [crc32(node.encoded_name, of_pod) for node in best]
+    return best[hashes.index(max(hashes))]
 
 
-def scores(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> list[int]:
-    """Return the weighted sum of scores of each node."""
-    totals = [0] * len(nodes)
+def _totals(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points:
+    """Return the weighted sums of scores, without the scores that are the same for all nodes."""
+    totals = {0: nodes}
     for plugin in SCORES:
-        found = plugin.score(pod, cluster, nodes)
-        if found is not None:
-            weight = plugin.WEIGHT
-            totals = [total + weight * part for total, part in zip(totals, found, strict=True)]
+        points = plugin.score(pod, cluster, nodes)
+        if points is not None and len(points) > 1:
+            totals = added(totals, points, plugin.WEIGHT)
     return totals

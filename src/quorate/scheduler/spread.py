@@ -40,11 +40,12 @@ class Constraint:
 
 def constraints(pod: PodInfo, action: str) -> tuple[Constraint, ...]:
     """Return the pod's constraints whose whenUnsatisfiable is `action`: "DoNotSchedule" or "ScheduleAnyway"."""
-    found = [c for c in pod.pod["spec"].get("topologySpreadConstraints") or () if c.get("whenUnsatisfiable") == action]
+    raw = pod.pod["spec"].get("topologySpreadConstraints")
+    found = [c for c in raw if c.get("whenUnsatisfiable") == action] if raw else None
     if not found:
         return ()
     own = tuple((k, pod.labels[k]) for c in found for k in c.get("matchLabelKeys") or () if k in pod.labels)
-    return _constraints(orjson.dumps(found, option=orjson.OPT_SORT_KEYS), pod.namespace, own)
+    return _constraints(orjson.dumps(found), pod.namespace, own)
 
 
 @lru_cache(maxsize=4096)
@@ -81,10 +82,10 @@ def default_constraints(pod: PodInfo, reader: Reader) -> tuple[Constraint, ...]:
         if found is not None and found["metadata"].get("uid") == owner["uid"]:
             wanted = found["spec"].get("selector")
             wanted = {"matchLabels": wanted} if owner["kind"] == "ReplicationController" else wanted
-            owned = orjson.dumps(wanted, option=orjson.OPT_SORT_KEYS)
+            owned = orjson.dumps(wanted)
     if not labels and owned is None:
         return ()
-    return _defaults(tuple(sorted(labels.items())), owned, pod.namespace)
+    return _defaults(tuple(labels.items()), owned, pod.namespace)
 
 
 @lru_cache(maxsize=4096)
@@ -113,7 +114,7 @@ def services_of(pod: PodInfo, reader: Reader) -> list[Obj]:
     out = []
     for key, value in pod.labels.items():
         for service in reader.indexed("services", "label", f"{pod.namespace}/{key}={value}"):
-            if all(pod.labels.get(k) == v for k, v in service["spec"]["selector"].items()):
+            if service["spec"]["selector"].items() <= pod.labels.items():
                 out.append(service)
     return out
 

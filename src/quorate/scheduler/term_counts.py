@@ -3,11 +3,11 @@
 Inter-pod affinity in both directions and topology spread read these, without going through all pods.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable
 
 from quorate.contract.plan import Key
 from quorate.scheduler.podinfo import PodInfo
-from quorate.scheduler.terms import Labels, NamespaceLabels, SelectorIndex, Term, required_labels
+from quorate.scheduler.terms import Labels, NamespaceLabels, SelectorIndex, Term
 
 MAX_POD_COUNTS = 4096
 """Beyond this number the oldest count is dropped, and computed again if needed."""
@@ -25,7 +25,10 @@ class PodCounts:
     def matches(self, pod: PodInfo, namespace_labels: NamespaceLabels) -> bool:
         if self.exclude_terminating and pod.terminating:
             return False
-        return all(t.matches(pod.namespace, pod.labels, namespace_labels) for t in self.terms)
+        for term in self.terms:  # noqa: SIM110 - a generator would cost more than the usual single match
+            if not term.matches(pod.namespace, pod.labels, namespace_labels):
+                return False
+        return True
 
     def count(self, pod: PodInfo, by: int) -> None:
         left = self.counts.get(pod.node_name, 0) + by
@@ -36,41 +39,52 @@ class PodCounts:
 
 
 class AssignedPods:
-    """The pods that are on nodes, by namespace and by label."""
+    """Those of `pods` that are on nodes, by label. Only label keys that a term has asked for are indexed."""
 
-    def __init__(self) -> None:
-        self._by_namespace: dict[str, dict[Key, PodInfo]] = {}
-        self._by_label: dict[tuple[str, str, str], dict[Key, PodInfo]] = {}
+    def __init__(self, pods: dict[Key, PodInfo]) -> None:
+        self._pods = pods
+        self._by_label: dict[str, dict[tuple[str, str], dict[Key, PodInfo]]] = {}
+        """Label key -> (namespace, value) -> pods."""
 
     def add(self, pod: PodInfo) -> None:
-        self._by_namespace.setdefault(pod.namespace, {})[pod.key] = pod
-        for key, value in pod.labels.items():
-            self._by_label.setdefault((pod.namespace, key, value), {})[pod.key] = pod
+        for key, by_value in self._by_label.items():
+            if key in pod.labels:
+                by_value.setdefault((pod.namespace, pod.labels[key]), {})[pod.key] = pod
 
     def remove(self, pod: PodInfo) -> None:
-        self._by_namespace[pod.namespace].pop(pod.key, None)
-        for key, value in pod.labels.items():
-            found = self._by_label[pod.namespace, key, value]
-            del found[pod.key]
-            if not found:
-                del self._by_label[pod.namespace, key, value]
+        for key, by_value in self._by_label.items():
+            if key in pod.labels:
+                value = pod.namespace, pod.labels[key]
+                del by_value[value][pod.key]
+                if not by_value[value]:
+                    del by_value[value]
 
-    def candidates(self, term: Term) -> Iterator[PodInfo]:
+    def candidates(self, term: Term) -> Iterable[PodInfo]:
         """Return the pods that the term may match, each once."""
-        pairs = required_labels(term.selector)
-        for space in self._by_namespace if term.namespace_selector is not None else sorted(term.namespaces):
-            if pairs is None:
-                yield from self._by_namespace.get(space, {}).values()
-            else:
-                for key, value in pairs:
-                    yield from self._by_label.get((space, key, value), {}).values()
+        if term.required_labels is None:
+            return [pod for pod in self._pods.values() if pod.node_name]
+        found: list[PodInfo] = []
+        for key, value in term.required_labels:
+            by_value = self._by_value(key)
+            for namespace in sorted(term.namespaces if term.namespace_selector is None else {n for n, _ in by_value}):
+                found += by_value.get((namespace, value), {}).values()
+        return found
+
+    def _by_value(self, key: str) -> dict[tuple[str, str], dict[Key, PodInfo]]:
+        by_value = self._by_label.get(key)
+        if by_value is None:
+            by_value = self._by_label[key] = {}
+            for pod in self._pods.values():
+                if pod.node_name and key in pod.labels:
+                    by_value.setdefault((pod.namespace, pod.labels[key]), {})[pod.key] = pod
+        return by_value
 
 
 class PodCountCache:
     """PodCounts by their terms, each created when first needed and then kept up to date."""
 
     def __init__(self) -> None:
-        self._all: dict[tuple[tuple[Term, ...], bool], PodCounts] = {}
+        self._all: dict[tuple[str, bool], PodCounts] = {}
         self._by_selector: SelectorIndex[PodCounts] = SelectorIndex()
 
     def get(
@@ -81,7 +95,8 @@ class PodCountCache:
         namespace_labels: NamespaceLabels,
     ) -> PodCounts:
         """`assigned_pods` is for the first count."""
-        key = (terms, exclude_terminating)
+        selection = terms[0].selection if len(terms) == 1 else "&".join([term.selection for term in terms])
+        key = (selection, exclude_terminating)
         found = self._all.get(key)
         if found is not None:
             return found
@@ -92,9 +107,9 @@ class PodCountCache:
                 found.count(pod, 1)
         if len(self._all) >= MAX_POD_COUNTS:
             oldest = next(iter(self._all))
-            self._by_selector.drop(oldest, self._all.pop(oldest).terms[0].selector)
+            self._by_selector.drop(oldest, self._all.pop(oldest).terms[0])
         self._all[key] = found
-        self._by_selector.put(key, first_term.selector, found)
+        self._by_selector.put(key, first_term, found)
         return found
 
     def count(self, pod: PodInfo, by: int, namespace_labels: NamespaceLabels) -> None:
@@ -107,7 +122,7 @@ class PodCountCache:
         for key, pod_counts in list(self._all.items()):
             if any(t.namespace_selector is not None and not t.namespace_selector.empty for t in pod_counts.terms):
                 del self._all[key]
-                self._by_selector.drop(key, pod_counts.terms[0].selector)
+                self._by_selector.drop(key, pod_counts.terms[0])
 
 
 class TermCount:
@@ -124,15 +139,15 @@ class TermIndex:
     """The affinity terms of all assigned pods, equal ones counted together."""
 
     def __init__(self) -> None:
-        self._all: dict[tuple[Term, int], TermCount] = {}
+        self._all: dict[tuple[str, str, int], TermCount] = {}
         self._by_selector: SelectorIndex[TermCount] = SelectorIndex()
 
     def count(self, term: Term, weight: int, node: str, by: int) -> None:
-        key = (term, weight)
+        key = (term.selection, term.topology_key, weight)
         term_count = self._all.get(key)
         if term_count is None:
             term_count = self._all[key] = TermCount(term, weight)
-            self._by_selector.put(key, term.selector, term_count)
+            self._by_selector.put(key, term, term_count)
         left = term_count.nodes.get(node, 0) + by
         if left:
             term_count.nodes[node] = left
@@ -140,7 +155,7 @@ class TermIndex:
         term_count.nodes.pop(node, None)
         if not term_count.nodes:
             del self._all[key]
-            self._by_selector.drop(key, term.selector)
+            self._by_selector.drop(key, term)
 
     def terms_matching(self, namespace: str, labels: Labels, namespace_labels: NamespaceLabels) -> list[TermCount]:
         """Return the terms that match a pod of this namespace with these labels."""

@@ -1,12 +1,12 @@
 """Affinity terms: which pods a term matches, by namespace and label (Kubernetes: scheduler/framework, AffinityTerm)."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any, Generic, TypeVar
 
 import orjson
 
-from quorate.objects.selectors import NOTHING, Requirement, Selector, selector
+from quorate.objects.selectors import Requirement, Selector, selector
 
 Obj = dict[str, Any]
 Labels = Mapping[str, str]
@@ -18,10 +18,11 @@ T = TypeVar("T")
 class Term:
     """Matches pods of some namespaces by label; they are counted per value of the node label `topology_key`.
 
-    `namespace_selector` adds further namespaces by their labels; None for none. Terms with the same content are equal.
+    `namespace_selector` adds further namespaces by their labels; None for none. Terms with the same content are equal; those
+    that differ only in the topology key have the same `selection`. `required_labels` are those of the selector.
     """
 
-    __slots__ = ("namespace_selector", "namespaces", "selector", "text", "topology_key")
+    __slots__ = ("namespace_selector", "namespaces", "required_labels", "selection", "selector", "topology_key")
 
     def __init__(
         self, namespaces: frozenset[str], namespace_selector: Selector | None, selector: Selector, topology_key: str
@@ -29,14 +30,15 @@ class Term:
         self.namespaces, self.namespace_selector, self.selector, self.topology_key = (
             namespaces, namespace_selector, selector, topology_key,
         )  # fmt: skip
-        over = "-" if namespace_selector is None else repr(namespace_selector)
-        self.text = f"{','.join(sorted(namespaces))}|{over}|{selector!r}|{topology_key}"
+        over = "-" if namespace_selector is None else _text(namespace_selector)
+        self.selection = f"{','.join(sorted(namespaces))}|{over}|{_text(selector)}"
+        self.required_labels = _required_labels(selector)
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, Term) and self.text == other.text
+        return isinstance(other, Term) and self.selection == other.selection and self.topology_key == other.topology_key
 
     def __hash__(self) -> int:
-        return hash(self.text)
+        return hash((self.selection, self.topology_key))
 
     def matches(self, namespace: str, labels: Labels, namespace_labels: NamespaceLabels) -> bool:
         if namespace not in self.namespaces and (
@@ -46,11 +48,15 @@ class Term:
         return self.selector.matches(labels)
 
 
+def _text(label_selector: Selector) -> str:
+    return "" if label_selector.nothing else repr([(r.key, r.operator, r.values) for r in label_selector.requirements])
+
+
 def affinity_term(raw: Obj, namespace: str, labels: Labels) -> Term:
     """Parse a PodAffinityTerm of a pod of this namespace with these labels."""
     keys = raw.get("matchLabelKeys"), raw.get("mismatchLabelKeys")
-    own = tuple((k, labels[k]) for ks in keys for k in ks or () if k in labels)
-    return _term(orjson.dumps(raw, option=orjson.OPT_SORT_KEYS), namespace, own)
+    own = tuple((k, labels[k]) for ks in keys for k in ks or () if k in labels) if any(keys) else ()
+    return _term(orjson.dumps(raw), namespace, own)
 
 
 @lru_cache(maxsize=4096)
@@ -83,7 +89,7 @@ def narrowed(label_selector: Selector, requirements: list[Requirement]) -> Selec
 
 
 class SelectorIndex(Generic[T]):
-    """Finds items by the labels that their selector could match, without going through all of them."""
+    """Finds items by the labels that their term could match, without going through all of them."""
 
     __slots__ = ("_pairs", "_rest")
 
@@ -91,16 +97,16 @@ class SelectorIndex(Generic[T]):
         self._pairs: dict[tuple[str, str], dict[Any, T]] = {}
         self._rest: dict[Any, T] = {}
 
-    def put(self, key: Any, label_selector: Selector, item: T) -> None:
-        pairs = required_labels(label_selector)
+    def put(self, key: Any, term: Term, item: T) -> None:
+        pairs = term.required_labels
         if pairs is None:
             self._rest[key] = item
         else:
             for pair in pairs:
                 self._pairs.setdefault(pair, {})[key] = item
 
-    def drop(self, key: Any, label_selector: Selector) -> None:
-        pairs = required_labels(label_selector)
+    def drop(self, key: Any, term: Term) -> None:
+        pairs = term.required_labels
         if pairs is None:
             self._rest.pop(key, None)
             return
@@ -111,21 +117,20 @@ class SelectorIndex(Generic[T]):
                 if not found:
                     del self._pairs[pair]
 
-    def candidates(self, labels: Labels) -> Iterator[T]:
-        """Return the items whose selector may match these labels, each once."""
-        if self._pairs:
-            for pair in labels.items():
-                found = self._pairs.get(pair)
-                if found:
-                    yield from found.values()
+    def candidates(self, labels: Labels) -> list[T]:
+        """Return the items whose term may match these labels, each once."""
+        out: list[T] = []
+        for pair in labels.items():
+            if pair in self._pairs:
+                out += self._pairs[pair].values()
         if self._rest:
-            yield from self._rest.values()
+            out += self._rest.values()
+        return out
 
 
-@lru_cache(maxsize=4096)
-def required_labels(label_selector: Selector) -> tuple[tuple[str, str], ...] | None:
+def _required_labels(label_selector: Selector) -> tuple[tuple[str, str], ...] | None:
     """Return the (key, value) pairs of which an object must have one to match; None if any labels might match."""
-    if label_selector is NOTHING or label_selector.nothing:
+    if label_selector.nothing:
         return ()
     for requirement in label_selector.requirements:
         if requirement.operator in ("=", "in"):

@@ -9,6 +9,7 @@ from quorate.contract.plan import Key
 from quorate.objects.claims import SELECTED_NODE, annotation, is_fully_bound
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_finished
+from quorate.scheduler.node_table import NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import (
     PodInfo,
@@ -36,6 +37,7 @@ class ClusterView:
     def __init__(self) -> None:
         self.version = 0
         self.node_infos: dict[str, NodeInfo] = {}
+        self.with_nominations: dict[str, NodeInfo] = {}
         self.pods: dict[Key, PodInfo] = {}
         self.pending: dict[Key, PodInfo] = {}
         self.unschedulable_pods: dict[str, dict[Key, None]] = {}
@@ -44,8 +46,8 @@ class ClusterView:
         self.preferred_terms = TermIndex()
         self.memo: dict[Any, Any] = {}
         """Cache of results that depend only on Node objects; emptied when one of them changes."""
-        self._nodes: list[NodeInfo] | None = None
-        self._assigned_pods = AssignedPods()
+        self._table: NodeTable | None = None
+        self._assigned_pods = AssignedPods(self.pods)
         self._pod_counts = PodCountCache()
         self._namespace_labels: dict[str, Labels] = {}
         self._selected_nodes: dict[str, str] = {}
@@ -55,9 +57,13 @@ class ClusterView:
 
     def nodes(self) -> list[NodeInfo]:
         """Return the existing nodes, sorted by name."""
-        if self._nodes is None:
-            self._nodes = [e for _, e in sorted(self.node_infos.items()) if e.node is not None]
-        return self._nodes
+        return self.table().nodes
+
+    def table(self) -> NodeTable:
+        """Return the table of the existing nodes. `NodeInfo.bit` is valid from then on."""
+        if self._table is None:
+            self._table = NodeTable([e for _, e in sorted(self.node_infos.items()) if e.node is not None])
+        return self._table
 
     def node(self, name: str) -> NodeInfo | None:
         found = self.node_infos.get(name)
@@ -107,8 +113,11 @@ class ClusterView:
             return
         name = (new or old or {})["metadata"]["name"]
         node_info = self._node_info(name)
+        if new is None or node_info.node is None:
+            self._table = None
+        elif self._table is not None:
+            self._table.node_changed(node_info)
         node_info.set_node(new)
-        self._nodes = None
         self.version += 1
         self.memo.clear()
         self._remove_if_unused(node_info)
@@ -124,11 +133,12 @@ class ClusterView:
             self.node_infos.pop(node_info.name, None)
 
     def _claim(self, old: Obj | None, new: Obj | None) -> None:
-        namespace, name = key_of(new or old or {})
-        key = f"{namespace}/{name}"
         node = ""
-        if new is not None and not is_fully_bound(new):
-            node = annotation(new, SELECTED_NODE) or ""
+        if new is not None and (selected := annotation(new, SELECTED_NODE)) and not is_fully_bound(new):
+            node = selected
+        if not node and not self._selected_nodes:
+            return
+        key = "/".join(key_of(new or old or {}))
         if node == self._selected_nodes.get(key, ""):
             return
         if node:
@@ -140,13 +150,13 @@ class ClusterView:
             self._update_assignment(pod)
 
     def _pod(self, old: Obj | None, new: Obj | None) -> None:
-        key = key_of(new or old or {})
-        known = self.pods.get(key)
+        meta = (new or old or {})["metadata"]
+        known = self.pods.get((meta.get("namespace", ""), meta["name"]))
         if new is None or is_finished(new):
             if known is not None:
                 self._forget(known)
             return
-        if known is not None and known.uid == new["metadata"].get("uid", ""):
+        if known is not None and known.uid == meta.get("uid", ""):
             if same_for_scheduling(known.pod, new):
                 known.pod = new
                 if not known.node_name or not new["spec"].get("nodeName"):
@@ -157,7 +167,8 @@ class ClusterView:
         before, only_terminating = self.version, known is not None and only_deletion_requested(known.pod, new)
         if known is not None:
             self._forget(known)
-        pod = self.pods[key] = PodInfo(new)
+        pod = PodInfo(new)
+        self.pods[pod.key] = pod
         self._update_assignment(pod)
         if only_terminating:
             # A terminating pod still holds its resources.
@@ -211,23 +222,29 @@ class ClusterView:
             if pod.nominated:
                 node_info = self.node_infos[pod.nominated]
                 node_info.nominated.pop(pod.key, None)
+                if not node_info.nominated:
+                    del self.with_nominations[pod.nominated]
                 self._remove_if_unused(node_info)
             pod.nominated = nominated
             if nominated:
-                self._node_info(nominated).nominated[pod.key] = pod
+                node_info = self.with_nominations[nominated] = self._node_info(nominated)
+                node_info.nominated[pod.key] = pod
         if pod.node_name != node_name:
             if pod.node_name:
                 node_info = self.node_infos[pod.node_name]
                 node_info.remove(pod)
-                self._count(pod, -1)
+                self._count(pod, node_info, -1)
                 self._remove_if_unused(node_info)
             pod.node_name = node_name
             if node_name:
-                self._node_info(node_name).add(pod)
-                self._count(pod, 1)
+                node_info = self._node_info(node_name)
+                node_info.add(pod)
+                self._count(pod, node_info, 1)
             self.version += 1
 
-    def _count(self, pod: PodInfo, by: int) -> None:
+    def _count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
+        if self._table is not None:
+            self._table.usage_changed(node)
         if by > 0:
             self._assigned_pods.add(pod)
         else:

@@ -17,6 +17,7 @@ from quorate.objects.taints import NODE_STATE_TAINTS, untolerated
 from quorate.rehearsal.pod_data import is_folder_of_node
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.cycle import Cycle
+from quorate.scheduler.node_table import node_set
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.select_host import select_host
 from quorate.scheduler.view import ClusterView
@@ -196,7 +197,7 @@ class _ScratchCluster:
         nodes = [
             n for n in self.view.nodes() if (allowed is None or n.name in allowed) and n.name not in (excluded or ())
         ]
-        fitting = [n for n in nodes if cycle.check_node(n) is None]
+        fitting = cycle.fitting(node_set(nodes))
         if not fitting:
             return None
         node = select_host(pod, cluster, fitting)

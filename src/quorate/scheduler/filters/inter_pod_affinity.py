@@ -4,6 +4,7 @@ from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.filter_status import FilterStatus
+from quorate.scheduler.node_table import NodeSet, NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.terms import NamespaceLabels, Term
@@ -72,8 +73,19 @@ class Affinity(Check):
             if value is None:
                 return False
             found = found and self.affinity.get((term.topology_key, value), 0) > 0
-        # A pod that matches its own terms may be the first of its group.
-        return found or (self.matches_itself and not any(count > 0 for count in self.affinity.values()))
+        return found or self._is_first()
+
+    def _is_first(self) -> bool:
+        """A pod that matches its own terms may be the first of its group."""
+        return self.matches_itself and not any(count > 0 for count in self.affinity.values())
+
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        for term in self.pod.affinity:
+            if self._is_first():
+                nodes &= ~table.domains(term.topology_key).get(None, 0)
+            else:
+                nodes &= _occupied({p: n for p, n in self.affinity.items() if p[0] == term.topology_key}, table)
+        return nodes & ~_occupied(self.anti_affinity | self.existing, table)
 
     def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
         self._count(pod, node, 1)
@@ -101,6 +113,14 @@ class Affinity(Check):
             dict(self.existing),
             self.namespace_labels,
         )
+
+
+def _occupied(counts: Counts, table: NodeTable) -> NodeSet:
+    """Return the nodes of all counted domains."""
+    found = 0
+    for key, value in counts:
+        found |= table.domains(key)[value]
+    return found
 
 
 def _all_match(terms: tuple[Term, ...], pod: PodInfo, namespace_labels: NamespaceLabels) -> bool:

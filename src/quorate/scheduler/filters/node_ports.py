@@ -4,16 +4,16 @@ from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.filter_status import FilterStatus
+from quorate.scheduler.node_table import NodeSet, NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
+from quorate.scheduler.requests import Port
 
 ALL = "0.0.0.0"
 
-Port = tuple[str, str, int]
-
 
 def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | None:
-    return Ports(pod.ports) if pod.ports else None
+    return Ports(pod.requests.ports) if pod.requests.ports else None
 
 
 class Ports(Check):
@@ -23,9 +23,14 @@ class Ports(Check):
         self.wanted = wanted
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
-        if any(clash(want, taken) for want in self.wanted for taken in node.ports):
-            return FilterStatus((reasons.PORTS_TAKEN,))
-        return None
+        return None if _are_free(self.wanted, node) else FilterStatus((reasons.PORTS_TAKEN,))
+
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        return nodes & table.by_usage(nodes, _are_free, self.wanted).get(True, 0)
+
+
+def _are_free(wanted: tuple[Port, ...], node: NodeInfo) -> bool:
+    return not node.ports or not any(clash(want, taken) for want in wanted for taken in node.ports)
 
 
 def clash(a: Port, b: Port) -> bool:

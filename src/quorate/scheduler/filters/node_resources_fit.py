@@ -4,43 +4,50 @@ from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.filter_status import FilterStatus
+from quorate.scheduler.node_table import NodeSet, NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
+from quorate.scheduler.requests import Requests
 
 
 def pre_filter(pod: PodInfo, cluster: Cluster) -> Check:
-    return Fit(pod)
+    return Fit(pod.requests)
 
 
 class Fit(Check):
-    __slots__ = ("cpu", "memory", "scalars", "storage")
+    __slots__ = ("requests",)
 
-    def __init__(self, pod: PodInfo) -> None:
-        self.cpu, self.memory, self.storage, self.scalars = pod.cpu, pod.memory, pod.storage, pod.scalars
+    def __init__(self, requests: Requests) -> None:
+        self.requests = requests
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
-        if (
-            len(node.pods) < node.max_pods
-            and (not self.cpu or self.cpu <= node.cpu - node.used_cpu)
-            and (not self.memory or self.memory <= node.memory - node.used_memory)
-            and (not self.storage or self.storage <= node.storage - node.used_storage)
-            and not self.scalars
-        ):
-            return None
-        return self._shortages(node)
+        return _shortages(self.requests, node)
 
-    def _shortages(self, node: NodeInfo) -> FilterStatus | None:
-        messages: list[str] = []
-        unresolvable = False
-        if len(node.pods) >= node.max_pods:
-            messages.append(reasons.TOO_MANY_PODS)
-        for name, requested, allocatable, used in (
-            ("cpu", self.cpu, node.cpu, node.used_cpu),
-            ("memory", self.memory, node.memory, node.used_memory),
-            ("ephemeral-storage", self.storage, node.storage, node.used_storage),
-            *((n, a, node.scalars.get(n, 0), node.used_scalars.get(n, 0)) for n, a in self.scalars.items()),
-        ):
-            if requested and requested > allocatable - used:
-                messages.append(f"{reasons.INSUFFICIENT}{name}")
-                unresolvable = unresolvable or requested > allocatable
-        return FilterStatus(tuple(messages), unresolvable) if messages else None
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        return nodes & table.by_usage(nodes, _shortages, self.requests).get(None, 0)
+
+
+def _shortages(requests: Requests, node: NodeInfo) -> FilterStatus | None:
+    cpu, memory, storage, scalars = requests[:4]
+    if (
+        len(node.pods) < node.max_pods
+        and cpu <= node.cpu - node.used_cpu
+        and memory <= node.memory - node.used_memory
+        and storage <= node.storage - node.used_storage
+        and not scalars
+    ):
+        return None
+    messages: list[str] = []
+    unresolvable = False
+    if len(node.pods) >= node.max_pods:
+        messages.append(reasons.TOO_MANY_PODS)
+    for name, requested, allocatable, used in (
+        ("cpu", cpu, node.cpu, node.used_cpu),
+        ("memory", memory, node.memory, node.used_memory),
+        ("ephemeral-storage", storage, node.storage, node.used_storage),
+        *[(n, a, node.scalars.get(n, 0), node.used_scalars.get(n, 0)) for n, a in scalars],
+    ):
+        if requested and requested > allocatable - used:
+            messages.append(f"{reasons.INSUFFICIENT}{name}")
+            unresolvable = unresolvable or requested > allocatable
+    return FilterStatus(tuple(messages), unresolvable) if messages else None

@@ -4,6 +4,7 @@ from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster, fits_selector
 from quorate.scheduler.filter_status import FilterStatus
+from quorate.scheduler.node_table import MAX_GROUPINGS, NodeSet, NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.spread import Constraint, constraints, counts
@@ -30,9 +31,11 @@ def _domains(pod: PodInfo, all_constraints: tuple[Constraint, ...], number: int,
     constraint = all_constraints[number]
     keys = tuple(c.key for c in all_constraints)
     memo = cluster.view.memo
-    key = ("spread", keys, number, constraint.honor_affinity, constraint.honor_taints, pod.signature)
+    key = ("spread", keys, number, constraint.honor_affinity, constraint.honor_taints, pod.signature())
     known: dict[str, str] | None = memo.get(key)
     if known is None:
+        if len(memo) >= MAX_GROUPINGS:
+            memo.clear()
         known = memo[key] = {
             node.name: node.labels[constraint.key]
             for node in cluster.view.nodes()
@@ -58,6 +61,18 @@ class Spread(Check):
             if skew > constraint.max_skew:
                 return FilterStatus((reasons.SPREAD,))
         return None
+
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        for number, constraint in enumerate(self.all_constraints):
+            most = constraint.max_skew + self.min_match[number] - self.self_match[number]
+            if most < 0:
+                return 0
+            domains = table.domains(constraint.key)
+            nodes &= ~domains.get(None, 0)
+            for value, count in self.per_domain[number].items():
+                if count > most:
+                    nodes &= ~domains[value]
+        return nodes
 
     def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
         self._count(pod, node, 1)

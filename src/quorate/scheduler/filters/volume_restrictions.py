@@ -7,6 +7,7 @@ from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.filter_status import FilterStatus, PreFilterStatus
+from quorate.scheduler.node_table import NodeSet, NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 
@@ -37,6 +38,9 @@ class OnePodOnly(Check):
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
         return FilterStatus((reasons.ONE_POD_ONLY,)) if self.users > 0 else None
+
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        return 0 if self.users > 0 else nodes
 
     def add_pod(self, pod: PodInfo, node: NodeInfo) -> None:
         self.users += len(self.claims.intersection(pod.claims))

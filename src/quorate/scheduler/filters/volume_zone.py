@@ -5,6 +5,7 @@ from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.filter_status import FilterStatus, PreFilterStatus
+from quorate.scheduler.node_table import NodeSet, NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 
@@ -31,8 +32,9 @@ def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | None
         if bound is None:
             return PreFilterStatus(reasons.volume_gone(name))
         labels = bound["metadata"].get("labels") or {}
-        # "a__b": a volume that several zones can reach.
-        wanted += [(key, frozenset(labels[key].split("__"))) for key in LABELS if key in labels]
+        if labels:
+            # "a__b": a volume that several zones can reach.
+            wanted += [(key, frozenset(labels[key].split("__"))) for key in LABELS if key in labels]
     return Zones(tuple(wanted)) if wanted else None
 
 
@@ -43,9 +45,13 @@ class Zones(Check):
         self.wanted = wanted
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
-        if not any(key in node.labels for key in LABELS):
-            return None
-        for key, values in self.wanted:
-            if (node.labels.get(key) or node.labels.get(LABELS[key])) not in values:
-                return FilterStatus((reasons.OTHER_ZONE,), unresolvable=True)
-        return None
+        return None if _is_in(self.wanted, node) else FilterStatus((reasons.OTHER_ZONE,), unresolvable=True)
+
+    def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
+        return nodes & table.by_node(("zones", self.wanted), nodes, _is_in, self.wanted).get(True, 0)
+
+
+def _is_in(wanted: tuple[tuple[str, frozenset[str]], ...], node: NodeInfo) -> bool:
+    if not any(key in node.labels for key in LABELS):
+        return True
+    return all((node.labels.get(key) or node.labels.get(LABELS[key])) in values for key, values in wanted)

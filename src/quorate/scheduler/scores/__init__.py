@@ -1,4 +1,4 @@
-"""The score plugins of the default profile. Each returns 0..100 per node, or None if it makes no difference for this pod.
+"""The score plugins of the default profile. Each gives 0..100 points to each node, or None if it makes no difference for this pod.
 
 ImageLocality is left out: simulated nodes hold no images, so it would give 0 to every node.
 """

@@ -4,24 +4,26 @@ Pods without requests are not scored.
 """
 
 from quorate.scheduler.cluster import Cluster
+from quorate.scheduler.node_table import NodeSet, within
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
+from quorate.scheduler.requests import Requests
+from quorate.scheduler.scores.points import Points
 
 WEIGHT = 1
 
 
-def score(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> list[int] | None:
-    cpu, memory = pod.cpu, pod.memory
-    if not cpu and not memory:
+def score(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points | None:
+    requests = pod.requests
+    if not requests.cpu and not requests.memory:
         return None
-    out = []
-    for node in nodes:
-        after = balance(node.used_cpu + cpu, node.cpu, node.used_memory + memory, node.memory)
-        before = node.balance
-        if before is None:
-            before = node.balance = balance(node.used_cpu, node.cpu, node.used_memory, node.memory)
-        out.append(50 + (50 + after - before) // 2)
-    return out
+    return within(cluster.view.table().by_usage(nodes, _improvement, requests), nodes)
+
+
+def _improvement(requests: Requests, node: NodeInfo) -> int:
+    before = balance(node.used_cpu, node.cpu, node.used_memory, node.memory)
+    after = balance(node.used_cpu + requests.cpu, node.cpu, node.used_memory + requests.memory, node.memory)
+    return 50 + (50 + after - before) // 2
 
 
 def balance(cpu: int, has_cpu: int, memory: int, has_memory: int) -> int:

@@ -4,14 +4,15 @@ Required affinity of an existing pod attracts matching pods with weight 1 (hardP
 """
 
 from quorate.scheduler.cluster import Cluster
-from quorate.scheduler.nodeinfo import NodeInfo
+from quorate.scheduler.node_table import NodeSet
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.scores.normalize import MAX_SCORE
+from quorate.scheduler.scores.points import Points, added, rescaled, with_rest
 
 WEIGHT = 2
 
 
-def score(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> list[int] | None:
+def score(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points | None:
     view = cluster.view
     by_key: dict[str, dict[str, int]] = {}
     for term, weight in pod.preferred_terms:
@@ -21,11 +22,21 @@ def score(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> list[int] | 
         _add(by_key, key, cluster.by_value(term_count.nodes, key), term_count.weight)
     if not by_key:
         return None
-    raw = [sum(values.get(node.labels.get(key, ""), 0) for key, values in by_key.items()) for node in nodes]
+    raw = {0: nodes}
+    for key, values in by_key.items():
+        raw = added(raw, with_rest(_by_points(values, view.table().domains(key)), nodes))
     low, high = min(0, *raw), max(0, *raw)
     if high == low:
         return None
-    return [int(MAX_SCORE * ((value - low) / (high - low))) for value in raw]
+    return rescaled(raw, [int(MAX_SCORE * ((value - low) / (high - low))) for value in raw])
+
+
+def _by_points(values: dict[str, int], domains: dict[str | None, NodeSet]) -> Points:
+    """Nodes without the label count as those with the value ""."""
+    out: Points = {}
+    for value, points in values.items():
+        out[points] = out.get(points, 0) | domains[value] | (0 if value else domains.get(None, 0))
+    return out
 
 
 def _add(to: dict[str, dict[str, int]], key: str, values: dict[str, int], weight: int) -> None:

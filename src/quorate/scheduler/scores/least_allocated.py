@@ -4,28 +4,29 @@ Containers without requests count with a default request, so that they spread to
 """
 
 from quorate.scheduler.cluster import Cluster
+from quorate.scheduler.node_table import NodeSet, within
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
+from quorate.scheduler.requests import Requests
+from quorate.scheduler.scores.points import Points
 
 WEIGHT = 1
 
 
-def score(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> list[int]:
-    cpu, memory = pod.score_cpu, pod.score_memory
-    out = []
-    for node in nodes:
-        total = parts = 0
-        allocatable = node.cpu
-        if allocatable:
-            parts = 1
-            free = allocatable - node.score_cpu - cpu
-            if free > 0:
-                total = free * 100 // allocatable
-        allocatable = node.memory
-        if allocatable:
-            parts += 1
-            free = allocatable - node.score_memory - memory
-            if free > 0:
-                total += free * 100 // allocatable
-        out.append(total // parts if parts else 0)
-    return out
+def score(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points:
+    return within(cluster.view.table().by_usage(nodes, _free_share, pod.requests), nodes)
+
+
+def _free_share(requests: Requests, node: NodeInfo) -> int:
+    total = parts = 0
+    if node.cpu:
+        parts = 1
+        free = node.cpu - node.score_cpu - requests.score_cpu
+        if free > 0:
+            total = free * 100 // node.cpu
+    if node.memory:
+        parts += 1
+        free = node.memory - node.score_memory - requests.score_memory
+        if free > 0:
+            total += free * 100 // node.memory
+    return total // parts if parts else 0

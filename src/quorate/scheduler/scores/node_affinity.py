@@ -1,19 +1,27 @@
 """NodeAffinity's score: the sum of the weights of the preferred terms that the node matches."""
 
+import orjson
+
+from quorate.contract.plan import Obj
 from quorate.objects.selectors import node_term_matches
 from quorate.scheduler.cluster import Cluster
+from quorate.scheduler.node_table import NodeSet, within
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PREFERRED, PodInfo
 from quorate.scheduler.scores.normalize import normalized
+from quorate.scheduler.scores.points import Points, rescaled
 
 WEIGHT = 2
 
 
-def score(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> list[int] | None:
+def score(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points | None:
     affinity = pod.pod["spec"].get("affinity")
-    terms = ((affinity or {}).get("nodeAffinity") or {}).get(PREFERRED)
+    terms = (affinity.get("nodeAffinity") or {}).get(PREFERRED) if affinity else None
     if not terms:
         return None
-    return normalized(
-        [sum(t["weight"] for t in terms if node_term_matches(t["preference"], node.existing)) for node in nodes]
-    )
+    raw = within(cluster.view.table().by_node(("preferred", orjson.dumps(terms)), nodes, _weight, terms), nodes)
+    return rescaled(raw, normalized(list(raw)))
+
+
+def _weight(terms: list[Obj], node: NodeInfo) -> int:
+    return sum(t["weight"] for t in terms if node_term_matches(t["preference"], node.existing))

@@ -2,17 +2,28 @@
 
 from quorate.objects.taints import tolerated
 from quorate.scheduler.cluster import Cluster
+from quorate.scheduler.node_table import NodeSet, within
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.scores.normalize import normalized
+from quorate.scheduler.scores.points import Points, rescaled
 
 WEIGHT = 3
 SOFT = "PreferNoSchedule"
 
 
-def score(pod: PodInfo, cluster: Cluster, nodes: list[NodeInfo]) -> list[int] | None:
-    if not any(node.taints for node in nodes):
+def score(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points | None:
+    table = cluster.view.table()
+    if not nodes & table.by_node(("taints", SOFT), nodes, _has_taint, SOFT).get(True, 0):
         return None
+    raw = within(table.by_node(("untolerated", pod.signature()), nodes, _count_untolerated, pod), nodes)
+    return rescaled(raw, normalized(list(raw), reverse=True))
+
+
+def _has_taint(effect: str, node: NodeInfo) -> bool:
+    return any(taint.get("effect") == effect for taint in node.taints)
+
+
+def _count_untolerated(pod: PodInfo, node: NodeInfo) -> int:
     own = [t for t in pod.pod["spec"].get("tolerations") or () if t.get("effect") in (None, "", SOFT)]
-    raw = [sum(t.get("effect") == SOFT and not tolerated(t, own) for t in node.taints) for node in nodes]
-    return normalized(raw, reverse=True)
+    return sum(t.get("effect") == SOFT and not tolerated(t, own) for t in node.taints)

@@ -4,7 +4,7 @@
 """
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, NamedTuple
 
 import orjson
 
@@ -16,14 +16,15 @@ from quorate.objects.claims import (
     annotation,
     capacity,
     is_available_for,
-    is_volume_bound_to,
     requested_storage,
     satisfies_claim,
     storage_class_name,
 )
+from quorate.objects.indexer import key_of
 from quorate.objects.quantity import value
 from quorate.objects.selectors import node_selector_matches
-from quorate.scheduler.nodeinfo import MAX_CACHED_STATUSES, NodeInfo
+from quorate.scheduler.node_table import NodeSet, NodeTable
+from quorate.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo
 from quorate.scheduler.volumes.claims import CLASSES
 
 Obj = dict[str, Any]
@@ -39,9 +40,31 @@ class PodVolumes:
     dynamic_provisions: tuple[Obj, ...] = ()
 
 
-def volume_class(volume: Obj) -> Iterable[str]:
-    """Index: a volume's storage class ("" for none)."""
-    return (storage_class_name(volume),)
+NO_VOLUMES = PodVolumes()
+
+
+class ClaimOptions(NamedTuple):
+    """The ways in which an unbound claim can get a volume, on whatever node.
+
+    selected     the node for which it is being provisioned, if any; existing volumes do not count then
+    reserved     the volumes that are reserved for it and satisfy it
+    available    the others that it may be bound to, smallest first
+    topologies   where its class provisions: empty for everywhere, None for nowhere
+    """
+
+    claim: Obj
+    selected: str | None
+    reserved: list[Obj]
+    available: list[Obj]
+    topologies: list[Obj] | None
+
+    def depend_on_node(self) -> bool:
+        return bool(self.selected is not None or self.reserved or self.available or self.topologies)
+
+
+def unclaimed_class(volume: Obj) -> Iterable[str]:
+    """Index: the storage class ("" for none) of a volume that is neither bound nor reserved."""
+    return () if volume["spec"].get("claimRef") else (storage_class_name(volume),)
 
 
 def volume_claim(volume: Obj) -> Iterable[str]:
@@ -59,61 +82,87 @@ def reachable(volume: Obj, node: NodeInfo) -> bool:
     known = node.selector_cache.get(text)
     if known is None:
         known = node_selector_matches(required, node.existing)
-        if len(node.selector_cache) >= MAX_CACHED_STATUSES:
+        if len(node.selector_cache) >= MAX_CACHED_SELECTORS:
             node.selector_cache.clear()
         node.selector_cache[text] = known
     return known
 
 
-def find_pod_volumes(claims: tuple[Obj, ...], node: NodeInfo, reader: Reader) -> PodVolumes | None:
+def reaching_nodes(volume: Obj, nodes: NodeSet, table: NodeTable) -> NodeSet:
+    """Return those of the nodes that the volume's node affinity allows."""
+    required = (volume["spec"].get("nodeAffinity") or {}).get("required")
+    if not required:
+        return nodes
+    return nodes & table.by_node(("volume", orjson.dumps(required)), nodes, _is_selected, required).get(True, 0)
+
+
+def _is_selected(node_selector: Obj, node: NodeInfo) -> bool:
+    return node_selector_matches(node_selector, node.existing)
+
+
+def claim_options(claims: tuple[Obj, ...], reader: Reader) -> list[ClaimOptions]:
+    """Return the options in the order in which claims get volumes: those with a selected node, then the smallest first."""
+    found = [_options(claim, reader) for claim in claims]
+    if len(found) < 2:
+        return found
+    unselected = sorted((o for o in found if o.selected is None), key=lambda o: value(requested_storage(o.claim)))
+    return [o for o in found if o.selected is not None] + unselected
+
+
+def _options(claim: Obj, reader: Reader) -> ClaimOptions:
+    class_name, selected = storage_class_name(claim), annotation(claim, SELECTED_NODE)
+    storage_class = reader.get(CLASSES, "", class_name)
+    topologies = None
+    if storage_class is not None and storage_class.get("provisioner") not in (None, "", NO_PROVISIONER):
+        topologies = storage_class.get("allowedTopologies") or []
+    if selected is not None:
+        return ClaimOptions(claim, selected, [], [], topologies)
+    reserved = [
+        volume
+        for volume in reader.indexed("persistentvolumes", "claim", "/".join(key_of(claim)))
+        if storage_class_name(volume) == class_name and satisfies_claim(volume, claim)
+    ]
+    available = [
+        volume
+        for volume in reader.indexed("persistentvolumes", "unclaimed", class_name)
+        if satisfies_claim(volume, claim) and is_available_for(volume, claim) and access_modes_match(claim, volume)
+    ]
+    available.sort(key=lambda volume: value(capacity(volume)))
+    return ClaimOptions(claim, None, reserved, available, topologies)
+
+
+def find_pod_volumes(all_options: list[ClaimOptions], node: NodeInfo) -> PodVolumes | None:
     """Return None if one of the claims cannot get a volume on the node."""
-    unselected: list[Obj] = []
+    static_bindings: list[tuple[Obj, Obj]] = []
     provision: list[Obj] = []
-    for claim in claims:
-        selected = annotation(claim, SELECTED_NODE)
-        if selected is None:
-            unselected.append(claim)
-        elif selected == node.name:
-            provision.append(claim)
+    taken: set[str] = set()
+    for options in all_options:
+        if options.selected not in (None, node.name):
+            return None
+        volume = _match(options, node, taken)
+        if volume is not None:
+            static_bindings.append((options.claim, volume))
+            taken.add(volume["metadata"]["name"])
+        elif _can_provision(options.topologies, node):
+            provision.append(options.claim)
         else:
             return None
-    static_bindings: list[tuple[Obj, Obj]] = []
-    for claim in sorted(unselected, key=lambda claim: value(requested_storage(claim))):
-        volume = _match(claim, node, reader, {v["metadata"]["name"] for _, v in static_bindings})
-        if volume is None:
-            provision.append(claim)
-        else:
-            static_bindings.append((claim, volume))
-    if not all(_can_provision(claim, node, reader) for claim in provision):
-        return None
     return PodVolumes(tuple(static_bindings), tuple(provision))
 
 
-def _match(claim: Obj, node: NodeInfo, reader: Reader, taken: set[str]) -> Obj | None:
-    """Return the volume reserved for the claim, else the smallest available one of its class that fits."""
-    best: tuple[int, Obj] | None = None
-    for volume in reader.indexed("persistentvolumes", "class", storage_class_name(claim)):
-        if volume["metadata"]["name"] in taken or not satisfies_claim(volume, claim):
-            continue
-        if is_volume_bound_to(volume, claim):
+def _match(options: ClaimOptions, node: NodeInfo, taken: set[str]) -> Obj | None:
+    """Return the volume reserved for the claim, else the smallest available one that the node can reach."""
+    for volume in options.reserved:
+        if volume["metadata"]["name"] not in taken:
             return volume if reachable(volume, node) else None
-        size = value(capacity(volume))
-        if (
-            (best is None or size < best[0])
-            and is_available_for(volume, claim)
-            and access_modes_match(claim, volume)
-            and reachable(volume, node)
-        ):
-            best = size, volume
-    return best[1] if best is not None else None
+    for volume in options.available:
+        if volume["metadata"]["name"] not in taken and reachable(volume, node):
+            return volume
+    return None
 
 
-def _can_provision(claim: Obj, node: NodeInfo, reader: Reader) -> bool:
-    found = reader.get(CLASSES, "", storage_class_name(claim))
-    if found is None or found.get("provisioner") in (None, "", NO_PROVISIONER):
-        return False
-    terms = found.get("allowedTopologies") or ()
-    return not terms or any(_allows(term, node.labels) for term in terms)
+def _can_provision(topologies: list[Obj] | None, node: NodeInfo) -> bool:
+    return topologies is not None and (not topologies or any(_allows(term, node.labels) for term in topologies))
 
 
 def _allows(term: Obj, labels: dict[str, str]) -> bool:
