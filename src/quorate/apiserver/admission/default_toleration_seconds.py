@@ -7,6 +7,10 @@ from quorate.objects.taints import applies_to
 
 SECONDS = 300
 NODE_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
+_DEFAULTS: list[Obj] = [
+    {"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": SECONDS} for key in NODE_TAINTS
+]
+"""Shared by all pods."""
 
 
 def admit(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:
@@ -14,9 +18,8 @@ def admit(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:
     if pod is None or attributes.subresource:
         return pod
     spec = pod["spec"]
-    tolerations: list[Obj] = spec.get("tolerations") or []
-    missing = [key for key in NODE_TAINTS if not any(applies_to(t, key, "NoExecute") for t in tolerations)]
-    if not missing:
-        return pod
-    added = [{"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": SECONDS} for key in missing]
-    return {**pod, "spec": {**spec, "tolerations": [*tolerations, *added]}}
+    tolerations: list[Obj] | None = spec.get("tolerations")
+    if not tolerations:
+        return {**pod, "spec": {**spec, "tolerations": _DEFAULTS}}
+    added = [new for new in _DEFAULTS if not any(applies_to(t, new["key"], "NoExecute") for t in tolerations)]
+    return {**pod, "spec": {**spec, "tolerations": [*tolerations, *added]}} if added else pod

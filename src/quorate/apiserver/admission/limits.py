@@ -10,8 +10,8 @@ from quorate.objects.quantity import canonical, compare, is_zero, parse
 
 def check(attributes: AdmissionAttributes, reader: Reader) -> None:
     """Raise StatusError (403) with all violations of the first LimitRange that is violated."""
-    obj = attributes.obj
-    if obj is None or attributes.subresource or (attributes.old or {}).get("metadata", {}).get("deletionTimestamp"):
+    obj, old = attributes.obj, attributes.old
+    if obj is None or attributes.subresource or (old is not None and old["metadata"].get("deletionTimestamp")):
         return
     for limit_range in reader.list("limitranges", attributes.namespace):
         items: list[Obj] = (limit_range.get("spec") or {}).get("limits") or []

@@ -26,7 +26,7 @@ from quorate.objects.quota_usage import TRACKED_RESOURCES, QuotaUsage, total_usa
 
 def check(attributes: AdmissionAttributes, reader: Reader) -> None:
     """Raise StatusError (403) if a quota is exceeded or requires a resource that the object does not specify."""
-    quotas = list(reader.list("resourcequotas", attributes.namespace))
+    quotas = reader.list("resourcequotas", attributes.namespace)
     if not quotas or attributes.group_resource in NEVER_COUNTED or attributes.obj is None:
         return
     if attributes.subresource and attributes.subresource != "resize":

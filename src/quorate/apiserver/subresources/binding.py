@@ -1,5 +1,7 @@
 """POST pods/NAME/binding: binds a pod to a node (Kubernetes: pkg/registry/core/pod/storage, BindingREST)."""
 
+from functools import lru_cache
+
 from quorate.apiserver.admission.topology_labels import topology_labels
 from quorate.apiserver.naming import check_namespace, precondition_conflict
 from quorate.apiserver.request import Options
@@ -7,7 +9,7 @@ from quorate.apiserver.server import ApiServer
 from quorate.apiserver.validation.errors import FieldError, not_supported, required, summary
 from quorate.contract.errors import StatusError, bad_request, conflict, not_found
 from quorate.contract.plan import Obj
-from quorate.objects.api_resources import APIResource
+from quorate.objects.api_resources import APIResource, by_resource
 from quorate.objects.times import time_text
 
 BINDING = APIResource("", "v1", "Binding", "bindings", "binding", True, "io.k8s.api.core.v1.Binding")
@@ -40,7 +42,7 @@ def bind(
     `preconditions`: the uid and resourceVersion that the pod must have; "" for any. Raises StatusError: 404; 409 if the pod
     is bound, terminating or gated, or does not meet the preconditions.
     """
-    kind = server.rest_mapper.by_resource("pods")
+    kind = by_resource("pods")
     assert kind is not None
     if server.dynamic_admission.configurations.has_any:
         posted: Obj = {
@@ -48,15 +50,15 @@ def bind(
             "target": {"kind": "Node", "name": node},
         }  # fmt: skip
         server.admit_posted_object(kind, "binding", name, BINDING, posted, options)
-    pod = server.store.get("pods", namespace, name)
+    pod = server.store.objects.get("pods", namespace, name)
     if pod is None:
         raise not_found("pods", "", name)
     meta, spec = pod["metadata"], pod["spec"]
-    for field, given, current in zip(
-        ("UID", "ResourceVersion"), preconditions, (meta["uid"], meta["resourceVersion"]), strict=True
-    ):
-        if given and given != current:
-            raise precondition_conflict(kind, namespace, name, field, given, current)
+    uid, version = preconditions
+    if uid and uid != meta["uid"]:
+        raise precondition_conflict(kind, namespace, name, "UID", uid, meta["uid"])
+    if version and version != meta["resourceVersion"]:
+        raise precondition_conflict(kind, namespace, name, "ResourceVersion", version, meta["resourceVersion"])
     if meta.get("deletionTimestamp"):
         raise conflict("pods/binding", "", name, f"pod {name} is being deleted, cannot be assigned to a host")
     if spec.get("nodeName"):
@@ -65,22 +67,29 @@ def bind(
     if spec.get("schedulingGates"):
         raise conflict("pods/binding", "", name, f"pod {name} has non-empty .spec.schedulingGates")
     labels = {**(meta.get("labels") or {}), **(labels or {})}
-    target = server.store.get("nodes", "", node)
+    target = server.store.objects.get("nodes", "", node)
     if target is not None and "PodTopologyLabels" not in server.disabled_plugins:
         labels |= topology_labels(target)
-    meta = {**meta, **({"labels": labels} if labels else {})}
+    meta = meta.copy()
+    if labels:
+        meta["labels"] = _shared_labels(tuple(labels.items()))
     if annotations:
         meta["annotations"] = {**(meta.get("annotations") or {}), **annotations}
-    scheduled = {
-        "type": "PodScheduled", "status": "True", "lastProbeTime": None, "lastTransitionTime": time_text(server.loop.now()),
-    }  # fmt: skip
-    if meta.get("generation"):
-        scheduled["observedGeneration"] = meta["generation"]
-    # The nomination ends when the pod is bound.
-    status = {k: v for k, v in (pod.get("status") or {}).items() if k != "nominatedNodeName"}
+    status = dict(pod.get("status") or ())
+    status.pop("nominatedNodeName", None)  # the nomination ends when the pod is bound
     conditions = [c for c in status.get("conditions") or () if c["type"] != "PodScheduled"]
-    bound = {
-        **pod, "metadata": meta, "spec": {**spec, "nodeName": node},
-        "status": {**status, "conditions": [*conditions, scheduled]},
-    }  # fmt: skip
+    status["conditions"] = [*conditions, _scheduled(time_text(server.loop.now()), meta.get("generation"))]
+    bound = {**pod, "metadata": meta, "spec": {**spec, "nodeName": node}, "status": status}
     return server.commit(kind, bound, pod, options, "binding")
+
+
+@lru_cache(maxsize=256)
+def _shared_labels(items: tuple[tuple[str, str], ...]) -> dict[str, str]:
+    """Return the labels as one object for all pods of a template in a zone."""
+    return dict(items)
+
+
+@lru_cache(maxsize=16)
+def _scheduled(time: str, generation: int | None) -> Obj:
+    condition: Obj = {"type": "PodScheduled", "status": "True", "lastProbeTime": None, "lastTransitionTime": time}
+    return {**condition, "observedGeneration": generation} if generation else condition

@@ -10,6 +10,7 @@ from quorate.kernel.clock import Instant
 from quorate.objects.patch import fieldset as sets
 from quorate.objects.patch.compare import compare
 from quorate.objects.patch.fieldset import Node
+from quorate.objects.patch.new_fields import fields_of_new
 from quorate.objects.patch.reset import STRIPPED, reset_fields
 from quorate.objects.patch.shape import Shape, shape_of
 from quorate.objects.schema import Type
@@ -47,7 +48,11 @@ def track(
     if reset is None:
         reset = reset_fields(shape, subresource)
     entries = _entries(old, new, subresource)
-    if entries or old is None:
+    if old is None and not entries:
+        own = fields_of_new(shape, new, reset)
+        if own:
+            entries = [new_entry(ManagerId(manager or UNKNOWN, operation, api_version, subresource), own, now)]
+    elif entries:
         changed, removed = compare(shape, old or {}, new)
         entries = _update_entries(
             entries, changed, removed, reset, manager or UNKNOWN, operation, now, api_version, subresource
@@ -75,7 +80,7 @@ def without_managed_fields(obj: Obj) -> Obj:
 
 def _entries(old: Obj | None, new: Obj, subresource: str) -> list[Obj]:
     """The entries before this write: those in the request if they are valid, else the stored ones."""
-    stored: list[Obj] = ((old or {}).get("metadata") or {}).get("managedFields") or []
+    stored: list[Obj] = (old and (old.get("metadata") or {}).get("managedFields")) or []
     requested = (new.get("metadata") or {}).get("managedFields")
     if subresource or requested is None or requested is stored:
         return stored
@@ -107,7 +112,7 @@ def _update_entries(
     out, found = [], False
     for entry in entries:
         fields = entry.get("fieldsV1") or sets.EMPTY
-        if own and not found and id_of(entry) == writer:
+        if own and not found and entry.get("manager", "") == manager and id_of(entry) == writer:
             found = True
             kept = sets.difference(fields, removed)
             both = sets.union(kept, own)
@@ -135,7 +140,7 @@ def new_entry(manager_id: ManagerId, fields: Node, now: str | Instant | None) ->
     }
     if now is not None and manager_id.subresource != "scale":
         entry["time"] = now if isinstance(now, str) else time_text(now)
-    entry |= {"fieldsType": "FieldsV1", "fieldsV1": fields}
+    entry["fieldsType"], entry["fieldsV1"] = "FieldsV1", fields
     if manager_id.subresource:
         entry["subresource"] = manager_id.subresource
     return entry
@@ -164,6 +169,8 @@ def _seconds(entry: Obj) -> int:
 
 def cap_updaters(entries: list[Obj]) -> list[Obj]:
     """Limit the updaters to ten: the oldest entries of a version are merged into "ancient-changes"."""
+    if len(entries) <= MAX_UPDATERS:
+        return entries
     updaters = [entry for entry in entries if entry["operation"] == "Update"]
     over = len(updaters) - MAX_UPDATERS
     if over <= 0:

@@ -24,46 +24,48 @@ def apply_merge_patch(obj: Obj, patch: Any) -> Obj:
 
 
 def _merged(old: Obj, patch: Obj) -> Obj:
-    changes: Obj = {}
-    removed = []
+    new = old
     for key, value in patch.items():
         if value is None:
-            if key in old:
-                removed.append(key)
-            continue
-        old_value = old.get(key)
-        if isinstance(value, dict) and isinstance(old_value, dict):
-            new_value: Any = _merged(old_value, value)
-            if new_value is old_value:
+            if key not in old:
                 continue
-        elif key in old and same(old_value, value):
-            continue
         else:
-            new_value = without_nulls(value)
-        changes[key] = new_value
-    if not changes and not removed:
-        return old
-    new = {**old, **changes}
-    for key in removed:
-        del new[key]
+            old_value = old.get(key)
+            if isinstance(value, str):
+                if value == old_value:
+                    continue
+            elif isinstance(value, dict) and isinstance(old_value, dict):
+                value = _merged(old_value, value)
+                if value is old_value:
+                    continue
+            elif same(old_value, value):
+                continue
+            else:
+                value = without_nulls(value)
+        if new is old:
+            new = old.copy()
+        if value is None:
+            del new[key]
+        else:
+            new[key] = value
     return new
 
 
 def same(a: Any, b: Any) -> bool:
     """Whether two values are equal as JSON. In Python, 1, 1.0 and True are equal too."""
-    if type(a) is not type(b):
+    if a is b:
+        return True
+    if type(a) is not type(b) or a != b:
         return False
     if isinstance(a, dict):
-        return len(a) == len(b) and all(k in b and same(v, b[k]) for k, v in a.items())
-    if isinstance(a, list):
-        return len(a) == len(b) and all(map(same, a, b))
-    return bool(a == b)
+        return all(same(v, b[k]) for k, v in a.items())
+    return all(map(same, a, b)) if isinstance(a, list) else True
 
 
 def without_nulls(value: Any) -> Any:
     """Remove nulls from all maps in a new value, as evanphx/json-patch does, also from maps in lists."""
     if isinstance(value, dict):
-        return {k: without_nulls(v) for k, v in value.items() if v is not None}
+        return {k: v if isinstance(v, str) else without_nulls(v) for k, v in value.items() if v is not None}
     if isinstance(value, list):
-        return [without_nulls(v) for v in value]
+        return [v if isinstance(v, str) else without_nulls(v) for v in value]
     return value

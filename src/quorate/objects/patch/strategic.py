@@ -45,6 +45,22 @@ def merge_map(shape: Shape, old: Obj, patch: Obj) -> Obj:
     if DIRECTIVE in patch:
         return _apply_directive(patch[DIRECTIVE], patch)
     new = dict(old)
+    for key in patch:
+        if key.startswith("$"):
+            _merge_with_directives(shape, new, patch)
+            break
+    else:
+        for key, value in patch.items():
+            _merge_field(shape, new, key, value)
+    if len(new) != len(old):
+        return new
+    for key, value in new.items():
+        if key not in old or old[key] is not value:
+            return new
+    return old
+
+
+def _merge_with_directives(shape: Shape, new: Obj, patch: Obj) -> None:
     if RETAIN_KEYS in patch:
         _retain_keys(new, patch)
     done = {RETAIN_KEYS}
@@ -58,8 +74,6 @@ def merge_map(shape: Shape, old: Obj, patch: Obj) -> Obj:
             _delete_values(shape, new, _field_of(key, DELETE_VALUES), value)
         else:
             _merge_field(shape, new, key, value)
-    unchanged = len(new) == len(old) and all(k in old and old[k] is v for k, v in new.items())
-    return old if unchanged else new
 
 
 def _apply_directive(directive: Any, patch: Obj) -> Obj:
@@ -139,6 +153,10 @@ def _merge_field(shape: Shape, new: Obj, key: str, value: Any) -> None:
     if value is None:
         new.pop(key, None)
         return
+    if isinstance(value, str):
+        if new.get(key) != value:
+            new[key] = value
+        return
     if key not in new or type(new[key]) is not type(value):
         cleaned, keep = without_directives(without_nulls(value))
         if keep:
@@ -186,8 +204,12 @@ def without_directives(value: Any) -> tuple[Any, bool]:
     if isinstance(value, dict):
         if DIRECTIVE in value:
             return None, False
-        cleaned = {k: without_directives(v) for k, v in value.items()}
-        return {k: v for k, (v, keep) in cleaned.items() if keep}, True
+        out: Obj = {}
+        for key, item in value.items():
+            cleaned, keep = (item, True) if isinstance(item, str) else without_directives(item)
+            if keep:
+                out[key] = cleaned
+        return out, True
     if isinstance(value, list):
         return [v for v, keep in map(without_directives, value) if keep], True
     return value, True

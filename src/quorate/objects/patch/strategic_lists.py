@@ -67,7 +67,7 @@ def merge_items(old: list[Any], patch: list[Any], key: str, merge: Callable[[Obj
     if replace:
         return added
     merged = list(old)
-    positions = {old_item[key]: i for i, old_item in reversed(list(enumerate(merged))) if _has_key(old_item, key)}
+    positions = _positions(merged, key)
     for item in added:
         if not _has_key(item, key):
             raise no_merge_key(item, key)
@@ -92,6 +92,8 @@ def normalize_order(merged: list[Any], patch_order: list[Any], live: list[Any], 
                 raise bad_type({}, item)
             if not _has_key(item, key):
                 raise no_merge_key(item, key)
+    if key and len(merged) < 2:
+        return list(merged)
     patch_positions, live_positions = _positions(patch_order, key), _positions(live, key)
     named = sorted(
         (i for i in merged if _key_of(i, key) in patch_positions), key=lambda i: patch_positions[_key_of(i, key)]
@@ -111,7 +113,7 @@ def normalize_order(merged: list[Any], patch_order: list[Any], live: list[Any], 
 
 def _has_key(item: Obj, key: str) -> bool:
     """Whether the item has the merge key, with a scalar value."""
-    return key in item and not isinstance(item[key], dict | list)
+    return key in item and not isinstance(item[key], (dict, list))
 
 
 def _key_of(item: Any, key: str) -> Any:
@@ -119,7 +121,14 @@ def _key_of(item: Any, key: str) -> Any:
 
 
 def _positions(items: list[Any], key: str) -> dict[Any, int]:
-    return {_key_of(item, key): i for i, item in reversed(list(enumerate(items))) if not key or _has_key(item, key)}
+    """The position of the first item with each key."""
+    positions: dict[Any, int] = {}
+    for i, item in enumerate(items):
+        if not key:
+            positions.setdefault(item, i)
+        elif _has_key(item, key):
+            positions.setdefault(item[key], i)
+    return positions
 
 
 def _sort_by_position(items: list[Any], positions: dict[Any, int], key: str) -> list[Any]:

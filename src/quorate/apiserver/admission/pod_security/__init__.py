@@ -37,8 +37,11 @@ def check(attributes: AdmissionAttributes, reader: Reader) -> tuple[str, ...]:
     if attributes.subresource not in (_CHECKED_SUBRESOURCES if attributes.group_resource == "pods" else ("",)):
         return ()
     namespace = reader.get("namespaces", "", attributes.namespace)
-    labels = (namespace or {}).get("metadata", {}).get("labels") or {}
-    if not any(label.startswith(PREFIX) for label in labels):
+    labels = (namespace and namespace["metadata"].get("labels")) or {}
+    for label in labels:
+        if label.startswith(PREFIX):
+            break
+    else:
         return ()
     policy = policy_of(labels)[0]
     if attributes.group_resource == "pods":
