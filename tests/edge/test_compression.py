@@ -1,13 +1,17 @@
 """Large responses are compressed if the client accepts gzip."""
 
+import asyncio
 import gzip
 import http.client
 import json
+import zlib
 from urllib.parse import urlsplit
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
-from quorate.edge.compression import MAX_UNCOMPRESSED, should_compress
+from quorate.edge.compression import MAX_UNCOMPRESSED, compress, should_compress
 from quorate.testing import Cluster
 
 
@@ -21,6 +25,13 @@ from quorate.testing import Cluster
 ])  # fmt: skip
 def test_when_responses_are_compressed(size: int, accept: str, wanted: bool) -> None:
     assert should_compress(b"x" * size, accept) is wanted
+
+
+@given(st.lists(st.sampled_from([b"", b"again" * 20_000]) | st.binary()))
+def test_parts_are_compressed_to_one_gzip_member(parts: list[bytes]) -> None:
+    raw = asyncio.run(compress(tuple(parts)))
+    assert zlib.decompress(raw, 31) == gzip.decompress(raw) == b"".join(parts)
+    assert asyncio.run(compress(tuple(parts))) == raw
 
 
 @pytest.mark.cluster(nodes=0, tls=False)

@@ -4,10 +4,13 @@ import json
 import socket
 from collections.abc import Callable, Iterator
 from contextlib import closing
-from urllib.parse import urlsplit
+from urllib.parse import parse_qsl, urlsplit
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
+from quorate.edge.app import _query
 from quorate.edge.connection import MAX_BODY_BYTES
 from quorate.testing import Cluster
 
@@ -142,6 +145,15 @@ def test_the_first_of_headers_and_parameters_counts(line: ClientSocket) -> None:
     code, headers, body = line.answer()
     assert (code, headers["content-type"]) == (400, "application/yaml")
     assert b'parsing "x"' in body
+
+
+@given(
+    st.lists(st.sampled_from([*(bytes([b]) for b in b"ab&=+%;\xe9"), b"%26", b"%2B", b"%3D", b"%C3", b"%A9"])).map(
+        b"".join
+    )
+)
+def test_queries_are_decoded_as_by_the_standard_library(raw: bytes) -> None:
+    assert _query(raw) == dict(reversed(parse_qsl(raw.decode("latin-1"), keep_blank_values=True)))
 
 
 def test_escaped_paths_are_decoded(line: ClientSocket) -> None:

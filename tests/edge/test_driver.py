@@ -21,6 +21,23 @@ class Storm:
         self.loop.call_soon(self.call)
 
 
+def test_a_new_call_wakes_a_sleeping_world() -> None:
+    driver = Driver(SimulationLoop(Clock(SECOND)), WallClock(SECOND))
+
+    async def schedule() -> None:
+        running = asyncio.ensure_future(driver.run())
+        for _ in range(2):
+            await asyncio.sleep(0.001)
+            called = asyncio.Event()
+            driver.simulation_loop.call_later(86_400 * SECOND, called.set)
+            driver.simulation_loop.call_soon(called.set)
+            driver.wake_for_new_calls()
+            await asyncio.wait_for(called.wait(), 300)
+        running.cancel()
+
+    asyncio.run(schedule())
+
+
 def test_requests_are_handled_while_the_world_never_rests() -> None:
     storm = Storm()
     driver = Driver(storm.loop, WallClock(SECOND))

@@ -1,7 +1,5 @@
 """Field selectors: the supported fields of each kind, and their paths in stored objects."""
 
-from collections.abc import Callable
-
 from quorate.contract.errors import bad_request
 from quorate.contract.plan import Obj
 from quorate.objects.api_resources import APIResource
@@ -53,9 +51,9 @@ def field_terms(text: str) -> FieldTerms:
     return parse_fields(text).terms
 
 
-def field_filter(resource: APIResource, terms: FieldTerms) -> Callable[[Obj], bool]:
+def field_filter(resource: APIResource, terms: FieldTerms) -> "FieldFilter":
     """Return a predicate for stored objects. Raises StatusError (400) for an unsupported field."""
-    return _Filter(
+    return FieldFilter(
         resource.stored_resource, tuple((_stored_path(resource, path), op, value) for path, op, value in terms)
     )
 
@@ -79,7 +77,9 @@ def _stored_path(resource: APIResource, path: str) -> str:
     return path
 
 
-class _Filter:
+class FieldFilter:
+    """`terms` have the paths of stored objects."""
+
     __slots__ = ("resource", "terms")
 
     def __init__(self, resource: str, terms: FieldTerms) -> None:

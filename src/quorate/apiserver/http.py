@@ -1,7 +1,6 @@
 """HTTP requests and responses as data. The edge reads and writes the sockets."""
 
 import re
-from dataclasses import field
 from typing import Any
 
 import orjson
@@ -14,7 +13,7 @@ JSON = "application/json"
 _CONTROL = re.compile(r"[\x00-\x1f\x7f]")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class HttpRequest:
     """One HTTP request.
 
@@ -32,12 +31,18 @@ class HttpRequest:
     user: User = ADMIN
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class HttpResponse:
+    """`content` is the body. That of a long list is in parts, which are sent without being joined."""
+
     code: int
-    body: bytes
+    content: bytes | tuple[bytes, ...]
     content_type: str = JSON
-    headers: tuple[tuple[str, str], ...] = field(default=())
+    headers: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def body(self) -> bytes:
+        return self.content if isinstance(self.content, bytes) else b"".join(self.content)
 
 
 def json_response(code: int, obj: Any, warnings: tuple[str, ...] = ()) -> HttpResponse:

@@ -5,12 +5,15 @@
 
 import base64
 import posixpath
-from collections.abc import Callable, Sequence
+from bisect import bisect_right
+from collections.abc import Sequence
+from itertools import islice
+from typing import NamedTuple
 
 import orjson
 
 from quorate.apiserver.bodies import parse_json
-from quorate.apiserver.field_selectors import FieldTerms, field_filter, field_terms
+from quorate.apiserver.field_selectors import FieldFilter, FieldTerms, field_filter, field_terms, field_value
 from quorate.apiserver.store.store import Store
 from quorate.apiserver.validation.errors import FieldError, forbidden, not_supported, status_error
 from quorate.contract.errors import StatusError, bad_request
@@ -121,23 +124,40 @@ def list_objects(
         revision = version
     resource = api_resource.stored_resource
     objects: Sequence[Obj]
-    if revision >= store.revision:
-        objects = store.objects.list(resource, namespace)
-    elif revision < max(store.compacted, store.history_start):
+    if revision < store.revision and revision < max(store.compacted, store.history_start):
         raise _compacted(store, query, start_after, namespace)
-    else:
+    if revision < store.revision and store.since(revision, resource):
         objects = store.as_of(revision, resource, namespace)
-    if predicate is not None:
-        objects = [o for o in objects if predicate(o)]
+    else:
+        objects = store.objects.list(resource, namespace)
     if start_after is not None:
-        objects = [o for o in objects if key_of(o) > start_after]
+        objects = objects[bisect_right(objects, start_after, key=key_of) :]
     # Kubernetes serves resourceVersion 0 from the watch cache, without pages.
     limit = query.limit if query.resource_version != "0" else 0
+    if predicate is not None:
+        # One more than a page shows whether another page follows.
+        objects = list(islice(filter(predicate, objects), limit + 1 if 0 < limit < len(objects) else None))
     if 0 < limit < len(objects):
         page = objects[:limit]
         remaining = None if predicate is not None else len(objects) - limit
         return ListResult(page, revision, _token(revision, key_of(page[-1]), namespace), remaining)
     return ListResult(objects, revision, "", None)
+
+
+class Attribute(NamedTuple):
+    """What selectors look at: the key of a label, or the path of a field."""
+
+    name: str
+    is_label: bool
+
+    def of(self, resource: str, obj: Obj) -> str | None:
+        if self.is_label:
+            labels: dict[str, str] = obj["metadata"].get("labels") or {}
+            return labels.get(self.name)
+        return field_value(resource, obj, self.name)
+
+
+Term = tuple[Attribute, str]
 
 
 class SelectionPredicate:
@@ -147,7 +167,7 @@ class SelectionPredicate:
 
     def __init__(self, resource: APIResource, query: ListQuery) -> None:
         self.labels: Selector | None = None
-        self.fields: Callable[[Obj], bool] | None = None
+        self.fields: FieldFilter | None = None
         terms: FieldTerms = ()
         try:
             if query.label_selector:
@@ -164,6 +184,16 @@ class SelectionPredicate:
         if self.labels is not None and not self.labels.matches(obj["metadata"].get("labels")):
             return False
         return self.fields is None or self.fields(obj)
+
+    def exact_term(self) -> Term | None:
+        """Return an attribute that all selected objects have, with its one value; None if there is none."""
+        for path, operator, value in self.fields.terms if self.fields is not None else ():
+            if operator != "!=":
+                return Attribute(path, False), value
+        for label in self.labels.requirements if self.labels is not None else ():
+            if label.operator in ("=", "in") and len(label.values) == 1:
+                return Attribute(label.key, True), label.values[0]
+        return None
 
 
 def selection_predicate(resource: APIResource, query: ListQuery) -> SelectionPredicate | None:

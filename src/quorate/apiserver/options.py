@@ -3,6 +3,7 @@
 (Kubernetes: apimachinery/pkg/apis/meta/v1/validation, meta/internalversion/validation.)
 """
 
+from functools import lru_cache
 from typing import Any
 
 from quorate.apiserver.access.user import User
@@ -68,6 +69,7 @@ def _plain_options(user: User, user_agent: str, patch_type: str) -> Options:
     return Options(user=user, field_manager=manager_from_user_agent(user_agent))
 
 
+@lru_cache(maxsize=32)
 def manager_from_user_agent(user_agent: str) -> str:
     """Return the default field manager: the part of the User-Agent before the "/"."""
     name = "".join(letter for letter in user_agent.partition("/")[0] if letter.isprintable())

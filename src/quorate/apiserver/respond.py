@@ -3,15 +3,16 @@
 The store serializes each committed object once. Lists join those bytes.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 import orjson
 
 from quorate.apiserver.conversion import is_converted, to_served
 from quorate.apiserver.http import HttpResponse, json_response, retry_after, warning_headers
+from quorate.apiserver.list_items import PART_OBJECTS, items_json, items_parts, metadata_json
 from quorate.apiserver.listing import ListResult
-from quorate.apiserver.negotiate import YAML, MediaTypeOptions, negotiate_error_media_type
+from quorate.apiserver.negotiate import JSON, YAML, MediaTypeOptions, negotiate_error_media_type
 from quorate.apiserver.server import ApiServer
 from quorate.apiserver.strategies.registry import strategy_of
 from quorate.apiserver.table import check_include, table
@@ -80,12 +81,15 @@ def write_list(
     if result.remaining is not None:
         meta["remainingItemCount"] = result.remaining
     if not media_type.shape:
-        return encode(200, _list_json(server, resource, result.objects, meta), media_type)
+        return _write_items(server, resource, result.objects, meta, media_type)
     api = f"meta.k8s.io/{media_type.version}"
     if media_type.shape == "Table":
         body = {**_table(server, resource, result.objects, media_type, query), "metadata": meta}
+        if query.get("includeObject", "") in ("", "Metadata"):
+            _encode_metadata([row["object"] for row in body["rows"]])
     elif media_type.shape == "PartialObjectMetadataList":
         items = [_metadata(o, api) for o in result.objects]
+        _encode_metadata(items)
         body = {"kind": "PartialObjectMetadataList", "apiVersion": api, "metadata": meta, "items": items}
     else:
         message = f"you requested PartialObjectMetadata, but the requested object is a list (*{_go_name(resource)}List)"
@@ -93,15 +97,23 @@ def write_list(
     return encode(200, orjson.dumps(body), media_type)
 
 
-def _list_json(server: ApiServer, resource: APIResource, objects: Iterable[Obj], meta: Obj) -> bytes:
-    """Join the JSON of a list. As in Kubernetes, items of built-in kinds have no kind and apiVersion."""
-    head = orjson.dumps({"kind": resource.list_name, "apiVersion": resource.api_version, "metadata": meta})
-    raws = [object_json(server, resource, o) for o in objects]
-    if resource.type:
-        typed = orjson.dumps({"kind": resource.kind, "apiVersion": resource.api_version})[:-1] + b","
-        skip = len(typed)
-        raws = [b"{" + raw[skip:] if raw.startswith(typed) else raw for raw in raws]
-    return b"".join((head[:-1], b',"items":[', b",".join(raws), b"]}"))
+def _encode_metadata(partials: list[Obj]) -> None:
+    """Replace the metadata in the new PartialObjectMetadata of a long list by JSON that earlier lists have made."""
+    if len(partials) >= PART_OBJECTS:
+        for partial in partials:
+            partial["metadata"] = metadata_json(partial["metadata"])
+
+
+def _write_items(
+    server: ApiServer, resource: APIResource, objects: Sequence[Obj], meta: Obj, media_type: MediaTypeOptions
+) -> HttpResponse:
+    empty = orjson.dumps(
+        {"kind": resource.list_name, "apiVersion": resource.api_version, "metadata": meta, "items": []}
+    )
+    head, tail = empty[:-2], empty[-2:]
+    if len(objects) < PART_OBJECTS or media_type.media == YAML or media_type.pretty:
+        return encode(200, b"".join((head, items_json(server.store, resource, objects), tail)), media_type)
+    return HttpResponse(200, (head, *items_parts(server.store, resource, objects), tail))
 
 
 def _shaped_one(
@@ -149,7 +161,7 @@ def encode(code: int, raw: bytes, media_type: MediaTypeOptions, headers: Headers
         return HttpResponse(code, text.encode(), YAML, headers)
     if media_type.pretty:
         raw = orjson.dumps(orjson.loads(raw), option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE)
-    return HttpResponse(code, raw, headers=headers)
+    return HttpResponse(code, raw, JSON, headers)
 
 
 @dataclass(slots=True)

@@ -4,7 +4,7 @@ from quorate.kernel.dataclass import dataclass
 from quorate.objects.api_resources import APIResource, RESTMapper
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Route:
     """A parsed resource path.
 
@@ -24,7 +24,7 @@ class Route:
 
 def parse_route(mapper: RESTMapper, path: str) -> Route | None:
     """Parse a path under /api or /apis. Returns None if it is not served, except for subresources of custom objects."""
-    parts = [p for p in path.split("/") if p]
+    parts = list(filter(None, path.split("/")))
     if len(parts) >= 3 and parts[0] == "api":
         group, version, rest = "", parts[1], parts[2:]
     elif len(parts) >= 4 and parts[0] == "apis":

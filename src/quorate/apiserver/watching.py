@@ -14,6 +14,7 @@ from quorate.apiserver.listing import (
     too_large_version,
 )
 from quorate.apiserver.store.store import Change, Store
+from quorate.apiserver.watch_index import watch_index
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
@@ -75,6 +76,7 @@ class Watcher:
         self.send, self.encode, self.query = send, encode, query
         self.stored_resource = resource.stored_resource
         self.predicate: SelectionPredicate | None = selection_predicate(resource, query)
+        self._term = self.predicate.exact_term() if self.predicate is not None else None
         self._open = False
         self._last_revision = 0
 
@@ -99,7 +101,10 @@ class Watcher:
             for change in changes:
                 self.on_change(change)
         self._open = True
-        store.watch(self.stored_resource, self.on_change)
+        if self._term is None:
+            store.watch(self.stored_resource, self.on_change)
+        else:
+            watch_index(store, self.stored_resource).add(self._term, self.on_change)
 
     @property
     def is_open(self) -> bool:
@@ -107,9 +112,13 @@ class Watcher:
         return self._open
 
     def close(self) -> None:
-        if self._open:
-            self._open = False
+        if not self._open:
+            return
+        self._open = False
+        if self._term is None:
             self.store.unwatch(self.stored_resource, self.on_change)
+        else:
+            watch_index(self.store, self.stored_resource).remove(self._term, self.on_change)
 
     def bookmark(self) -> None:
         """Send a bookmark with the current revision, from which the client can resume."""
@@ -133,7 +142,10 @@ class Watcher:
             return
         predicate = self.predicate
         if predicate is None:
-            self._send_change(change.type, change)
+            if self.encode is encode_event:
+                self.send(change.line())
+            else:
+                self._send_change(change.type, change)
             return
         # For this watch, an object that starts to match is ADDED, and one that stops is DELETED.
         matched = change.old is not None and predicate(change.old)

@@ -109,7 +109,7 @@ class WorldApi:
             server.rng = server_rng
 
     def is_stream(self, response: Any) -> bool:
-        return isinstance(response, WatchRequest | LogRequest)
+        return not isinstance(response, HttpResponse)
 
     def open_stream(self, request: WatchRequest | LogRequest, send: Callable[[bytes], None]) -> Any:
         """Return the opened watch or log, or the response with the error."""

@@ -8,11 +8,14 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-Protocol = Callable[[], asyncio.BaseProtocol]
+from quorate.edge.tls import TlsLayer
+
+Protocol = Callable[[], asyncio.Protocol]
 BACKLOG = 2048
 """Connections that may wait to be accepted."""
 RETRY_DELAY = 0.1
 """Seconds until the next attempt if the process has too many open files."""
+READ_BYTES = 1 << 18
 
 
 def accept_connections(listening: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None) -> asyncio.Task[None]:
@@ -23,7 +26,7 @@ def accept_connections(listening: socket.socket, protocol: Protocol, tls: ssl.SS
 
 
 async def _accept(listening: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None) -> None:
-    loop = asyncio.get_running_loop()
+    loop, buffer = asyncio.get_running_loop(), memoryview(bytearray(READ_BYTES))
     with contextlib.closing(listening):
         async with asyncio.TaskGroup() as handshakes:
             while True:
@@ -37,7 +40,7 @@ async def _accept(listening: socket.socket, protocol: Protocol, tls: ssl.SSLCont
                 except asyncio.CancelledError:
                     await _stop_accepting(listening, accepting)
                     raise
-                task = handshakes.create_task(_shake_hands(connection, protocol, tls))
+                task = handshakes.create_task(_shake_hands(connection, protocol, tls, buffer))
                 task.add_done_callback(partial(_close_if_cancelled, connection))
 
 
@@ -52,9 +55,20 @@ async def _stop_accepting(listening: socket.socket, accepting: "asyncio.Task[tup
     accepting.cancel()
 
 
-async def _shake_hands(connection: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None) -> None:
-    with contextlib.suppress(OSError):  # the client has gone, or speaks no TLS
-        await asyncio.get_running_loop().connect_accepted_socket(protocol, connection, ssl=tls)
+async def _shake_hands(
+    connection: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None, buffer: memoryview
+) -> None:
+    loop = asyncio.get_running_loop()
+    with contextlib.suppress(OSError):  # the client has gone
+        if tls is None:
+            await loop.connect_accepted_socket(protocol, connection)
+            return
+        _, layer = await loop.connect_accepted_socket(lambda: TlsLayer(tls, protocol(), buffer), connection)
+        try:
+            await layer.settled.wait()
+        except asyncio.CancelledError:
+            layer.abort()
+            raise
 
 
 def _close_if_cancelled(connection: socket.socket, task: asyncio.Task[None]) -> None:

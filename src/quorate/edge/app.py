@@ -7,7 +7,7 @@ from collections.abc import Callable, Coroutine
 from email.utils import formatdate
 from functools import lru_cache, partial
 from typing import Any, Protocol
-from urllib.parse import parse_qsl, unquote
+from urllib.parse import unquote
 
 import orjson
 
@@ -15,7 +15,7 @@ from quorate.apiserver.access.authenticate import Authority, Certificate, Invali
 from quorate.apiserver.access.user import ANONYMOUS, User
 from quorate.contract.webhooks import WebhookPending
 from quorate.edge import compression
-from quorate.edge.connection import MAX_BODY_BYTES, Connection, Request
+from quorate.edge.connection import MAX_BODY_BYTES, Connection, Headers, Request
 from quorate.edge.control_api import ControlApi
 from quorate.edge.driver import Driver
 from quorate.edge.persistence import Persistence
@@ -37,8 +37,8 @@ PUBLIC_PATHS = frozenset({"/readyz", "/healthz", "/livez", "/version", "/version
 
 
 @lru_cache(maxsize=4)
-def _http_date(seconds: int) -> str:
-    return formatdate(seconds, usegmt=True)
+def _date_header(seconds: int) -> Headers:
+    return (("Date", formatdate(seconds, usegmt=True)),)
 
 
 class Api(Protocol):
@@ -106,6 +106,8 @@ class App:
         except Exception as error:
             _respond_to_exception(error, connection)
             return
+        finally:
+            self.driver.wake_for_new_calls()
         if rest is not None:
             task = asyncio.ensure_future(self._finish(rest, connection))
             self._tasks.add(task)
@@ -137,13 +139,13 @@ class App:
         self.driver.catch_up()
         if path.startswith("/quorate/") or path == "/metrics":
             return self._answer_control(request, user, connection)
-        handle = partial(self.api.handle, request.method, path, _query(request.query), headers, request.body, user)
+        arguments = request.method, path, _query(request.query), headers, request.body, user
         responses = WebhookResponses()
         try:
-            response = handle(responses)
+            response = self.api.handle(*arguments, responses)
         except WebhookPending as pending:
+            handle = partial(self.api.handle, *arguments)
             return self._handle_with_webhooks(handle, responses, pending.calls, headers, connection)
-        self.driver.wake()
         return self._respond(response, headers, connection)
 
     def _respond(
@@ -154,26 +156,26 @@ class App:
             self._stream(response, connection)
             return None
         accepted = headers.get("accept-encoding", "")
-        compress = bool(accepted) and compression.should_compress(response.body, accepted)
+        compress = bool(accepted) and compression.should_compress(response.content, accepted)
         if compress or (self.persistence is not None and self.persistence.has_unsynced):
             return self._respond_later(response, compress, connection)
-        connection.reply(response.code, response.body, response.content_type, (*response.headers, self._date()))
+        connection.reply(response.code, response.content, response.content_type, response.headers + self._date())
         return None
 
-    def _date(self) -> tuple[str, str]:
+    def _date(self) -> Headers:
         """Return the header with the world's time. Clients compare it with the times in objects."""
-        return "Date", _http_date(self.driver.simulation_loop.now() // SECOND)
+        return _date_header(self.driver.simulation_loop.now() // SECOND)
 
     async def _respond_later(self, response: Any, compress: bool, connection: Connection) -> None:
         if not await self._wait_until_synced(connection):
             return
         if compress:
-            raw = await compression.compress(response.body)
+            raw = await compression.compress(response.content)
             connection.reply(
-                response.code, raw, response.content_type, (*response.headers, *compression.HEADERS, self._date())
+                response.code, raw, response.content_type, response.headers + compression.HEADERS + self._date()
             )
         else:
-            connection.reply(response.code, response.body, response.content_type, (*response.headers, self._date()))
+            connection.reply(response.code, response.content, response.content_type, response.headers + self._date())
 
     async def _wait_until_synced(self, connection: Connection) -> bool:
         """Wait until everything a response may mention is on disk. Send an error and return False if the disk has failed."""
@@ -261,9 +263,12 @@ def _query(raw: bytes) -> dict[str, str]:
     """Decode a query string. The first value of a repeated parameter counts, as in Go."""
     if not raw:
         return {}
-    found = parse_qsl(raw.decode("latin-1"), keep_blank_values=True)
-    found.reverse()
-    return dict(found)
+    found = {}
+    for parameter in reversed(raw.decode("latin-1").replace("+", " ").split("&")):
+        if parameter:
+            name, _, value = parameter.partition("=")
+            found[unquote(name)] = unquote(value)
+    return found
 
 
 def _respond_with_status(connection: Connection, code: int, reason: str, message: str) -> None:

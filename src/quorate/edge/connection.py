@@ -7,7 +7,7 @@ import asyncio
 import ssl
 from collections import deque
 from collections.abc import Callable
-from dataclasses import field
+from functools import lru_cache
 from hashlib import sha256
 from http import HTTPStatus
 from typing import Any, Protocol
@@ -25,6 +25,10 @@ MAX_HEADER_BYTES = 1 << 20
 MAX_PIPELINED = 16
 """Requests that may wait behind the current one. Beyond that the connection stops reading."""
 Headers = tuple[tuple[str, str], ...]
+_COMMON_HEADERS = {
+    name.encode(): name.lower()
+    for name in ("Host", "User-Agent", "Authorization", "Accept", "Accept-Encoding", "Content-Type", "Content-Length")
+}
 
 
 @dataclass(slots=True)
@@ -71,30 +75,22 @@ class Listener:
                 connection.close()
 
 
-@dataclass(slots=True)
-class _Parsing:
-    """The request that is being parsed. `dispatched`: the application has it already."""
-
-    target: bytes = b""
-    headers: dict[str, str] = field(default_factory=dict)
-    body: bytearray = field(default_factory=bytearray)
-    request: Request | None = None
-    dispatched: bool = False
-
-
 class Connection(asyncio.Protocol):
     """`on_close` is called if the client disconnects during a response, `on_writable` when it reads again."""
 
     __slots__ = (
-        "_certificate", "_closing", "_header_bytes", "_is_head", "_is_reading", "_listener", "_loop", "_parser", "_parsing",
-        "_request", "_transport", "_waiting", "active", "busy", "on_close", "on_writable", "paused",
+        "_body", "_certificate", "_closing", "_header_bytes", "_headers", "_is_head", "_is_reading", "_listener", "_loop",
+        "_parser", "_parsing", "_request", "_target", "_transport", "_waiting", "active", "busy", "on_close", "on_writable",
+        "paused",
     )  # fmt: skip
 
     def __init__(self, listener: Listener) -> None:
         self._listener = listener
         self._loop = asyncio.get_running_loop()
         self._parser = _parser(self)
-        self._parsing = _Parsing()
+        self._target, self._body = b"", bytearray()
+        self._headers: dict[str, str] = {}
+        self._parsing: Request | None = None  # the request whose body is being read
         self._header_bytes, self._is_head, self._is_reading, self._closing = 0, False, True, False
         self._request: Request | None = None
         self._certificate: Certificate | None = None
@@ -148,74 +144,80 @@ class Connection(asyncio.Protocol):
             else:
                 self._reject(b"400 Bad Request")
             return
-        if self._parsing.request is None and self._header_bytes > MAX_HEADER_BYTES:
+        if self._parsing is None and self._header_bytes > MAX_HEADER_BYTES:
             self._reject(b"431 Request Header Fields Too Large")
         self._handle_next()
 
     # -- callbacks of the parser
 
     def on_message_begin(self) -> None:
-        self._parsing = _Parsing()
-        self._header_bytes = 0
+        self._target, self._headers, self._header_bytes = b"", {}, 0
 
     def on_url(self, url: bytes) -> None:
-        self._parsing.target += url
+        self._target += url
 
     def on_header(self, raw: bytes, value: bytes) -> None:
-        headers, name, text = self._parsing.headers, raw.decode("latin-1").lower(), value.decode("latin-1")
+        headers, name = self._headers, _COMMON_HEADERS.get(raw) or raw.decode("latin-1").lower()
         if name not in headers:
-            headers[name] = text
+            headers[name] = value.decode("latin-1")
         elif name.startswith("impersonate-"):
-            headers[name] = f"{headers[name]}\n{text}"
+            headers[name] = f"{headers[name]}\n{value.decode('latin-1')}"
 
     def on_headers_complete(self) -> None:
-        parsing, parser = self._parsing, self._parser
-        url = httptools.parse_url(parsing.target)
+        parser, headers = self._parser, self._headers
+        url = httptools.parse_url(self._target)
         path = (url.path or b"").decode("ascii")
         if "%" in path:
             path = unquote(path)
         version = parser.get_http_version()
         keep_alive = version != "1.0" and parser.should_keep_alive()
         method = parser.get_method().decode("ascii")
-        parsing.request = Request(method, path, url.query or b"", parsing.headers, self._certificate, keep_alive)
-        if parsing.headers.get("expect", "").lower() == "100-continue" and version != "1.0" and not self.busy:
+        self._parsing = Request(method, path, url.query or b"", headers, self._certificate, keep_alive)
+        if "expect" in headers and headers["expect"].lower() == "100-continue" and version != "1.0" and not self.busy:
             self._transport.write(b"HTTP/1.1 100 Continue\r\n\r\n")
 
     def on_body(self, part: bytes) -> None:
-        parsing = self._parsing
-        if parsing.dispatched or parsing.request is None:
+        request = self._parsing
+        if request is None or request.too_large:
             return
-        parsing.body += part
-        if len(parsing.body) > MAX_BODY_BYTES:
+        self._body += part
+        if len(self._body) > MAX_BODY_BYTES:
             # Respond at once; the rest of the body is read and dropped.
-            parsing.dispatched = parsing.request.too_large = True
-            parsing.body.clear()
-            self._waiting.append(parsing.request)
+            request.too_large = True
+            self._body.clear()
+            self._waiting.append(request)
 
     def on_message_complete(self) -> None:
-        parsing = self._parsing
-        self._parsing = _Parsing()
-        self._header_bytes = 0
-        if parsing.dispatched or parsing.request is None:
+        request, self._parsing, self._header_bytes = self._parsing, None, 0
+        if request is None or request.too_large:
             return
-        parsing.request.body = bytes(parsing.body)
-        self._waiting.append(parsing.request)
+        if self._body:
+            request.body = bytes(self._body)
+            self._body.clear()
+        self._waiting.append(request)
 
     # -- for the application
 
-    def reply(self, code: int, body: bytes, content_type: str = "application/json", headers: Headers = ()) -> None:
-        """Send a complete response."""
+    def reply(
+        self,
+        code: int,
+        content: bytes | tuple[bytes, ...],
+        content_type: str = "application/json",
+        headers: Headers = (),
+    ) -> None:
+        """Send a complete response. `content` is its body, or the parts of it."""
         if self._closing:
             return
-        extra = "".join([f"{name}: {value}\r\n" for name, value in headers]) if headers else ""
         close = self._request is None or not self._request.keep_alive
-        if close:
-            extra += "Connection: close\r\n"
-        # 304 Not Modified describes no content.
-        length = f"Content-Type: {content_type}\r\nContent-Length: {len(body)}\r\n" if code != 304 else ""
-        head = f"{_RESPONSE_HEADS[code]}{length}{extra}\r\n"
-        raw = head.encode("latin-1", "replace")
-        self._transport.write(raw if self._is_head else raw + body)
+        size = len(content) if isinstance(content, bytes) else sum(map(len, content))
+        before, after = _head(code, content_type, headers, close)
+        head = b"%b%d%b" % (before, size, after) if code != 304 else before + after
+        if self._is_head:
+            self._transport.write(head)
+        elif isinstance(content, bytes):
+            self._transport.write(head + content)
+        else:
+            self._transport.writelines((head, *content))
         self._on_response_end()
 
     def begin(self, content_type: str, headers: Headers) -> None:
@@ -288,6 +290,16 @@ def _parser(connection: Connection) -> Any:
         # Data after a request with "Connection: close" must not prevent its response.
         parser.set_dangerous_leniencies(lenient_data_after_close=True)
     return parser
+
+
+@lru_cache(maxsize=32)
+def _head(code: int, content_type: str, headers: Headers, close: bool) -> tuple[bytes, bytes]:
+    """Return the head of a response before and after the number in Content-Length. 304 Not Modified describes no content."""
+    before, after = _RESPONSE_HEADS[code], "".join([f"{name}: {value}\r\n" for name, value in headers])
+    if code != 304:
+        before, after = f"{before}Content-Type: {content_type}\r\nContent-Length: ", f"\r\n{after}"
+    after += "Connection: close\r\n\r\n" if close else "\r\n"
+    return before.encode("latin-1", "replace"), after.encode("latin-1", "replace")
 
 
 def _response_head(code: int) -> str:

@@ -17,6 +17,7 @@ class Driver:
     def __init__(self, simulation_loop: SimulationLoop, wall: WallClock) -> None:
         self.simulation_loop, self.wall = simulation_loop, wall
         self._sleeping: asyncio.Future[None] | None = None
+        self._sleeping_until: Instant | None = None
 
     def catch_up(self) -> None:
         """Run what is due before a request is handled, at most one slice."""
@@ -35,6 +36,11 @@ class Driver:
         if self._sleeping is not None and not self._sleeping.done():
             self._sleeping.set_result(None)
 
+    def wake_for_new_calls(self) -> None:
+        """Wake `run` unless it sleeps until the next call anyway."""
+        if self.simulation_loop.next_due() != self._sleeping_until:
+            self.wake()
+
     async def run(self) -> None:
         """Run the world until cancelled."""
         while True:
@@ -46,6 +52,7 @@ class Driver:
             if wait <= 0:
                 await asyncio.sleep(0)
                 continue
+            self._sleeping_until = due
             await self._sleep(wait)
 
     async def _sleep(self, seconds: float) -> None:

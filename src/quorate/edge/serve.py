@@ -177,6 +177,7 @@ def _tls(files: CertificateFiles) -> ssl.SSLContext:
     context.load_cert_chain(str(files.certificate), str(files.key))
     context.load_verify_locations(str(files.authority))
     context.verify_mode = ssl.CERT_OPTIONAL
+    context.options |= ssl.OP_NO_RENEGOTIATION  # as in Go; a write then never has to wait for a read
     context.set_alpn_protocols(["http/1.1"])
     return context
 

@@ -14,50 +14,51 @@ MAX_BACKLOG = 16 * 1024 * 1024
 BOOKMARK_EVERY = 60.0
 BOOKMARK_BEFORE_END = 2.0
 """Seconds, as in kube-apiserver."""
+SLICE = 0.002
+"""Seconds of writing to streams after which requests get a turn."""
 
 
 class Flusher:
-    """Writes the pending lines of all streams in one turn of the event loop, after they are on disk if the world is kept."""
+    """Writes the pending lines of each stream in one piece, after they are on disk if the world is kept."""
 
     def __init__(self, persistence: Persistence | None) -> None:
         self._persistence = persistence
         self._loop = asyncio.get_running_loop()
         self._pending: list[Stream] = []
-        self._flush_task: asyncio.Task[None] | None = None
+        self._task: asyncio.Task[None] | None = None
 
     def add(self, stream: "Stream") -> None:
-        if not self._pending and self._flush_task is None:
-            self._loop.call_soon(self._flush)
         self._pending.append(stream)
+        if self._task is None:
+            self._task = self._loop.create_task(self._run())
 
-    def _flush(self) -> None:
-        if self._persistence is not None:
-            self._flush_task = asyncio.ensure_future(self._flush_when_synced(self._persistence))
-        else:
-            self._write()
-
-    async def _flush_when_synced(self, persistence: Persistence) -> None:
+    async def _run(self) -> None:
+        now = self._loop.time
+        end = now() + SLICE
         try:
             while self._pending:
                 streams, self._pending = self._pending, []
+                if self._persistence is not None:
+                    await self._gather_synced(streams, self._persistence)
                 for stream in streams:
-                    stream.gather()
-                try:
-                    await persistence.wait_until_synced()
-                except DataError:
-                    for stream in streams:
-                        stream.stop()  # never send what is not on disk
-                    continue
-                for stream in streams:
-                    stream.flush()
+                    if self._persistence is None:
+                        stream.gather()  # as late as possible: more lines share the write
+                    stream.release()
+                    if (paused := now()) > end:
+                        await asyncio.sleep(0)
+                        # Streams get as much time as all else took, or a busy world would leave them behind.
+                        end = now() + max(SLICE, now() - paused)
         finally:
-            self._flush_task = None
+            self._task = None
 
-    def _write(self) -> None:
-        streams, self._pending = self._pending, []
+    async def _gather_synced(self, streams: list["Stream"], persistence: Persistence) -> None:
         for stream in streams:
             stream.gather()
-            stream.flush()
+        try:
+            await persistence.wait_until_synced()
+        except DataError:
+            for stream in streams:
+                stream.stop()  # never send what is not on disk
 
 
 class Stream:
@@ -68,7 +69,7 @@ class Stream:
         self._opened: Any = None
         self._request: Any = None
         self._lines: list[bytes] = []
-        self._ready: list[bytes] = []
+        self._gathered = self._released = 0
         self._size = 0
         self._max_size: float = math.inf
         self._is_queued = self._is_closed = False
@@ -105,33 +106,43 @@ class Stream:
             self._flusher.add(self)
 
     def gather(self) -> None:
-        """Mark the lines so far as ready to send."""
-        self._ready += self._lines
-        self._lines = []
+        """Note the lines so far. Later ones need another turn of the flusher."""
+        self._gathered = len(self._lines)
         self._is_queued = False
 
+    def release(self) -> None:
+        """Send the gathered lines as soon as the client reads."""
+        self._released = self._gathered
+        self.flush()
+
     def flush(self) -> None:
-        """Write the ready lines, unless the client does not read."""
+        """Write the released lines, unless the client does not read."""
         if self._is_closed or self._connection.paused:
             return
-        if self._ready:
-            part = b"".join(self._ready)
-            self._ready = []
+        lines, count = self._lines, self._released
+        if count:
+            part = b"".join(lines[:count])
+            del lines[:count]
+            self._gathered -= count
+            self._released = 0
             self._size -= len(part)
             self._max_size = min(self._max_size, self._size + MAX_BACKLOG)
             self._connection.send(part)
-        if not self._opened.is_open and not self._lines:
-            self.stop()
+        if not lines and not self._opened.is_open:
+            self._end()
 
     def stop(self) -> None:
         """Complete the response, or abort the connection if the client does not read."""
         if self._is_closed:
             return
-        self._connection.on_close = self._connection.on_writable = None
         if self._connection.paused:
             self._connection.abort()
+            self.close()
         else:
-            self._connection.end()
+            self._end()
+
+    def _end(self) -> None:
+        self._connection.end()
         self.close()
 
     def close(self) -> None:
@@ -139,7 +150,7 @@ class Stream:
         if self._is_closed:
             return
         self._is_closed = True
-        self._lines, self._ready = [], []
+        self._lines = []
         if self._timer is not None:
             self._timer.cancel()
         if self._opened is not None:

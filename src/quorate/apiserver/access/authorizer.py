@@ -77,4 +77,5 @@ def _encode(value: dict[str, Any]) -> str:
 
 
 def _impersonates(headers: dict[str, str]) -> bool:
-    return any(name.startswith("impersonate-") for name in headers)
+    """Whether a name may begin so. `impersonate.requested_user` looks closer."""
+    return "impersonate-" in " ".join(headers)

@@ -1,0 +1,183 @@
+"""The server's side of TLS, between a socket's transport and a protocol.
+
+asyncio's own layer costs more for each request than a get does, and has a buffer of 256 KiB for each connection.
+"""
+
+import asyncio
+import contextlib
+import ssl
+from collections import deque
+from collections.abc import Iterable
+from typing import Any
+
+HANDSHAKE_TIMEOUT = 60.0
+CLOSE_TIMEOUT = 30.0
+"""Seconds for the handshake, and for the client to read what remains when the connection is closed (as in asyncio)."""
+RECORD_BYTES = 1 << 14
+"""The most that a TLS record holds, so that one read takes all of it."""
+PIECE_BYTES = 1 << 18
+TURN_BYTES = 1 << 22
+"""Bytes that are encrypted at once, and in one turn of the event loop (as much as a socket's buffer takes)."""
+
+
+class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
+    """The protocol of the socket, and the transport of `protocol`, which is connected after the handshake.
+
+    buffer     is emptied at once after each read, so the connections of one event loop can share it
+    settled    is set when the handshake has succeeded or failed
+    """
+
+    def __init__(self, context: ssl.SSLContext, protocol: asyncio.Protocol, buffer: memoryview) -> None:
+        self._protocol, self._buffer = protocol, buffer
+        self._loop = asyncio.get_running_loop()
+        self._incoming, self._outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
+        self._tls = context.wrap_bio(self._incoming, self._outgoing, server_side=True)
+        self._backlog: deque[memoryview] = deque()
+        self._timer: asyncio.TimerHandle | None = None
+        self._is_established = self._is_closing = self._is_socket_full = self._is_paused = False
+        self.settled = asyncio.Event()
+
+    # -- the protocol of the socket
+
+    def connection_made(self, transport: Any) -> None:
+        self._socket: asyncio.Transport = transport
+        self._timer = self._loop.call_later(HANDSHAKE_TIMEOUT, self.abort)
+
+    def connection_lost(self, error: Exception | None) -> None:
+        self._is_closing = True
+        self._backlog.clear()
+        self._cancel_timer()
+        self.settled.set()
+        if self._is_established:
+            self._protocol.connection_lost(error)
+        del self._protocol  # which refers to this layer: the garbage collector runs seldom
+
+    def get_buffer(self, sizehint: int) -> memoryview:
+        return self._buffer
+
+    def buffer_updated(self, nbytes: int) -> None:
+        if self._is_closing:
+            return
+        incoming = self._incoming
+        incoming.write(self._buffer[:nbytes])
+        try:
+            if not self._is_established:
+                self._shake_hands()
+            while incoming.pending and not self._is_closing:
+                data = self._tls.read(RECORD_BYTES)
+                if data:
+                    self._protocol.data_received(data)
+                else:
+                    self.close()
+        except ssl.SSLWantReadError:
+            pass
+        except ssl.SSLZeroReturnError:
+            self.close()
+        except ssl.SSLError:
+            self._socket.write(self._outgoing.read())  # the alert tells the client why
+            self.abort()
+        if self._outgoing.pending:
+            self._socket.write(self._outgoing.read())
+
+    def eof_received(self) -> bool:
+        self.close()
+        return True
+
+    def pause_writing(self) -> None:
+        self._is_socket_full = True
+        self._pause()
+
+    def resume_writing(self) -> None:
+        self._is_socket_full = False
+        # Not from within the socket's own writing: before Python 3.12, it would end twice if it is closed there.
+        self._loop.call_soon(self._drain)
+
+    # -- the transport of the protocol
+
+    def get_extra_info(self, name: str, default: Any = None) -> Any:
+        return self._tls if name == "ssl_object" else self._socket.get_extra_info(name, default)
+
+    def pause_reading(self) -> None:
+        self._socket.pause_reading()
+
+    def resume_reading(self) -> None:
+        self._socket.resume_reading()
+
+    def write(self, data: Any) -> None:
+        if self._is_paused or len(data) > PIECE_BYTES:
+            self.writelines((data,))
+        elif not self._is_closing:
+            self._send(data)
+
+    def writelines(self, list_of_data: Iterable[Any]) -> None:
+        """Send bytes that do not change. They are encrypted only when the socket takes them, so a slow client costs no copy."""
+        if self._is_closing:
+            return
+        for view in map(memoryview, list_of_data):
+            self._backlog.extend(view[at : at + PIECE_BYTES] for at in range(0, len(view), PIECE_BYTES))
+        if not self._is_paused:
+            self._drain()
+
+    def is_closing(self) -> bool:
+        return self._is_closing
+
+    def close(self) -> None:
+        """Close after all written data has been sent."""
+        if not self._is_closing:
+            self._is_closing = True
+            self._cancel_timer()
+            self._timer = self._loop.call_later(CLOSE_TIMEOUT, self.abort)
+            self._drain()
+
+    def abort(self) -> None:
+        self._is_closing = True
+        self._backlog.clear()
+        self._socket.abort()
+
+    # -- both
+
+    def _shake_hands(self) -> None:
+        """Raises SSLWantReadError until the handshake is complete, SSLError if it fails."""
+        self._tls.do_handshake()
+        self._cancel_timer()
+        self._is_established = True
+        self._protocol.connection_made(self)
+        self.settled.set()
+
+    def _send(self, data: bytes | memoryview) -> None:
+        try:
+            self._tls.write(data)
+        except ssl.SSLError:
+            self.abort()
+        else:
+            self._socket.write(self._outgoing.read())
+
+    def _drain(self) -> None:
+        """Send from the backlog. The protocol is paused while some of it remains or the socket is full."""
+        backlog, socket, sent = self._backlog, self._socket, 0
+        while backlog and sent < TURN_BYTES and not self._is_socket_full and not socket.is_closing():
+            sent += len(backlog[0])
+            self._send(backlog.popleft())
+        if socket.is_closing():
+            return
+        if backlog:
+            self._pause()
+            if not self._is_socket_full:
+                self._loop.call_soon(self._drain)
+        elif self._is_closing:
+            with contextlib.suppress(ssl.SSLError):  # it would wait for the client's close_notify
+                self._tls.unwrap()
+            socket.write(self._outgoing.read())
+            socket.close()
+        elif self._is_paused and not self._is_socket_full:
+            self._is_paused = False
+            self._protocol.resume_writing()
+
+    def _pause(self) -> None:
+        if self._is_established and not self._is_paused:
+            self._is_paused = True
+            self._protocol.pause_writing()
+
+    def _cancel_timer(self) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
