@@ -15,7 +15,7 @@ _CONTAINER_LISTS = ("containers", "initContainers", "ephemeralContainers")
 
 def drop_pod_fields(new: Obj, old: Obj | None, path: tuple[str, ...]) -> Obj:
     """Return `new` without disabled fields in the pod's spec at this path; the identical object if it has none."""
-    return _changed(new, path, _pod_spec, _at(old, *path))
+    return _changed(new, path, _pod_spec, old and _at(old, *path))
 
 
 def drop_max_unavailable(stateful_set: Obj, old: Obj | None) -> Obj:
@@ -52,8 +52,10 @@ def _pod_spec(spec: Obj, old: Obj | None) -> Obj:
     for gone in _SPEC_FIELDS:
         if gone in spec and old.get(gone) is None:
             spec = {field: value for field, value in spec.items() if field != gone}
-    if any("projected" in volume for volume in spec.get("volumes") or ()):
-        spec = _without_projections(spec, old)
+    for volume in spec.get("volumes") or ():
+        if "projected" in volume:
+            spec = _without_projections(spec, old)
+            break
     if _has_stop_signal(spec) and not _has_stop_signal(old):
         for field in _CONTAINER_LISTS:
             if spec.get(field):

@@ -6,6 +6,7 @@ first has it, because a command meets few of the fields of the API, and because 
 
 from collections.abc import Callable
 from functools import cache
+from operator import is_
 from typing import Any
 
 from quorate.objects.contents import skipping_unchanged
@@ -18,9 +19,11 @@ Step = Callable[..., Any]
 
 STORED_AS_JSON = "io.k8s.apiextensions-apiserver."
 """Prefix of the types of CustomResourceDefinitions."""
-POD_SPEC = "io.k8s.api.core.v1.PodSpec"
-SHARED_BY_PODS = frozenset({"containers", "initContainers", "affinity", "tolerations", "topologySpreadConstraints"})
-"""The large fields of a PodSpec that are the same for all pods of a template."""
+SHARED_BY_PODS = {
+    "io.k8s.api.core.v1.PodSpec": ("containers", "initContainers", "affinity", "tolerations", "topologySpreadConstraints"),
+    "io.k8s.api.core.v1.PodStatus": ("conditions",),
+}  # fmt: skip
+"""The large fields that many pods have in common: those of a template, those that change in the same second."""
 
 _OMITTED: Any = object()
 """Stands for a value that is left out."""
@@ -30,33 +33,35 @@ class _Struct:
     """The fields of a struct that bodies had so far, sorted by what has to be done with their values.
 
     texts, flags, counts, times   fields of these scalars
-    structs                       the steps of fields that are structs
+    structs, lists, maps          the steps of fields of these kinds
     nils                          fields that Go writes as null if they are not set
     zeros                         the values of fields that Go always writes
     """
 
-    __slots__ = ("_rules", "_type", "counts", "flags", "nils", "structs", "texts", "times", "zeros")
+    __slots__ = ("_rules", "_type", "counts", "flags", "lists", "maps", "nils", "structs", "texts", "times", "zeros")
 
     def __init__(self, struct: Type) -> None:
         self._type = struct
-        self._rules: dict[str, tuple[Any, bool, Step | None, Step | None]] = {}
+        self._rules: dict[str, tuple[Any, bool, Step | None]] = {}
         self.texts: set[str] = set()
         self.flags: set[str] = set()
         self.counts: set[str] = set()
         self.times: set[str] = set()
         self.structs: dict[str, Step] = {}
+        self.lists: dict[str, Step] = {}
+        self.maps: dict[str, Step] = {}
         self.zeros = {field.name: _zero_of(field.type) for field in struct.always_written()}
         self.nils = frozenset(name for name, zero in self.zeros.items() if zero is None)
 
     def decode_field(self, name: str, item: Any, old: Any) -> Any:
         """Return the decoded value of any field, or _OMITTED. `old`: its value in the committed object."""
-        python, drop, step, update = self._rules.get(name) or self._prepare(name)
+        python, drop, step = self._rules.get(name) or self._prepare(name)
         if type(item) is python:
             if drop and not item:
                 return None if name in self.nils else _OMITTED
-            if old and update is not None:
-                return update(item, old)
-            return item if step is None else step(item)
+            if step is None:
+                return item
+            return step(item, old) if name in self.structs or name in self.lists else step(item)
         if item is None:
             # Null counts as absent. Fields that Go always writes get their zero afterwards.
             return None if name in self.nils else _OMITTED
@@ -64,18 +69,19 @@ class _Struct:
             raise FastPathError
         return step(item)
 
-    def _prepare(self, name: str) -> tuple[Any, bool, Step | None, Step | None]:
-        """Return (Python type, whether a zero value is dropped, step for a new value, step for one that has an old one)."""
+    def _prepare(self, name: str) -> tuple[Any, bool, Step | None]:
+        """Return (Python type, whether a zero value is dropped, step) of a field."""
         field = self._type.field(name)
         if field is None:
             raise FastPathError
         kind, scalar = field.type.kind, field.type.scalar
         python, step = _step(field.type)
-        update = step if kind in ("object", "list") else None
-        if step is not None and name in SHARED_BY_PODS and self._type.name == POD_SPEC:
-            step = skipping_unchanged(step)
-        elif step is not None and kind == "object":
-            self.structs[name] = step
+        if step is not None and kind in ("object", "list"):
+            if name in SHARED_BY_PODS.get(self._type.name, ()):
+                step = _shared_step(step)
+            (self.structs if kind == "object" else self.lists)[name] = step
+        elif step is not None and kind == "map":
+            self.maps[name] = step
         elif scalar == "string":
             self.texts.add(name)
         elif scalar == "bool":
@@ -84,7 +90,7 @@ class _Struct:
             self.counts.add(name)
         elif scalar == "time":
             self.times.add(name)
-        rule = self._rules[name] = python, self._drops_zero(field), step, update
+        rule = self._rules[name] = python, self._drops_zero(field), step
         return rule
 
     def _drops_zero(self, field: Field) -> bool:
@@ -99,7 +105,8 @@ class _Struct:
 def object_step(struct: Type) -> Step:
     """Return the function that decodes a dict as this struct."""
     fields = _Struct(struct)
-    texts, flags, counts, times, structs = fields.texts, fields.flags, fields.counts, fields.times, fields.structs
+    texts, flags, counts, times = fields.texts, fields.flags, fields.counts, fields.times
+    structs, lists, maps = fields.structs, fields.lists, fields.maps
     nils, zeros, decode_field = fields.nils, fields.zeros, fields.decode_field
 
     def run(value: Any, old: Any = None) -> Any:
@@ -123,6 +130,10 @@ def object_step(struct: Type) -> Step:
                 continue
             if name in structs and item is not None:
                 new = structs[name](item, old and old.get(name))
+            elif name in maps and type(item) is dict and item:
+                new = maps[name](item)
+            elif name in lists and type(item) is list and item:
+                new = lists[name](item, old and old.get(name))
             else:
                 new = decode_field(name, item, old and old.get(name))
             if new is not item:
@@ -139,6 +150,18 @@ def object_step(struct: Type) -> Step:
                         out = value.copy()
                     out[name] = zeros[name]
         return out
+
+    return run
+
+
+def _shared_step(step: Step) -> Step:
+    """Return a step that skips the contents that it knows, unless the committed object already has parts of the value."""
+    remembering = skipping_unchanged(step)
+
+    def run(value: Any, old: Any = None) -> Any:
+        if old and (type(value) is not list or any(map(is_, value, old))):
+            return step(value, old)
+        return remembering(value)
 
     return run
 
@@ -216,6 +239,12 @@ def _map_step(entries: Type) -> Step:
     element = entries.element
     python, step = _step(element)
 
+    def run_texts(value: Obj) -> Obj:
+        for item in value.values():
+            if type(item) is not str:
+                return run(value)
+        return value
+
     def run(value: Obj) -> Obj:
         out = value
         for name, item in value.items():
@@ -235,4 +264,4 @@ def _map_step(entries: Type) -> Step:
                 out[name] = new
         return out
 
-    return run
+    return run_texts if element.scalar == "string" else run

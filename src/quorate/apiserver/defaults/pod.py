@@ -48,9 +48,9 @@ def _requests_from_limits(container: Obj) -> Obj:
     if not limits:
         return container
     requests = resources.get("requests") or {}
-    missing = {name: amount for name, amount in limits.items() if name not in requests}
-    if not missing:
+    if limits.keys() <= requests.keys():
         return container
+    missing = {name: amount for name, amount in limits.items() if name not in requests}
     return {**container, "resources": {**resources, "requests": {**requests, **missing}}}
 
 

@@ -24,10 +24,10 @@ def validate(obj: Obj) -> list[FieldError]:
 
 
 def validate_update(new: Obj, old: Obj) -> list[FieldError]:
-    errors = validate(new)
+    spec, old_spec = new.get("spec") or {}, old.get("spec") or {}
+    errors = claim_spec(spec, "spec")
     if annotation(new, BETA_CLASS) != annotation(old, BETA_CLASS):
         errors.append(immutable(f"metadata.annotations[{BETA_CLASS}]", annotation(new, BETA_CLASS)))
-    spec, old_spec = new.get("spec") or {}, old.get("spec") or {}
     if spec == old_spec:
         return errors
     compared = _without_allowed_changes(new, old)

@@ -16,16 +16,18 @@ from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_subdomain_errors, qualified_name_errors
 
 _STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
+_CONDITIONS = frozenset({"PodScheduled", "PodReadyToStartContainers", "Initialized", "ContainersReady", "Ready"})
+"""The conditions of every pod, whose names are valid."""
 
 
 def status_changes(new: Obj, old: Obj) -> list[FieldError]:
     status, old_status = new.get("status") or {}, old.get("status") or {}
     errors: list[FieldError] = []
     for i, condition in enumerate(status.get("conditions") or ()):
-        messages = qualified_name_errors(condition.get("type", ""))
-        if messages:
-            errors += each_invalid(f"metadata.conditions[{i}].Type", condition.get("type", ""), messages)
-    if (new["spec"].get("nodeName") or "") != (old["spec"].get("nodeName") or ""):
+        kind = condition.get("type", "")
+        if kind not in _CONDITIONS:
+            errors += each_invalid(f"metadata.conditions[{i}].Type", kind, qualified_name_errors(kind))
+    if new["spec"] is not old["spec"] and (new["spec"].get("nodeName") or "") != (old["spec"].get("nodeName") or ""):
         errors.append(forbidden("status.nodeName", "may not be changed directly"))
     nominated = status.get("nominatedNodeName")
     if nominated and nominated != old_status.get("nominatedNodeName"):

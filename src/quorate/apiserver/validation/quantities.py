@@ -33,8 +33,16 @@ def quantity_not_negative(field: str, amount: str) -> list[FieldError]:
     return [invalid(field, canonical(amount), "must be greater than or equal to 0")]
 
 
+@lru_cache(maxsize=1024)
+def _is_whole(amount: str) -> bool:
+    """Whether a quantity is valid for every resource."""
+    return compare(amount, "0") >= 0 and not milli(amount) % 1000
+
+
 def resource_amount(field: str, name: str, amount: str) -> list[FieldError]:
     """Validate that a quantity is not negative, and an integer where the resource requires it."""
+    if _is_whole(amount):
+        return []
     errors = quantity_not_negative(field, amount)
     if (name in INTEGER_RESOURCES or is_extended(name)) and milli(amount) % 1000:
         errors.append(invalid(field, canonical(amount), "must be an integer"))
