@@ -17,7 +17,7 @@ _PLAIN = orjson.OPT_PASSTHROUGH_SUBCLASS | orjson.OPT_PASSTHROUGH_DATETIME | orj
 
 
 class _Contents:
-    """Entries by JSON text. A full cache starts anew."""
+    """Entries by JSON text. A full cache is emptied."""
 
     __slots__ = ("_bytes", "entries")
 

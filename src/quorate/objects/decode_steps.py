@@ -108,6 +108,7 @@ def object_step(struct: Type) -> Step:
     texts, flags, counts, times = fields.texts, fields.flags, fields.counts, fields.times
     structs, lists, maps = fields.structs, fields.lists, fields.maps
     nils, zeros, decode_field = fields.nils, fields.zeros, fields.decode_field
+    always = zeros.keys()
 
     def run(value: Any, old: Any = None) -> Any:
         if type(value) is not dict:
@@ -116,24 +117,22 @@ def object_step(struct: Type) -> Step:
         for name, item in value.items():
             if old and old.get(name) is item and item is not None:
                 continue
-            # Most values are scalars that stay as they are. To see that takes less time than a call.
-            if type(item) is str:
+            # The usual values are handled here, which takes less time than a call of `decode_field`.
+            kind = type(item)
+            if kind is str:
                 if (name in texts and item) or (name in times and item in CANONICAL_TIMES):
                     continue
-            elif item is None:
-                if name in nils:
-                    continue
-            elif type(item) is int:
-                if name in counts and 0 < item <= MAX_INT32:
-                    continue
-            elif item is True and name in flags:
-                continue
-            if name in structs and item is not None:
+                new = decode_field(name, item, None)
+            elif kind is dict and name in structs:
                 new = structs[name](item, old and old.get(name))
-            elif name in maps and type(item) is dict and item:
+            elif kind is int and name in counts and 0 < item <= MAX_INT32:
+                continue
+            elif kind is dict and name in maps and item:
                 new = maps[name](item)
-            elif name in lists and type(item) is list and item:
+            elif kind is list and name in lists and item:
                 new = lists[name](item, old and old.get(name))
+            elif (item is True and name in flags) or (item is None and name in nils):
+                continue
             else:
                 new = decode_field(name, item, old and old.get(name))
             if new is not item:
@@ -143,7 +142,7 @@ def object_step(struct: Type) -> Step:
                     del out[name]
                 else:
                     out[name] = new
-        if zeros:
+        if zeros and not (out is value and always <= value.keys()):
             for name in zeros:
                 if name not in value or (value[name] is None and name not in nils):
                     if out is value:

@@ -32,7 +32,8 @@ def _event_time_rules(obj: Obj) -> list[FieldError]:
     controller = obj.get("reportingComponent", "")
     if not controller:
         errors.append(required("reportingController"))
-    errors += each_invalid("reportingController", controller, qualified_name_errors(controller))
+    if qualified_name_errors(controller):
+        errors += each_invalid("reportingController", controller, qualified_name_errors(controller))
     for field in ("reportingInstance", "action", "reason"):
         text = obj.get(field, "")
         if not text:

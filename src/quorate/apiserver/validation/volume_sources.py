@@ -19,6 +19,7 @@ from quorate.apiserver.validation.paths import descending_path, no_backsteps
 from quorate.apiserver.validation.projected import downward, file_mode, key_to_path, projected
 from quorate.apiserver.validation.texts import between
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import quantity
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors
 
@@ -27,9 +28,9 @@ Rule = Callable[[str, Obj], list[FieldError]]
 
 _HOST_PATHS = ["", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"]
 _INITIATORS = {
-    "iqn": re.compile(r"iqn\.\d{4}-\d{2}\.([A-Za-z0-9.-]+)(:[^,;*&$|\s]+)$", re.ASCII),
-    "eui": re.compile(r"^eui.[A-Za-z0-9]{16}$"),
-    "naa": re.compile(r"^naa.[A-Za-z0-9]{32}$"),
+    "iqn": lazy_regex(r"iqn\.\d{4}-\d{2}\.([A-Za-z0-9.-]+)(:[^,;*&$|\s]+)$", re.ASCII),
+    "eui": lazy_regex(r"^eui.[A-Za-z0-9]{16}$"),
+    "naa": lazy_regex(r"^naa.[A-Za-z0-9]{32}$"),
 }
 _CLAIM_METADATA = ("labels", "annotations")
 PULL_POLICIES = ["Always", "IfNotPresent", "Never"]

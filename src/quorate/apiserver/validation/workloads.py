@@ -63,7 +63,7 @@ def has_plausible_counts(status: Obj) -> bool:
     """Whether no counter is negative or above `replicas`, and no more pods are available than ready: the usual case."""
     replicas = status.get("replicas", 0)
     for name, count in status.items():
-        if type(count) is int and (count < 0 or (count > replicas and name != "observedGeneration")):
+        if type(count) is int and not 0 <= count <= replicas and (count < 0 or name != "observedGeneration"):
             return False
     return bool(status.get("availableReplicas", 0) <= status.get("readyReplicas", 0))
 
