@@ -221,8 +221,10 @@ class StageRecorder(EventRecorder):
         super().__init__()
         self._stage = stage
 
-    def record(self, event: RecordEvent, writer: Writer, now: Instant) -> None:
-        self._stage.recorded.append(event)
+    def record(
+        self, event: RecordEvent, writer: Writer, now: Instant, component: str = "", message: str | None = None
+    ) -> None:
+        self._stage.recorded.append(replace(event, message=message or event.message))
 
 
 class StageWriter:

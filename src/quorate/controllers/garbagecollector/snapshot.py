@@ -83,8 +83,7 @@ def object_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
     meta = new["metadata"]
     refs = meta.get("ownerReferences")
     old_refs = old["metadata"].get("ownerReferences") if old is not None else None
-    is_terminating = meta.get("deletionTimestamp")
-    if (not is_terminating and (refs is old_refs or refs == old_refs)) or new["kind"] == "Event":
+    if (refs == old_refs and "deletionTimestamp" not in meta) or new["kind"] == "Event":
         return ()
     keys: dict[Key, None] = {}
     if refs != old_refs:
@@ -93,7 +92,7 @@ def object_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
                 keys["", meta["uid"]] = None
         for ref in _unblocked(old_refs, refs or ()) if old_refs else ():
             keys["", ref["uid"]] = None
-    if is_terminating and meta.get("finalizers"):
+    if meta.get("deletionTimestamp") and meta.get("finalizers"):
         for finalizer in (ORPHAN, FOREGROUND):
             if is_deleting_with(new, finalizer) and not is_deleting_with(old, finalizer):
                 keys["", meta["uid"]] = None

@@ -9,15 +9,16 @@ steps update the status, even if a request for a pod fails.
 from collections.abc import Sequence
 from functools import partial
 
-from quorate.contract.plan import NOTHING, Action, Batch, Obj, Plan, Update
+from quorate.contract.plan import NOTHING, Action, Batch, Obj, Plan
 from quorate.controllers.adoption import adopt, claim_objects
 from quorate.controllers.history import template_of
 from quorate.controllers.statefulset import replicas, revisions, rolling, status
 from quorate.controllers.statefulset.names import PODS, REVISIONS, pod_name
+from quorate.controllers.statefulset.observed import belongs_to
 from quorate.controllers.statefulset.pods import Replica, desired_ordinals, new_pod
 from quorate.controllers.statefulset.replicas import SyncContext, delete
 from quorate.controllers.statefulset.revisions import History
-from quorate.controllers.statefulset.snapshot import Memory, Snapshot, belongs_to
+from quorate.controllers.statefulset.snapshot import Memory, Snapshot
 from quorate.kernel.clock import Instant
 from quorate.objects import selectors
 from quorate.objects.owners import controller_of
@@ -25,7 +26,12 @@ from quorate.objects.pod import is_available, is_terminating, next_available
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
-    stateful_set, selected = snapshot.stateful_set, snapshot.revisions.selected
+    stateful_set, idle_status = snapshot.stateful_set, snapshot.idle_status
+    if idle_status is not None:
+        return Plan(
+            (), status.write(stateful_set, idle_status), None, Memory(0, snapshot, snapshot.history, idle_status)
+        )
+    selected = snapshot.revisions.selected
     terminating = is_terminating(stateful_set)
     orphans = [revision for revision in selected if controller_of(revision) is None]
     if terminating and orphans:
@@ -37,7 +43,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     )
     if history.write is not None and not terminating:
         return Plan((history.write,), memory=Memory(history.collisions))
-    replicas, requeue_at = snapshot.replicas, None
+    replicas, requeue_at = snapshot.observed.replicas, None
     min_ready = stateful_set["spec"].get("minReadySeconds")
     if min_ready:
         replicas = [_as_of(replica, min_ready, now) for replica in replicas]
@@ -64,7 +70,7 @@ def _update_status_only(
     """Only update the status of a terminating set: the garbage collector deletes its pods."""
     actions = [] if history.write is None else [history.write]
     actions += _truncate_history(snapshot, history)
-    status_update = _status_update(snapshot.stateful_set, history, replicas, 0)
+    status_update = status.write(snapshot.stateful_set, _new_status(snapshot.stateful_set, history, replicas, 0))
     return Plan(tuple(actions), status_update, requeue_at, Memory(0, snapshot, history))
 
 
@@ -73,24 +79,37 @@ def _update_stateful_set(
 ) -> Plan:
     stateful_set = snapshot.stateful_set
     context = SyncContext(
-        stateful_set, snapshot.claims, snapshot.foreign_pods, partial(_build_pod, stateful_set, history),
+        stateful_set, snapshot.observed.claims, snapshot.foreign_pods, partial(_build_pod, stateful_set, history),
         desired_ordinals(stateful_set), stateful_set["spec"].get("podManagementPolicy") != "Parallel",
     )  # fmt: skip
     desired, condemned = _desired_and_condemned(context, replicas, history)
     batches, failed, outdated = _process(context, desired, condemned, history)
-    status_update = _status_update(stateful_set, history, desired + condemned, len(outdated))
-    unsaved = failed or (status_update is not None and snapshot.collisions)
-    memory = Memory(history.collisions if unsaved else 0, snapshot, history)
+    new_status = _new_status(stateful_set, history, desired + condemned, len(outdated))
+    status_update = status.write(stateful_set, new_status)
     old_revisions = _truncate_history(snapshot, history)
     if old_revisions:
         batches.insert(0, (tuple(old_revisions),))
+    unsaved = failed or (status_update is not None and snapshot.collisions)
+    idle = not (batches or outdated or failed or snapshot.collisions) and _stays_idle(context, desired)
+    memory = Memory(history.collisions if unsaved else 0, snapshot, history, new_status if idle else None)
     if not outdated:
         return Plan((), status_update, requeue_at, memory, batches=tuple(batches), retry=failed)
     # After an error the remaining pods still count as current.
+    status_on_error = status.write(stateful_set, _new_status(stateful_set, history, desired + condemned, 0))
     return Plan(
         tuple(delete(stateful_set, replica) for replica in outdated), status_update, requeue_at, memory,
-        batches=tuple(batches), status_on_error=_status_update(stateful_set, history, desired + condemned, 0) or "none",
+        batches=tuple(batches), status_on_error=status_on_error or "none",
     )  # fmt: skip
+
+
+def _stays_idle(context: SyncContext, desired: Sequence[Replica]) -> bool:
+    """Whether neither time nor the set's own status can give it something to do.
+
+    The revision of a missing replica may follow from the status. An ordered set does not get past such a replica.
+    """
+    if context.stateful_set["spec"].get("minReadySeconds"):
+        return False
+    return context.ordered or all(replica.pod is not None for replica in desired)
 
 
 def _desired_and_condemned(
@@ -164,17 +183,17 @@ def _process(
     return batches, False, rolling.pods_to_delete(context.stateful_set, desired, history.update["metadata"]["name"])
 
 
-def _status_update(stateful_set: Obj, history: History, replicas: Sequence[Replica], deleted: int) -> Update | None:
-    """Return the status update. `deleted`: pods deleted in this sync, which no longer count as current."""
+def _new_status(stateful_set: Obj, history: History, replicas: Sequence[Replica], deleted: int) -> Obj:
+    """`deleted`: pods deleted in this sync, which no longer count as current."""
     current, update = history.current["metadata"]["name"], history.update["metadata"]["name"]
     counts = status.count(replicas, current, update)
     if deleted:
         counts = status.Counts(
             counts.replicas, counts.ready, counts.available, counts.current - deleted, counts.updated
         )  # fmt: skip
-    return status.write(stateful_set, status.status_of(stateful_set, counts, current, update, history.collisions))
+    return status.status_of(stateful_set, counts, current, update, history.collisions)
 
 
 def _truncate_history(snapshot: Snapshot, history: History) -> list[Action]:
-    running = (replica.revision for replica in snapshot.replicas)
+    running = (replica.revision for replica in snapshot.observed.replicas)
     return revisions.truncate_history(snapshot.stateful_set, snapshot.revisions.selected, history, running)

@@ -20,6 +20,17 @@ def claim_name(template: str, set_name: str, ordinal: int) -> str:
     return f"{template}-{set_name}-{ordinal}"
 
 
+def claim_prefix(template: str, set_name: str) -> str:
+    """Return what the names of a volumeClaimTemplate's claims have before the ordinal: "data-web"."""
+    return f"{template}-{set_name}"
+
+
+def split_claim_name(name: str) -> tuple[str, str]:
+    """Return the prefix and the rest of a claim's name: ("data-web", "0")."""
+    prefix, _, ordinal = name.rpartition("-")
+    return prefix, ordinal
+
+
 @lru_cache(maxsize=65536)
 def parse_pod_name(name: str) -> tuple[str, int]:
     """Return (set, ordinal) of a pod's name; ("", -1) without a number at its end, ordinal -1 if that is no int32.

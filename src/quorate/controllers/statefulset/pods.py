@@ -16,10 +16,9 @@ REVISION_LABEL = "controller-revision-hash"
 class Replica(NamedTuple):
     """The state of one ordinal's pod. `pod`: None if missing.
 
-    ready        Running and Ready
-    available    Ready for minReadySeconds
-    claim_names  the names of its claims by the set's templates
-    consistent   ready, not terminating, and known to have the right identity, volumes and owners of its claims
+    ready       Running and Ready
+    available   Ready for minReadySeconds
+    consistent  ready, not terminating, and known to have the right identity, volumes and owners of its claims
     """
 
     pod: Obj | None
@@ -30,8 +29,11 @@ class Replica(NamedTuple):
     terminating: bool = False
     ready: bool = False
     available: bool = False
-    claim_names: tuple[str, ...] = ()
     consistent: bool = False
+
+    def has_state_of(self, other: "Replica") -> bool:
+        """Whether all fields but the pod itself are equal."""
+        return self[1:] == other[1:]
 
     @property
     def created(self) -> bool:
@@ -47,17 +49,15 @@ class Replica(NamedTuple):
         return self.terminating or not self.ready or not self.available
 
 
-def replica_from_pod(pod: Obj, min_ready: int, now: Instant, claim_names: tuple[str, ...] = ()) -> Replica:
+def replica_from_pod(pod: Obj, min_ready: int, now: Instant) -> Replica:
     meta, status = pod["metadata"], pod.get("status") or {}
     name, phase = meta["name"], status.get("phase") or ""
     revision = (meta.get("labels") or {}).get(REVISION_LABEL, "")
     ready = is_ready(pod)
     available = ready and (not min_ready or is_available(pod, min_ready, now))
     terminating = bool(meta.get("deletionTimestamp"))
-    return Replica(
-        pod, name, parse_pod_name(name)[1], revision, phase, terminating, ready and phase == "Running", available,
-        claim_names,
-    )  # fmt: skip
+    running = ready and phase == "Running"
+    return Replica(pod, name, parse_pod_name(name)[1], revision, phase, terminating, running, available)
 
 
 def desired_ordinals(stateful_set: Obj) -> range:

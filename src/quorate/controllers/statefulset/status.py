@@ -76,6 +76,8 @@ def write(stateful_set: Obj, status: Obj) -> Update | None:
     Conditions and collisionCount are not compared: changes to them by a client stay until a count changes.
     """
     old = stateful_set.get("status") or {}
+    if old == status:
+        return None
     changed = status["observedGeneration"] > old.get("observedGeneration", 0)
     for field in _COMPARED:
         changed = changed or (old.get(field) or 0) != (status.get(field) or 0)
