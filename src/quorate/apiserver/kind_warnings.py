@@ -3,13 +3,13 @@
 Each function takes the new and the old object (None for a create) and returns the texts of the Warning headers.
 """
 
-import re
 from base64 import b64decode
 from collections.abc import Iterator
 
 from quorate.apiserver.address_warnings import cidr_warnings, ip_warnings
 from quorate.apiserver.pod_warnings import DEPRECATED_LABELS, fractions
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 
 _BETA_CLASS = "volume.beta.kubernetes.io/storage-class"
 _HINTS = "service.kubernetes.io/topology-aware-hints"
@@ -25,7 +25,7 @@ _REMOVED_VOLUMES = {
     "rbd": ("rbd", "deprecated in v1.28, non-functional in v1.31+"),
 }
 """Removed volume sources: the field name and reason in the warning."""
-_PEM = re.compile(rb"-----BEGIN ([A-Z0-9 ]+)-----\s[A-Za-z0-9+/=\s]*-----END \1-----")
+_PEM = lazy_regex(rb"-----BEGIN ([A-Z0-9 ]+)-----\s[A-Za-z0-9+/=\s]*-----END \1-----")
 
 
 def _annotations(obj: Obj) -> Obj:

@@ -6,16 +6,13 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from quorate.contract.plan import Obj
-from quorate.edge.chart_values import values_of
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.manifests import ManifestError, with_values
 from quorate.edge.rendering import Chart
 from quorate.kernel.dataclass import dataclass, replace
 from quorate.rehearsal.chart_values.candidates import merged
-from quorate.rehearsal.chart_values.known import known_values_for
 from quorate.rehearsal.chart_values.offer import ChartValues
 from quorate.rehearsal.chart_values.release import Release, release_of
-from quorate.rehearsal.chart_values.search import Found, ValuesSearch
 from quorate.rehearsal.fix_evaluation import EvaluatedFix, Manifests
 from quorate.rehearsal.fixes import combine, merge
 from quorate.rehearsal.manifests import check_fields
@@ -26,6 +23,7 @@ from quorate.rehearsal.workload import title_of
 
 if TYPE_CHECKING:
     from quorate.assemble.rehearsing import PreparedManifests
+    from quorate.rehearsal.chart_values.search import Found
 
 Prepare = Callable[[Sequence[ManifestDocument]], "PreparedManifests"]
 Play = Callable[["PreparedManifests"], Report]
@@ -58,6 +56,8 @@ def _from_known_keys(
     fixes: Sequence[EvaluatedFix], manifests: Manifests, sets: Mapping[str, ManifestDocument], releases: Mapping[str, Release]
 ) -> dict[int, ChartValues]:  # fmt: skip
     """Return the values of well-known charts that are not at hand, by the identity of the fix."""
+    from quorate.rehearsal.chart_values.known import known_values_for
+
     found = {
         id(f): values for f in fixes if (w := f.fix.workload)
         and (values := known_values_for(f.fix, manifests, sets[w].obj, releases[w])) is not None
@@ -83,6 +83,9 @@ class _RenderedChart:
 
     def offers(self, fixes: Sequence[EvaluatedFix]) -> dict[int, ChartValues]:
         """Return the values of each fix by its identity: {} if the chart has none, or if the drills do not show their effect."""
+        from quorate.edge.chart_values import values_of
+        from quorate.rehearsal.chart_values.search import ValuesSearch
+
         workloads = {f.fix.workload for f in fixes}
         releases = {w: r for w, r in self.releases.items() if w in workloads}
         defaults = {path: values_of(self.chart, path) for path in {r.path for r in releases.values()}}
@@ -93,7 +96,7 @@ class _RenderedChart:
             found = [entry for f in fixes for entry in self._effective(f, found)]
         return {id(f): self._offer(f, found) for f in fixes}
 
-    def _offer(self, fix: EvaluatedFix, found: Found) -> ChartValues:
+    def _offer(self, fix: EvaluatedFix, found: "Found") -> ChartValues:
         own = _values_for(fix, found)
         values = merged(values for _, values in own)
         release = self.chart.arguments[0]
@@ -115,7 +118,7 @@ class _RenderedChart:
 
     # -- do the values help as much as the patches?
 
-    def _is_as_good(self, found: Found) -> bool:
+    def _is_as_good(self, found: "Found") -> bool:
         """Whether no drill is worse than with all fixes as patches."""
         evaluation = self.report.fix_evaluation
         assert evaluation is not None
@@ -123,13 +126,13 @@ class _RenderedChart:
         played = self._play(found, evaluation.fixes)
         return bool(played) and all(severity(o) <= expected.get(case, 0) for case, o in played.items())
 
-    def _effective(self, fix: EvaluatedFix, found: Found) -> Found:
+    def _effective(self, fix: EvaluatedFix, found: "Found") -> "Found":
         """Return the values for this fix if they alone help as much as its patches."""
         own = _values_for(fix, found)
         helps = bool(own) and improvement(by_drill(self.report.outcomes), self._play(own, [fix])) >= fix.effect
         return own if helps else ()
 
-    def _play(self, found: Found, fixes: Iterable[EvaluatedFix]) -> Outcomes:
+    def _play(self, found: "Found", fixes: Iterable[EvaluatedFix]) -> Outcomes:
         """Run the drills on what helm makes with these values, and with patches for the fixes that have none."""
         try:
             documents = with_values(self.documents, self.chart, merged(values for _, values in found))
@@ -147,5 +150,5 @@ class _RenderedChart:
             return {}
 
 
-def _values_for(fix: EvaluatedFix, found: Found) -> Found:
+def _values_for(fix: EvaluatedFix, found: "Found") -> "Found":
     return [(key, values) for key, values in found if key[0] == fix.fix.workload and key[1] in fix.fix.ids]

@@ -5,23 +5,21 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate.assemble.dump_evidence import evidence_for_targets, evidence_of_dump, read_all, read_repaired
-from quorate.assemble.live_evidence import EvidenceReader
-from quorate.assemble.world_logs import WorldLogs
 from quorate.diagnosis import reading
 from quorate.diagnosis.detection import MALFORMED
 from quorate.diagnosis.evidence import Evidence
-from quorate.diagnosis.following_up import Request, subjects_of
 from quorate.diagnosis.kind_names import unknown_kind
 from quorate.diagnosis.reading import ListRequest
 from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult, ShowProgress, cases_of, diagnose_evidence
 from quorate.diagnosis.target import TargetError, UnreadTargetError
-from quorate.edge.cluster_client import ClusterClient, ClusterError, StatusError
 from quorate.edge.dump import DumpFiles
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import replace
 
 if TYPE_CHECKING:
     from quorate.assemble.world import World  # other diagnoses need not load the control plane
+    from quorate.diagnosis.following_up import Request
+    from quorate.edge.cluster_client import ClusterClient
 
 Obj = dict[str, Any]
 AT_ONCE = 2
@@ -29,6 +27,8 @@ AT_ONCE = 2
 
 
 def evidence_of_world(world: "World") -> Evidence:
+    from quorate.assemble.world_logs import WorldLogs
+
     return Evidence(world.store.objects, world.now, source="this world", logs=WorldLogs(world))
 
 
@@ -54,9 +54,12 @@ def diagnose_world(world: "World", request: DiagnosisRequest) -> DiagnosisResult
 
 
 def diagnose_cluster(
-    cluster: ClusterClient, request: DiagnosisRequest, tell: ShowProgress = lambda _: None, at_once: int = AT_ONCE
+    cluster: "ClusterClient", request: DiagnosisRequest, tell: ShowProgress = lambda _: None, at_once: int = AT_ONCE
 ) -> DiagnosisResult:
     """Diagnose a live cluster, by default in its context's namespace. Raises ClusterError, TargetError."""
+    from quorate.assemble.live_evidence import EvidenceReader
+    from quorate.diagnosis.following_up import subjects_of
+
     cluster.begin()
     request = _with_custom_kinds(cluster, request).within(cluster.namespace)
     reader = EvidenceReader(cluster, request)
@@ -78,7 +81,7 @@ def _name_of_list(request: ListRequest) -> str:
     return f"{request.resource} of {elsewhere}" if elsewhere else request.resource
 
 
-def _limit_reached(wanted: Sequence[Request], limit: int) -> str:
+def _limit_reached(wanted: "Sequence[Request]", limit: int) -> str:
     names = list(
         dict.fromkeys(_name_of_list(r) if isinstance(r, ListRequest) else f"the log of {r[1]}" for r in wanted)
     )
@@ -86,8 +89,10 @@ def _limit_reached(wanted: Sequence[Request], limit: int) -> str:
     return f"not read (limit of {limit} requests): {listed}; to read on, add --requests {3 * limit}"
 
 
-def _with_custom_kinds(cluster: ClusterClient, request: DiagnosisRequest) -> DiagnosisRequest:
+def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> DiagnosisRequest:
     """Return the request with the custom resources that its targets name. Raises TargetError for a kind that is not served."""
+    from quorate.edge.cluster_client import StatusError
+
     targets = []
     for target, book in request.targets:
         if target.kind and not target.resource:
@@ -103,7 +108,6 @@ def _with_custom_kinds(cluster: ClusterClient, request: DiagnosisRequest) -> Dia
 
 
 __all__ = [
-    "ClusterError",
     "DiagnosisRequest",
     "DiagnosisResult",
     "TargetError",

@@ -18,7 +18,6 @@ from quorate.edge.dump_scope import OF_WORKLOADS, SYSTEM, Scope
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import replace
 from quorate.objects import api_resources
-from quorate.objects.well_formed import well_formed
 
 
 def evidence_of_dump(paths: Iterable[Path], now: Instant | None = None) -> Evidence:
@@ -36,6 +35,8 @@ def read_repaired(files: DumpFiles, now: Instant | None = None, *, as_lists: boo
 
     `as_lists`: documents of their own count as the items of a List do: they are all that there is of their kind.
     """
+    from quorate.objects.well_formed import well_formed
+
     dump = files.read()
     if as_lists and not dump.printed:
         dump.complete |= dump.listed

@@ -10,7 +10,6 @@ from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.manifests import ManifestError, with_values
 from quorate.kernel.dataclass import replace
 from quorate.rehearsal.application_spec import ApplicationSpec
-from quorate.rehearsal.chart_values.known import replicating_values
 from quorate.rehearsal.chart_values.offer import ChartValues
 from quorate.rehearsal.chart_values.release import release_of
 from quorate.rehearsal.fix_evaluation import EvaluatedFix, VerdictChange
@@ -34,6 +33,8 @@ def offer_replication(report: Report, documents: Sequence[ManifestDocument], pre
 def _with_offer(
     report: Report, application: ApplicationSpec, documents: Sequence[ManifestDocument], prepare: Prepare, play: Play
 ) -> Report:  # fmt: skip
+    from quorate.rehearsal.chart_values.known import replicating_values
+
     kind, evaluation = application.workloads[0].kind, report.fix_evaluation
     document = next(
         (d for d in documents if d.obj.get("kind") == kind and title_of(d.obj) == application.title and d.chart is not None), None

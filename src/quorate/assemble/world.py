@@ -9,10 +9,10 @@ The same seed and the same calls give the same world, byte for byte. A world can
 
 import pickle
 from collections.abc import Callable, Iterable
-from typing import Any, TypeVar
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from quorate.apiserver.client import LocalClient
-from quorate.apiserver.handler import RequestHandler
 from quorate.apiserver.server import ApiServer
 from quorate.apiserver.store.store import Change, Store
 from quorate.assemble.bootstrap import create_bootstrap_objects, create_snapshot_class, create_snapshot_crds
@@ -36,6 +36,9 @@ from quorate.runtime.informer import SharedInformer
 from quorate.runtime.manager import Manager
 from quorate.runtime.recorder import EventRecorder
 
+if TYPE_CHECKING:
+    from quorate.apiserver.handler import RequestHandler
+
 T = TypeVar("T")
 
 
@@ -51,7 +54,6 @@ class World:
             self.store, self.loop, self.rng, managed_fields=config.managed_fields, authorization=config.authorization,
             disabled_plugins=frozenset(config.disabled_admission_plugins),
         )  # fmt: skip
-        self.handler = RequestHandler(self.server, self.read_log, pod_response)
         lag = self.rng.stream("lag") if config.lag else None
         self.informer = SharedInformer(self.loop, self.store.objects, config.lag, lag)
         self.store.subscribe(self.informer.on_commit)
@@ -65,6 +67,13 @@ class World:
         recorder = EventRecorder(normal=config.observed)
         self.manager = Manager(self.loop, self.informer, controllers, self._writer_for, recorder)
         self.faults = FaultInjector(self)
+
+    @cached_property
+    def handler(self) -> "RequestHandler":
+        """What answers HTTP requests. A rehearsal makes none, and need not load it."""
+        from quorate.apiserver.handler import RequestHandler
+
+        return RequestHandler(self.server, self.read_log, pod_response)
 
     def _writer_for(self, controller: Controller) -> LocalClient:
         user = controller.user or f"system:serviceaccount:kube-system:{controller.name}"

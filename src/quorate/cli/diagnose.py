@@ -14,6 +14,7 @@ from quorate.kernel.dataclass import replace
 
 if TYPE_CHECKING:
     from quorate.assemble.diagnosing import DiagnosisRequest
+    from quorate.diagnosis.log_phrases import Phrase
     from quorate.diagnosis.playbook import Playbook
     from quorate.diagnosis.target import AmbiguousTargetError, Target
 
@@ -141,11 +142,12 @@ def diagnose(
     ] = False,
 ) -> None:
     """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""
-    from quorate.assemble.diagnosing import ClusterError, TargetError, diagnose_cluster, diagnose_dump
+    from quorate.assemble.diagnosing import TargetError, diagnose_cluster, diagnose_dump
     from quorate.diagnosis.log_phrases import SlowPatternError
     from quorate.diagnosis.playbook import PlaybookError
     from quorate.diagnosis.target import AmbiguousTargetError
     from quorate.edge.alerts import InputError
+    from quorate.edge.api_connection import ClusterError
     from quorate.edge.dump import DumpError
 
     check_format(output, FORMATS)
@@ -237,12 +239,11 @@ def _diagnosis_request(
 ) -> "DiagnosisRequest":
     from quorate.assemble.diagnosing import DiagnosisRequest
     from quorate.diagnosis.alerts import alerts_in, targets_of_alerts
-    from quorate.diagnosis.playbook_file import parse_folder
     from quorate.diagnosis.target import parse_target
     from quorate.diagnosis.telemetry import signs_of_alerts
-    from quorate.edge.alerts import read_alert, read_playbooks
+    from quorate.edge.alerts import read_alert
 
-    books, phrases = parse_folder(read_playbooks(folder)) if folder is not None else ((), ())
+    books, phrases = _own_files(folder) if folder is not None else ((), ())
     book = _playbook(playbook, books) if playbook else None
     target = parse_target(words, namespace)
     if alert is None:
@@ -264,6 +265,13 @@ def _diagnosis_request(
         signs,
         everywhere=selection.everywhere and namespace is None,
     )
+
+
+def _own_files(folder: Path) -> "tuple[tuple[Playbook, ...], tuple[Phrase, ...]]":
+    from quorate.diagnosis.playbook_file import parse_folder
+    from quorate.edge.alerts import read_playbooks
+
+    return parse_folder(read_playbooks(folder))
 
 
 def _playbook(name: str, books: "tuple[Playbook, ...]") -> "Playbook":

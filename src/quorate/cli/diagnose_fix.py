@@ -10,7 +10,6 @@ from rich.text import Text
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
 from quorate.kernel.dataclass import dataclass
-from quorate.objects import go_yaml
 
 if TYPE_CHECKING:
     from quorate.assemble.diagnosing import DiagnosisRequest
@@ -200,6 +199,7 @@ class _FixPrinter:
 
 def _manifest(done: "StepResult") -> str:
     from quorate.diagnosis.fixing.steps import Create
+    from quorate.objects import go_yaml
 
     do = done.step.action
     return go_yaml.dump(do.obj) if isinstance(do, Create) else ""

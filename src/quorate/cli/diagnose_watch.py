@@ -5,12 +5,13 @@ from collections.abc import Callable, Iterator, Sequence
 
 from rich.console import Console
 
-from quorate.assemble.diagnosing import ClusterError, DiagnosisResult
+from quorate.assemble.diagnosing import DiagnosisResult
 from quorate.cli.diagnose_output import print_text
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.finding import Finding
 from quorate.diagnosis.target import UnreadTargetError
 from quorate.diagnosis.workload import KINDS
+from quorate.edge.api_connection import ClusterError
 from quorate.kernel.clock import SECOND, Duration
 from quorate.objects.ages import human_duration
 from quorate.objects.times import time_text

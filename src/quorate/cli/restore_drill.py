@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.assemble.changing import copy_of, rehearse
-from quorate.assemble.diagnosing import ClusterError, TargetError, diagnose_cluster
+from quorate.assemble.diagnosing import TargetError, diagnose_cluster
 from quorate.change.backups import Backup, read_newest_backup
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.isolation import LISTENER
@@ -22,6 +22,7 @@ from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Ref
 from quorate.diagnosis.request import DiagnosisRequest
 from quorate.diagnosis.target import Target
+from quorate.edge.api_connection import ClusterError
 from quorate.edge.api_writer import live_writer
 from quorate.edge.cluster_client import ClusterClient
 from quorate.edge.user_checks import UserChecks

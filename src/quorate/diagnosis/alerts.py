@@ -7,7 +7,7 @@ and of Alertmanager's API, and a single alert.
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
-from importlib import resources
+from pathlib import Path
 from typing import Any
 
 from quorate.diagnosis.events import instant
@@ -17,7 +17,6 @@ from quorate.diagnosis.target import Target, TargetError
 from quorate.diagnosis.telemetry import kind_of
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
-from quorate.objects import go_yaml
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +81,9 @@ def _walk(document: Any) -> Iterator[tuple[Alert, bool]]:
 
 @lru_cache(maxsize=1)
 def _rules() -> Mapping[str, Any]:
-    found: Mapping[str, Any] = go_yaml.load(resources.files("quorate.diagnosis").joinpath("alerts.yaml").read_bytes())
+    from quorate.objects import go_yaml
+
+    found: Mapping[str, Any] = go_yaml.load(Path(__file__).with_name("alerts.yaml").read_bytes())
     return found
 
 

@@ -6,7 +6,6 @@ when it bound a pod by that of the control plane.
 
 import re
 from collections.abc import Iterator
-from statistics import median
 
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.evidence import Evidence, Obj
@@ -80,6 +79,8 @@ def _bound(pod: Obj) -> Instant | None:
 def _ahead(
     times: dict[str, Instant | None], node: str, tolerance: Duration, where: str
 ) -> Iterator[tuple[Duration, Duration, str]]:
+    from statistics import median
+
     own, others = times.get(node), [t for name, t in times.items() if name != node and t is not None]
     if own is not None and others:
         yield int(own - median(others)) // SECOND * SECOND, tolerance, where

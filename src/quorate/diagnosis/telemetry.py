@@ -6,12 +6,11 @@ telemetry.yaml has the kinds, with the names of alerts and the queries for Prome
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from importlib import resources
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
-from quorate.objects import go_yaml
 
 if TYPE_CHECKING:
     from quorate.diagnosis.alerts import Alert
@@ -47,7 +46,9 @@ class Telemetry:
 
 @lru_cache(maxsize=1)
 def kinds() -> tuple[Telemetry, ...]:
-    rows = go_yaml.load(resources.files("quorate.diagnosis").joinpath("telemetry.yaml").read_bytes())
+    from quorate.objects import go_yaml
+
+    rows = go_yaml.load(Path(__file__).with_name("telemetry.yaml").read_bytes())
     return tuple(_telemetry(row) for row in rows)
 
 

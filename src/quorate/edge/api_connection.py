@@ -3,7 +3,6 @@
 urllib3 and ssl are imported when they are used: most commands that may read a cluster read files.
 """
 
-import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -115,6 +114,7 @@ def tls_context(
 ) -> "ssl.SSLContext":
     """Create the TLS settings of a client. Without `authority` (PEM) the system's are trusted. Raises ClusterError."""
     import ssl
+    import tempfile
 
     import urllib3
 

@@ -21,7 +21,7 @@ from quorate.edge.dump_slices import INDENTED_ITEMS, Form, Piece, SplitError, ki
 from quorate.edge.dump_text import ParseError, parse_json, parse_yaml
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
-from quorate.objects import api_resources, yaml_documents
+from quorate.objects import api_resources
 
 if TYPE_CHECKING:
     from quorate.edge.pasted.content import Pasted  # most dumps do not need it
@@ -158,6 +158,8 @@ class DumpFiles:
 
     def _read_text(self, member: Member, scope: Scope, dump: Dump, *, alone: bool) -> bool:
         """Read pasted output of kubectl. Return whether there was any. `alone`: any other text is a log."""
+        from quorate.objects import yaml_documents
+
         text = self._texts.get(member.path)
         if text is None:
             data = member.read() if member.size <= MAX_TEXT_BYTES else member.tail(TEXT_TAIL_BYTES)

@@ -10,8 +10,6 @@ import orjson
 
 from quorate.edge.dump_files import Logs
 from quorate.kernel.lazy_regex import lazy_regex
-from quorate.objects import yaml_documents
-from quorate.objects.go_yaml import YamlError
 
 
 class ParseError(Exception):
@@ -88,6 +86,9 @@ def _next_document(text: str, at: int, logs: Logs) -> int:
 
 def parse_yaml(data: bytes) -> Iterator[Any]:
     """Return all documents. Raises ParseError."""
+    from quorate.objects import yaml_documents
+    from quorate.objects.go_yaml import YamlError
+
     text = yaml_documents.decode(data)
     for start, end in pairwise((0, *_starts_of_outputs(text), len(text))):
         try:

@@ -1,17 +1,18 @@
 """A parallel `map` over processes. Results are in the order of the tasks."""
 
 import contextlib
-import multiprocessing
 import os
 import signal
 import threading
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
-from multiprocessing.connection import Connection, Pipe, wait
-from multiprocessing.process import BaseProcess
 from types import TracebackType
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from quorate.kernel.dataclass import dataclass
+
+if TYPE_CHECKING:
+    from multiprocessing.connection import Connection
+    from multiprocessing.process import BaseProcess
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -25,8 +26,8 @@ class WorkerError(Exception):
 class _Worker:
     """A process, and the parent's end of its own pipe. No other process reads or writes there, so it can be killed at any time."""
 
-    process: BaseProcess
-    pipe: Connection
+    process: "BaseProcess"
+    pipe: "Connection"
 
 
 class ParallelMap:
@@ -81,6 +82,8 @@ class ParallelMap:
         self, call: Callable[[T], R], tasks: Sequence[T]
     ) -> Generator[tuple[int, Any, Exception | None], None, None]:
         """Yield (position, result, error) as soon as each task is done."""
+        from multiprocessing.connection import wait
+
         self._start()
         running, waiting = dict[Any, tuple[_Worker, int]](), iter(enumerate(tasks))
 
@@ -115,6 +118,9 @@ class ParallelMap:
 
 def _start_worker() -> _Worker:
     # Fork if possible, so that the workers need not import everything again.
+    import multiprocessing
+    from multiprocessing.connection import Pipe
+
     context: Any = multiprocessing.get_context("fork" if "fork" in multiprocessing.get_all_start_methods() else None)
     ours, theirs = Pipe()
     process = context.Process(target=_work, args=(theirs,), daemon=True)
@@ -172,7 +178,7 @@ def _signals_blocked() -> Iterator[None]:
         signal.pthread_sigmask(signal.SIG_SETMASK, old_mask)
 
 
-def _work(pipe: Connection) -> None:
+def _work(pipe: "Connection") -> None:
     """Run tasks until the parent ends. A terminal sends Ctrl-C to every process, but only the parent handles it."""
     for number in SIGNALS:
         signal.signal(number, signal.SIG_IGN if number == signal.SIGINT else signal.SIG_DFL)
@@ -190,6 +196,8 @@ def _work(pipe: Connection) -> None:
 
 def _end_with_parent() -> None:
     """End this worker with its parent, also in the middle of a task."""
+    import multiprocessing
+
     parent = multiprocessing.parent_process()
     if parent is not None:
         parent.join()

@@ -6,7 +6,6 @@ import shutil
 import subprocess
 from pathlib import Path
 from shlex import quote
-from tempfile import NamedTemporaryFile
 
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
@@ -71,6 +70,8 @@ def render_chart(chart: Chart, values: Obj | None = None) -> str:
 
     values   merged into those of the chart's files, as a further file
     """
+    from tempfile import NamedTemporaryFile
+
     if shutil.which("helm") is None:
         command = " ".join(quote(a) for a in ("helm", "template", *chart.arguments))
         raise RenderError(

@@ -6,7 +6,7 @@ The functions of this module know the built-in resources. A `RESTMapper` also kn
 import json
 from dataclasses import field
 from functools import lru_cache
-from importlib import resources
+from pathlib import Path
 from typing import Any
 
 from quorate.kernel.dataclass import dataclass, replace
@@ -163,7 +163,7 @@ class _Tables:
 
 @lru_cache(maxsize=1)
 def _tables() -> _Tables:
-    data = json.loads(resources.files("quorate.objects").joinpath("data/api_resources.json").read_bytes())
+    data = json.loads(Path(__file__).parent.joinpath("data/api_resources.json").read_bytes())
     return _Tables(tuple(_resource(group["group"], group["version"], row) for group in data for row in group["kinds"]))
 
 

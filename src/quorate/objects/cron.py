@@ -6,10 +6,13 @@ This is not left to a library: others accept other schedules, and behave differe
 import re
 from datetime import UTC, datetime
 from functools import lru_cache
-from zoneinfo import ZoneInfo
+from typing import TYPE_CHECKING
 
 from quorate.kernel.clock import SECOND, Duration, Instant
 from quorate.kernel.lazy_regex import lazy_regex
+
+if TYPE_CHECKING:
+    from zoneinfo import ZoneInfo
 
 _FIELDS = ((0, 59), (0, 23), (1, 31), (1, 12), (0, 6))
 _MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
@@ -37,8 +40,10 @@ class ScheduleError(ValueError):
 
 
 @lru_cache(maxsize=512)
-def zone(name: str) -> ZoneInfo | None:
+def zone(name: str) -> "ZoneInfo | None":
     """The time zone of this name; "" is UTC."""
+    from zoneinfo import ZoneInfo
+
     try:
         return ZoneInfo(name or "UTC")
     except (OSError, ValueError, KeyError):
@@ -51,7 +56,7 @@ class Schedule:
     `starred`: whether the day of the month or the day of the week is "*".
     """
 
-    def __init__(self, fields: tuple[frozenset[int], ...], starred: bool, time_zone: ZoneInfo) -> None:
+    def __init__(self, fields: tuple[frozenset[int], ...], starred: bool, time_zone: "ZoneInfo") -> None:
         self._minutes, self._hours, self._days, self._months, self._weekdays = fields
         self._starred, self._zone = starred, time_zone
 

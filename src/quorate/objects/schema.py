@@ -20,7 +20,7 @@ on fields, so `Field` has them too. A list without the strategy "merge" is repla
 
 from collections.abc import Mapping
 from functools import cache
-from importlib import resources
+from pathlib import Path
 from typing import Any, Literal
 
 import orjson
@@ -150,7 +150,7 @@ class _Data:
 
 @cache
 def _data() -> _Data:
-    return _Data(orjson.loads(resources.files("quorate.objects").joinpath("data/schema.json").read_bytes()))
+    return _Data(orjson.loads(Path(__file__).parent.joinpath("data/schema.json").read_bytes()))
 
 
 def kubernetes_version() -> str:
@@ -161,7 +161,7 @@ def kubernetes_version() -> str:
 @cache
 def _descriptions() -> dict[str, Any]:
     """The descriptions of types, lists and query parameters. The file is large, so it is read on first use."""
-    raw = resources.files("quorate.objects").joinpath("data/descriptions.json").read_bytes()
+    raw = Path(__file__).parent.joinpath("data/descriptions.json").read_bytes()
     found: dict[str, Any] = orjson.loads(raw)
     return found
 

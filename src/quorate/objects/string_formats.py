@@ -39,7 +39,7 @@ _RGB = lazy_regex(
 
 
 def matching(pattern: str) -> Rule:
-    compiled = re.compile(pattern, re.ASCII)
+    compiled = lazy_regex(pattern, re.ASCII)
     return lambda text: compiled.fullmatch(text) is not None
 
 

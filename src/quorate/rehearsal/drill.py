@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
-from importlib import resources
+from pathlib import Path
 from typing import Any
 
 from quorate.kernel.dataclass import dataclass
@@ -56,7 +56,7 @@ def drills() -> tuple[Drill, ...]:
     """Return all drills that come with Quorate, sorted by `rank`."""
     from quorate.rehearsal.drill_file import parse_drill
 
-    folder = resources.files("quorate.rehearsal") / "drills"
+    folder = Path(__file__).with_name("drills")
     files = [f for f in folder.iterdir() if f.name.endswith(".yaml")]
     return in_order(parse_drill(f.read_text("utf-8"), f.name, f.name.removesuffix(".yaml")) for f in files)
 

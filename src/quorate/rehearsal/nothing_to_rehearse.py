@@ -1,25 +1,25 @@
 """What to do if manifests contain nothing to rehearse: one line, with a command for the kind that was found."""
 
-import re
 from collections.abc import Sequence
 from shlex import quote
 from typing import Any
 
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.applications import JUDGED_AS
 from quorate.rehearsal.manifests import Manifest, is_custom, name_of
 from quorate.rehearsal.ports import RehearsalError
 from quorate.rehearsal.workload import namespace_of, title_of
 
 RUNS_PODS = ("Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob")
-WITHOUT_PODS = re.compile(
+WITHOUT_PODS = lazy_regex(
     r"^(?:cert-manager|[\w.-]*\.(?:cert-manager|istio|traefik|cilium)|external-secrets|kyverno|traefik|projectcalico)\.\w+/"
     r"|/\w*(?:Monitor|Rule|Probe|Topic|User|Backup|Restore|Schedule|Secret|SecretStore|Policy|Class|Route|Repository|AppProject)$"
 )
 """Custom resources for which no operator makes members: "group/kind"."""
-FILE = re.compile(r"(?P<path>.+\.(?:ya?ml|json)):\d+")
-TEMPLATE = re.compile(r"(?P<path>.+?)/(?:templates|charts|crds)/.*")
-KUSTOMIZATION = re.compile(r"(?P<path>.+) \(kustomize\):\d+")
+FILE = lazy_regex(r"(?P<path>.+\.(?:ya?ml|json)):\d+")
+TEMPLATE = lazy_regex(r"(?P<path>.+?)/(?:templates|charts|crds)/.*")
+KUSTOMIZATION = lazy_regex(r"(?P<path>.+) \(kustomize\):\d+")
 
 
 class NothingToRehearseError(RehearsalError):

@@ -2,11 +2,9 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from quorate.kernel.dataclass import dataclass
-from quorate.rehearsal.alerts.report import AlertReport, DrillKey
-from quorate.rehearsal.alerts.sampling import Samples
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement
 from quorate.rehearsal.deploy import deploy
 from quorate.rehearsal.drill import Drill
@@ -17,6 +15,10 @@ from quorate.rehearsal.timeline import Timeline
 from quorate.rehearsal.trial import NO_RECORDING, DrillResult, Recording, Trial, drill_tasks, run_drill
 from quorate.rehearsal.verdict import Outcome
 from quorate.rehearsal.workload import is_rehearsed, title_of
+
+if TYPE_CHECKING:
+    from quorate.rehearsal.alerts.report import AlertReport, DrillKey
+    from quorate.rehearsal.alerts.sampling import Samples
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,8 +43,8 @@ class Report:
     trace: tuple[dict[str, Any], ...] = ()
     timelines: tuple[Timeline, ...] = ()
     places: Mapping[str, str] = field(default_factory=dict)
-    samples: Mapping[DrillKey, Samples] = field(default_factory=dict)
-    alerts: AlertReport | None = None
+    samples: "Mapping[DrillKey, Samples]" = field(default_factory=dict)
+    alerts: "AlertReport | None" = None
 
     def place_of(self, workload: str) -> str:
         """Return the place of a workload's StatefulSet; of the first manifest if it has none of its own."""

@@ -1,11 +1,10 @@
 """Runs drills, each in its own copy of the deployed world."""
 
 from collections.abc import Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from quorate.kernel.clock import HOUR, MINUTE, Duration
 from quorate.kernel.dataclass import dataclass, replace
-from quorate.rehearsal.alerts.sampling import Sampler, Samples, Scrape
 from quorate.rehearsal.application_spec import Judgement
 from quorate.rehearsal.deploy import Deployed, DeployedWorld, deploy
 from quorate.rehearsal.drill import Drill
@@ -17,6 +16,9 @@ from quorate.rehearsal.timeline import Timeline
 from quorate.rehearsal.trace import Trace
 from quorate.rehearsal.verdict import Outcome, judge
 
+if TYPE_CHECKING:
+    from quorate.rehearsal.alerts.sampling import Samples, Scrape
+
 
 @dataclass(frozen=True, slots=True)
 class Recording:
@@ -24,7 +26,7 @@ class Recording:
 
     trace: bool = False
     timeline: bool = False
-    scrape: Scrape | None = None
+    scrape: "Scrape | None" = None
 
 
 NO_RECORDING = Recording()
@@ -43,7 +45,7 @@ class DrillResult:
     outcome: Outcome
     trace: tuple[dict[str, Any], ...] = ()
     timeline: Timeline | None = None
-    samples: Samples | None = None
+    samples: "Samples | None" = None
 
 
 def drill_tasks(
@@ -68,7 +70,11 @@ def run_drill(task: DrillTask) -> DrillResult:
     world, applications = checkpoint.load()
     application = applications[index]
     trace = Trace(world) if recording.trace else None
-    sampler = Sampler(world, recording.scrape) if recording.scrape is not None else None
+    sampler = None
+    if recording.scrape is not None:
+        from quorate.rehearsal.alerts.sampling import Sampler
+
+        sampler = Sampler(world, recording.scrape)
     start = world.now
     application.measure_from(start, recording.timeline or recording.trace)
     for dependent in application.dependents:

@@ -1,7 +1,7 @@
 """The default ClusterRoles and ClusterRoleBindings, from data/roles.yaml."""
 
 from functools import lru_cache
-from importlib import resources
+from pathlib import Path
 
 from quorate.apiserver.access.rbac import CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, GROUP
 from quorate.contract.plan import Obj
@@ -16,7 +16,7 @@ _VERBS = {"read": READ, "change": CHANGE, "all": sorted([*READ, *CHANGE])}
 @lru_cache(maxsize=1)
 def bootstrap() -> tuple[tuple[str, Obj], ...]:
     """Return (resource, object) pairs. The controller fills in the rules of aggregated roles."""
-    data = go_yaml.load(resources.files(__package__).joinpath("data/roles.yaml").read_bytes())
+    data = go_yaml.load(Path(__file__).parent.joinpath("data/roles.yaml").read_bytes())
     roles = [(CLUSTER_ROLES, _role(row)) for row in data]
     return (*roles, *((CLUSTER_ROLE_BINDINGS, _binding(row)) for row in data if row.get("groups")))
 

@@ -1,11 +1,12 @@
 """The simple JSONPath of printer columns: .a.b, ['a'], [0], [-1], [*], [?(@.type=="Ready")]; only the first match."""
 
-import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any
 
-_STEP = re.compile(
+from quorate.kernel.lazy_regex import lazy_regex
+
+_STEP = lazy_regex(
     r"""\.(?P<field>[A-Za-z0-9_\-/\\.]*?(?<!\\)(?=[.\[]|$))"""
     r"""|\[(?P<quote>['"])(?P<quoted>.*?)(?P=quote)\]"""
     r"""|\[(?P<index>-?\d+)\]"""

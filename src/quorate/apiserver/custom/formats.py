@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.objects.string_formats import is_known
 
 _NAMED = ("properties", "patternProperties", "definitions", "dependencies")
 _LISTED = ("allOf", "anyOf", "oneOf")
@@ -23,6 +22,8 @@ def _unknown(definition: Obj) -> Iterator[str]:
 
 
 def _within(schema: Any) -> Iterator[str]:
+    from quorate.objects.string_formats import is_known
+
     if isinstance(schema, list):
         for part in schema:
             yield from _within(part)

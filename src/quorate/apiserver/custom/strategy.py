@@ -8,7 +8,7 @@ from typing import Any
 import orjson
 
 from quorate.apiserver.copy_field import copy_field
-from quorate.apiserver.custom import decoding, metadata, object_validation, ownership
+from quorate.apiserver.custom import metadata, ownership
 from quorate.apiserver.custom.crd_strategy import decode_error
 from quorate.apiserver.custom.version import CustomResourceVersion
 from quorate.apiserver.strategies.strategy import Strategy
@@ -27,6 +27,8 @@ STATUS_METADATA = ("managedFields", "resourceVersion")
 
 class CustomResourceStrategy(Strategy):
     def decode(self, resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:
+        from quorate.apiserver.custom import decoding
+
         custom: CustomResourceVersion = resource.custom
         try:
             return decoding.decode(custom.schema, custom.preserve_unknown_fields, body)
@@ -35,6 +37,8 @@ class CustomResourceStrategy(Strategy):
 
     def from_storage(self, resource: APIResource, obj: Obj) -> Obj:
         """Return a stored object as this version serves it: with its apiVersion, pruned, with defaults."""
+        from quorate.apiserver.custom import decoding
+
         custom: CustomResourceVersion = resource.custom
         if "uid" not in obj.get("metadata", ()):
             return obj
@@ -84,6 +88,8 @@ class CustomResourceStrategy(Strategy):
     def validate(
         self, resource: APIResource, subresource: str, obj: Obj, old: Obj | None
     ) -> tuple[list[FieldError], list[str]]:
+        from quorate.apiserver.custom import object_validation
+
         custom: CustomResourceVersion = resource.custom
         if old is None:
             errors, warnings = object_validation.validate(resource, custom, obj)

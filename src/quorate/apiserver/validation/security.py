@@ -1,6 +1,5 @@
 """Validation of security contexts (core/validation, validatePodSpecSecurityContext and ValidateSecurityContext)."""
 
-import re
 from collections.abc import Iterator
 
 from quorate.apiserver.validation.errors import (
@@ -18,8 +17,9 @@ from quorate.apiserver.validation.paths import descending_path
 from quorate.apiserver.validation.pod_annotations import containers_of
 from quorate.apiserver.validation.texts import id_errors
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 
-_SYSCTL = re.compile(r"([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?")
+_SYSCTL = lazy_regex(r"([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?")
 _SYSCTL_RULE = f"must have at most 253 characters and match regex ^{_SYSCTL.pattern}$"
 _MAX_PROFILE_BYTES = 4095
 _PROFILES = ("Localhost", "RuntimeDefault", "Unconfined")

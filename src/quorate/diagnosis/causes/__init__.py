@@ -12,7 +12,8 @@
 
 from collections.abc import Callable, Mapping
 from functools import lru_cache
-from importlib import import_module, resources
+from importlib import import_module
+from pathlib import Path
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.finding import Finding
@@ -33,7 +34,7 @@ class Cause:
 @lru_cache(maxsize=1)
 def load() -> tuple[Cause, ...]:
     """Return all causes, sorted by id."""
-    folder = resources.files(__name__)
+    folder = Path(__file__).parent
     stems = sorted(f.name.removesuffix(".py") for f in folder.iterdir() if f.name.endswith(".py") and f.name[0] != "_")
     out = []
     for stem in stems:

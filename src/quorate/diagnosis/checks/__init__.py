@@ -7,7 +7,8 @@
 
 from collections.abc import Callable
 from functools import lru_cache
-from importlib import import_module, resources
+from importlib import import_module
+from pathlib import Path
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.observation import Observation
@@ -18,7 +19,7 @@ Check = Callable[[Case], Observation]
 @lru_cache(maxsize=1)
 def names() -> tuple[str, ...]:
     """Return the names of all checks without importing them."""
-    folder = resources.files(__name__)
+    folder = Path(__file__).parent
     stems = sorted(f.name.removesuffix(".py") for f in folder.iterdir() if f.name.endswith(".py") and f.name[0] != "_")
     return tuple(s.replace("_", "-") for s in stems)
 

@@ -7,7 +7,6 @@ import orjson
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.report.data import report
 from quorate.diagnosis.shared_causes import SharedCause
-from quorate.objects import go_yaml
 
 
 def render(
@@ -18,6 +17,8 @@ def render(
     exit_code: int | None = None,
 ) -> str:
     """Render diagnoses. `output` is one of FORMATS. Raises ValueError for another one."""
+    from quorate.objects import go_yaml
+
     match output:
         case "json":
             return (

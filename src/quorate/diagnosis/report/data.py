@@ -4,7 +4,7 @@ Fields are added, never renamed or removed, within one apiVersion; each addition
 """
 
 from collections.abc import Sequence
-from importlib import resources
+from pathlib import Path
 from typing import Any
 
 from quorate.diagnosis.diagnosis import Diagnosis, worst
@@ -22,7 +22,7 @@ SCHEMA_VERSION = "1.3"
 
 def schema() -> str:
     """Return the JSON schema (draft 7) of a report."""
-    return resources.files("quorate.diagnosis.report").joinpath("schema.json").read_text(encoding="utf-8")
+    return Path(__file__).with_name("schema.json").read_text(encoding="utf-8")
 
 
 def report(

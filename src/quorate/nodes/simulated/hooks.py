@@ -1,15 +1,15 @@
 """The duration of lifecycle hooks: a sleep action, or the sleeps in a command; any other hook takes no time."""
 
-import re
 from functools import lru_cache
 from typing import Any
 
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration
+from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]
 
 FOREVER: Duration = 1000 * 24 * HOUR
-_SLEEP = re.compile(r"\bsleep\s+(?:(\d+(?:\.\d+)?)([smhd]?)|(inf(?:inity)?)\b)")
+_SLEEP = lazy_regex(r"\bsleep\s+(?:(\d+(?:\.\d+)?)([smhd]?)|(inf(?:inity)?)\b)")
 _UNIT = {"": SECOND, "s": SECOND, "m": MINUTE, "h": HOUR, "d": 24 * HOUR}
 
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache, reduce
-from importlib import resources
+from pathlib import Path
 from typing import Any
 
 from quorate.contract.plan import Obj
@@ -34,7 +34,7 @@ def candidates(field: str, value: Any, chart_values: Obj, words: Collection[str]
 @lru_cache(maxsize=1)
 def shapes() -> Mapping[str, Sequence[Obj]]:
     """Return the contents of keys.yaml."""
-    found: Mapping[str, Sequence[Obj]] = go_yaml.load(resources.files(__package__).joinpath("keys.yaml").read_bytes())
+    found: Mapping[str, Sequence[Obj]] = go_yaml.load(Path(__file__).with_name("keys.yaml").read_bytes())
     return found
 
 

@@ -6,7 +6,6 @@ from quorate.contract.plan import Obj
 from quorate.kernel.clock import EPOCH, MINUTE, Duration
 from quorate.kernel.dataclass import replace
 from quorate.objects import selectors
-from quorate.objects.cron import ScheduleError, parse
 from quorate.rehearsal.experiments.faults import Experiment, Fault, PodSelector, seconds
 
 GROUP = "chaos-mesh.org/"
@@ -118,6 +117,8 @@ def _stress_chaos(spec: Obj, members: Any) -> Any:
 
 def _schedule(empty: Experiment, spec: Obj) -> Experiment:
     """Repeat the experiment at the interval between its first two times."""
+    from quorate.objects.cron import ScheduleError, parse
+
     kind = str(spec.get("type") or "")
     once = _experiment(empty, kind, _of_kind(spec, kind))
     try:

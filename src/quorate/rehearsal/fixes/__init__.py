@@ -2,7 +2,8 @@
 
 from collections.abc import Collection, Sequence
 from functools import lru_cache
-from importlib import import_module, resources
+from importlib import import_module
+from pathlib import Path
 from shlex import quote
 from typing import Any
 
@@ -72,7 +73,7 @@ def proposers() -> tuple[tuple[str, Any], ...]:
     `STEPS`, if it has them, are the only steps of drills whose effect it can change. `KINDS`: of which workloads it can change the
     manifest, by default StatefulSets.
     """
-    folder = resources.files("quorate.rehearsal.fixes")
+    folder = Path(__file__).parent
     names = [f.name.removesuffix(".py") for f in folder.iterdir() if f.name.endswith(".py") and f.name[0] != "_"]
     found = [(name.replace("_", "-"), import_module(f"quorate.rehearsal.fixes.{name}")) for name in names]
     return tuple(sorted(found, key=_rank))

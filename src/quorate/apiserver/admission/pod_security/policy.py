@@ -6,13 +6,14 @@ from typing import NamedTuple
 from quorate.apiserver.validation.errors import FieldError, invalid
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 
 PREFIX = "pod-security.kubernetes.io/"
 MODES = ("enforce", "audit", "warn")
 LEVELS = ("privileged", "baseline", "restricted")
 LATEST = 1_000_000
 """The minor version that stands for "latest"."""
-_VERSION = re.compile(r"v1\.(0|[1-9][0-9]*)", re.ASCII)
+_VERSION = lazy_regex(r"v1\.(0|[1-9][0-9]*)", re.ASCII)
 
 
 class Standard(NamedTuple):
