@@ -1,6 +1,5 @@
 """Changing a live StatefulSet: try the change in a copy of the cluster first, then do it."""
 
-import re
 from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from typing import Any
@@ -28,11 +27,12 @@ from quorate.edge.api_writer import ApiWriter
 from quorate.edge.cluster_client import ClusterClient
 from quorate.kernel.clock import MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_ready, is_terminating
 
 Obj = dict[str, Any]
-DIAGNOSE = re.compile(r"(?:why: )?quorate diagnose (\w+)/(\S+) -n [\w-]+")
+DIAGNOSE = lazy_regex(r"(?:why: )?quorate diagnose (\w+)/(\S+) -n [\w-]+")
 """The command that a Stop recommends."""
 
 

@@ -3,6 +3,7 @@
 import re
 
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.pod_data import NO_PROVISIONER
 
 ZONAL = frozenset({
@@ -16,8 +17,8 @@ EXPANDING = ZONAL | {
     "rook-ceph.rbd.csi.ceph.com", "topolvm.io",
 }  # fmt: skip
 """Provisioners that can expand volumes."""
-IN_SEVERAL_ZONES = re.compile(r"regional|_zrs$|high-availability", re.IGNORECASE)
-_FOLDERS = re.compile(r"local-path|hostpath|openebs\.io/local$|(?:^|[-./])(?:nfs|efs|smb|s3|blob|gcsfuse)(?:[-./]|$)")
+IN_SEVERAL_ZONES = lazy_regex(r"regional|_zrs$|high-availability", re.IGNORECASE)
+_FOLDERS = lazy_regex(r"local-path|hostpath|openebs\.io/local$|(?:^|[-./])(?:nfs|efs|smb|s3|blob|gcsfuse)(?:[-./]|$)")
 
 
 def is_zonal(storage_class: Obj) -> bool:

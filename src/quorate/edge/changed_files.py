@@ -10,10 +10,11 @@ from quorate.edge.manifest_folders import CHART, KUSTOMIZATIONS, SUFFIXES, read_
 from quorate.edge.manifests import Manifest, ManifestError, check_complete, manifests_in, read_manifests
 from quorate.edge.rendering import Chart
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.yaml_documents import decode
 
 WORKLOADS = ("StatefulSet", "Deployment")
-RELATED = re.compile(
+RELATED = lazy_regex(
     r"""\bkind["']?: *["']?(StatefulSet|Deployment|PodDisruptionBudget|Service|ConfigMap|Secret|PersistentVolumeClaim"""
     r"""|StorageClass|HorizontalPodAutoscaler|CronJob|(Cluster)?Role(Binding)?|VolumeSnapshot(Class)?|Schedule"""
     r"""|PrometheusRule)\b"""

@@ -9,12 +9,13 @@ from typing import Literal
 from urllib.parse import SplitResult, parse_qs, unquote, urlsplit
 
 from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.lazy_regex import lazy_regex
 
 SMTP_VARIABLE = "QUORATE_SMTP_URL"
 SMTP_PORTS = {"smtp": 587, "smtps": 465, "smtp+plain": 25}
 """By scheme: with STARTTLS, with TLS from the start, without encryption."""
 FORMS = "https://HOST/PATH, slack:https://HOST/PATH, mailto:ADDRESS, env:NAME, file:PATH or -"
-_ADDRESS = re.compile(r"[A-Za-z0-9.!#$%&'*+/=^_`{|}~-]+@[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?")
+_ADDRESS = lazy_regex(r"[A-Za-z0-9.!#$%&'*+/=^_`{|}~-]+@[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?")
 
 
 @dataclass(frozen=True, slots=True)

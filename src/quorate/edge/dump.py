@@ -158,14 +158,13 @@ class DumpFiles:
 
     def _read_text(self, member: Member, scope: Scope, dump: Dump, *, alone: bool) -> bool:
         """Read pasted output of kubectl. Return whether there was any. `alone`: any other text is a log."""
-        from quorate.objects import yaml_documents
-
         text = self._texts.get(member.path)
         if text is None:
             data = member.read() if member.size <= MAX_TEXT_BYTES else member.tail(TEXT_TAIL_BYTES)
             if not alone and len(data[: MIN_WORDS * 100].split()) < MIN_WORDS:
                 return False
             from quorate.edge.pasted.reader import read_text
+            from quorate.objects import yaml_documents
 
             written = int((member.modified or time.time()) * 1_000_000)
             text = read_text(

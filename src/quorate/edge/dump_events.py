@@ -1,17 +1,18 @@
 """Events of a dump, parsed only when needed: a diagnosis reads few of a whole cluster's events."""
 
-import re
 from collections.abc import Container, Iterable, Sequence
 from typing import Any
 
 import orjson
 
+from quorate.kernel.lazy_regex import lazy_regex
+
 Obj = dict[str, Any]
 ObjectKey = tuple[str, str, str]
 """(kind, namespace, name)."""
 
-_REGARDING = re.compile(rb'"(?:involvedObject|regarding)"\s*:\s*\{((?:"[^"\\]*"|[^{}"])*)\}')
-_FIELDS = re.compile(rb'"(kind|namespace|name|uid)"\s*:\s*"([^"\\]*)"')
+_REGARDING = lazy_regex(rb'"(?:involvedObject|regarding)"\s*:\s*\{((?:"[^"\\]*"|[^{}"])*)\}')
+_FIELDS = lazy_regex(rb'"(kind|namespace|name|uid)"\s*:\s*"([^"\\]*)"')
 _TIMESTAMP_KEYS = (b'"lastTimestamp"', b'"lastObservedTime"', b'"creationTimestamp"', b'"eventTime"')
 
 

@@ -12,6 +12,7 @@ from typing import IO, Any, Literal, NamedTuple
 import orjson
 
 from quorate.edge.dump_text import ParseError, parse_yaml
+from quorate.kernel.lazy_regex import lazy_regex
 
 BLOCK = 1 << 17
 """Bytes read at a time. A block of this size stays in the processor's cache while it is split."""
@@ -53,13 +54,13 @@ class Piece(NamedTuple):
         return items
 
 
-INDENTED_ITEMS = re.compile(rb'"items"\s*:\s*\[\s*\n([ \t]+)\{\s*\n')
-_END_OF_DOCUMENT = re.compile(rb"\n\}\n")
+INDENTED_ITEMS = lazy_regex(rb'"items"\s*:\s*\[\s*\n([ \t]+)\{\s*\n')
+_END_OF_DOCUMENT = lazy_regex(rb"\n\}\n")
 """Among much white space a regular expression finds it twice as fast as bytes.find."""
-_COMPACT_ITEMS = re.compile(rb'"items"\s*:\s*\[\s?\{(?=")')
-_ITEM_SEPARATOR = re.compile(rb'\},\s?\{(?="(?:apiVersion|kind|metadata)")')
-_YAML_ITEMS = re.compile(rb"(?:\A|\n)items:[ \t]*\n([ ]*)- ")
-_END_OF_LIST = re.compile(rb"\n(?=[A-Za-z.])")
+_COMPACT_ITEMS = lazy_regex(rb'"items"\s*:\s*\[\s?\{(?=")')
+_ITEM_SEPARATOR = lazy_regex(rb'\},\s?\{(?="(?:apiVersion|kind|metadata)")')
+_YAML_ITEMS = lazy_regex(rb"(?:\A|\n)items:[ \t]*\n([ ]*)- ")
+_END_OF_LIST = lazy_regex(rb"\n(?=[A-Za-z.])")
 
 
 def pieces(
@@ -180,16 +181,16 @@ def _split_yaml(stream: IO[bytes], first: bytes) -> Iterator[Piece]:
     yield Piece("yaml", frame, frame=True)
 
 
-_JSON_KIND = re.compile(
+_JSON_KIND = lazy_regex(
     rb'\s*"(?:apiVersion"\s*:\s*"([^"]*)"\s*,\s*"kind"\s*:\s*"(\w+)"|kind"\s*:\s*"(\w+)"\s*,\s*"apiVersion"\s*:\s*"([^"]*)")'
 )
-_YAML_KIND = re.compile(
+_YAML_KIND = lazy_regex(
     rb"(?:apiVersion: ['\"]?([\w./-]+)['\"]?\n +kind: (\w+)\n|kind: (\w+)\n +apiVersion: ['\"]?([\w./-]+)['\"]?\n)"
 )
 
 
-_JSON_VERSION = re.compile(rb'(?:[ \t]+"a[cd]\w+": "\w*",\n)?([ \t]+)"apiVersion": "([^"]*)",\n')
-_YAML_VERSION = re.compile(rb"(?:a[cd]\w+: \w+\n +)?apiVersion: ([\w./-]+)\n( +)\w")
+_JSON_VERSION = lazy_regex(rb'(?:[ \t]+"a[cd]\w+": "\w*",\n)?([ \t]+)"apiVersion": "([^"]*)",\n')
+_YAML_VERSION = lazy_regex(rb"(?:a[cd]\w+: \w+\n +)?apiVersion: ([\w./-]+)\n( +)\w")
 """Only the action of an Event and the addressType of an EndpointSlice are sorted before it."""
 
 
@@ -211,7 +212,7 @@ def _between(text: bytes, before: bytes, after: bytes) -> bytes:
     return text[at + len(before) : text.find(after, at + len(before))] if at >= 0 else b""
 
 
-_SINGLE = re.compile(rb"\A(?:---\n)?apiVersion: ['\"]?([\w./-]+)['\"]?\nkind: (\w+)\n")
+_SINGLE = lazy_regex(rb"\A(?:---\n)?apiVersion: ['\"]?([\w./-]+)['\"]?\nkind: (\w+)\n")
 
 
 def kind_of_single(text: bytes) -> tuple[bytes, bytes]:

@@ -5,7 +5,6 @@ handled again. Webhooks for writes of controllers are called in the background; 
 """
 
 import asyncio
-import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import field
@@ -18,6 +17,7 @@ from quorate.contract.plan import Obj
 from quorate.contract.webhooks import WebhookCall, WebhookCallError, WebhookPending
 from quorate.edge.webhook_post import post
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.kernel.loop import SimulationLoop
 from quorate.kernel.random_streams import RandomStreams
 
@@ -25,7 +25,7 @@ RESPONSE_TTL = 30.0
 """Seconds that a response for a controller stays valid if the controller does not retry at once."""
 VOLATILE_METADATA = ("uid", "creationTimestamp", "managedFields")
 """Fields of metadata that differ between two attempts of the same request."""
-VOLATILE_TEXT = re.compile(
+VOLATILE_TEXT = lazy_regex(
     rb'(?<=")\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z(?=")|(?<="kube-api-access-)[a-z0-9]{5}(?=")'
 )
 """Times, such as that of a Lease's renewal, and the names of token volumes, which are new at each attempt."""

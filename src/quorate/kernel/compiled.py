@@ -28,7 +28,7 @@ class CompiledFolder(Generic[T]):
 
     def __init__(self, folder: Path, parse: Callable[[str, bytes], T], depends_on: Iterable[str]) -> None:
         self.folder = folder
-        self._parse = parse
+        self.parse = parse
         self._depends_on = (*_ALWAYS, *depends_on)
 
     @cached_property
@@ -43,7 +43,7 @@ class CompiledFolder(Generic[T]):
         """Return the value of a file. Raises what `parse` raises."""
         content = self.content(name)
         compiled = self._compiled.get(self._key(name, content))
-        return self._parse(name, content) if compiled is None else pickle.loads(compiled)
+        return self.parse(name, content) if compiled is None else pickle.loads(compiled)
 
     def values(self) -> list[T]:
         return [self.value(name) for name in self.names]
@@ -51,7 +51,7 @@ class CompiledFolder(Generic[T]):
     def compile(self) -> bytes:
         """Return the content of the folder's file COMPILED."""
         files = [(name, self.content(name)) for name in self.names]
-        return pickle.dumps({self._key(*file): pickle.dumps(self._parse(*file)) for file in files})
+        return pickle.dumps({self._key(*file): pickle.dumps(self.parse(*file)) for file in files})
 
     def _key(self, name: str, content: bytes) -> tuple[str, int]:
         return name, crc32(content, self._of_dependencies)

@@ -4,7 +4,7 @@ A command loads hundreds of them, and needs a few: to compile all takes longer t
 """
 
 import re
-from typing import Any
+from typing import Any, AnyStr
 
 METHODS = ("search", "match", "fullmatch", "sub", "subn", "split", "findall", "finditer")
 
@@ -12,7 +12,7 @@ METHODS = ("search", "match", "fullmatch", "sub", "subn", "split", "findall", "f
 class LazyRegex:
     """Has the attributes of the compiled expression, which take no longer to call."""
 
-    def __init__(self, pattern: str, flags: int) -> None:
+    def __init__(self, pattern: str | bytes, flags: int) -> None:
         self._arguments = pattern, flags
         self.pattern = pattern
 
@@ -24,7 +24,7 @@ class LazyRegex:
         return getattr(compiled, name)
 
 
-def lazy_regex(pattern: str, flags: int = 0) -> re.Pattern[str]:
+def lazy_regex(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
     """Return what re.compile returns, to be compiled later. An error in the pattern is raised then, too."""
     lazy: Any = LazyRegex(pattern, flags)
     return lazy

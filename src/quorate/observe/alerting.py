@@ -1,6 +1,5 @@
 """Alerting rules: those of the runbook, of the kubernetes-mixin, and Quorate's own for problems that these miss."""
 
-import re
 from collections.abc import Iterable
 from fnmatch import fnmatchcase
 from functools import lru_cache
@@ -8,6 +7,7 @@ from importlib import resources
 from typing import Any
 
 from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import go_yaml
 from quorate.observe.set_label import expand
 
@@ -18,7 +18,7 @@ JOB = "kube-state-metrics"
 PAGES = "docs/alerts"
 """Folder of the alerts' runbook pages in this repository."""
 
-_JOB = re.compile(r'(, )?job="kube-state-metrics"')
+_JOB = lazy_regex(r'(, )?job="kube-state-metrics"')
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,8 +5,9 @@ from collections.abc import Iterator
 
 from quorate.kernel.clock import HOUR, MILLISECOND, MINUTE, SECOND, Duration
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 
-_TOKEN = re.compile(
+_TOKEN = lazy_regex(
     r"""
         (?P<comment>\#[^\n]*)
       | (?P<string>"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)

@@ -1,10 +1,10 @@
 """The manifests of a rehearsal, and checks of them before they are created."""
 
-import re
 from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.api_resources import built_in_resources, by_kind
 from quorate.objects.decode import DecodeError, decode
 from quorate.objects.strings import strings_in
@@ -16,7 +16,7 @@ AUTOSCALERS = frozenset({"HorizontalPodAutoscaler"})
 CREATED_FIRST = ("Namespace", "CustomResourceDefinition")
 """Kinds that other objects require, in the order in which they are created."""
 HELM_HOOK = "helm.sh/hook"
-PLACEHOLDER = re.compile(r"\S*(?:\$\{\w+\}|\{\{.*\}\})\S*")
+PLACEHOLDER = lazy_regex(r"\S*(?:\$\{\w+\}|\{\{.*\}\})\S*")
 """A value that other tools replace; no script, which may have variables."""
 
 

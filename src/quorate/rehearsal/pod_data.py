@@ -1,9 +1,9 @@
 """Where the data of a pod is, and whether the next pod of the same name finds it again."""
 
-import re
 from collections.abc import Callable
 
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.node_labels import HOSTNAME
 
 REMOTE = frozenset({
@@ -15,7 +15,7 @@ SYSTEM_FOLDERS = ("/dev", "/etc", "/lib", "/proc", "/run", "/sys", "/usr", "/var
 """Folders of a node that pods mount for other reasons than to keep data."""
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
-_LOCAL = re.compile(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|directpv)(?:[-_./]|$)")
+_LOCAL = lazy_regex(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|directpv)(?:[-_./]|$)")
 
 
 def keeps_data(volume: Obj) -> bool:

@@ -9,6 +9,7 @@ from quorate.audit.checks._budgets import Budget, budgets_of, is_covered, select
 from quorate.audit.resources import DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.selectors import Requirement, selector
 from quorate.rehearsal.deployments import as_rehearsed
 from quorate.rehearsal.manifests import is_custom
@@ -18,7 +19,7 @@ WITH_TEMPLATES = (
     SETS, DEPLOYMENTS, "daemonsets.apps", "replicasets.apps", "replicationcontrollers", "jobs.batch", "cronjobs.batch",
 )  # fmt: skip
 MAX_WRONG_LETTERS = 2
-_AFFIX = re.compile(r"^pdb-|-(?:pdb|(?:pod-?)?(?:disruption-?)?budget)$")
+_AFFIX = lazy_regex(r"^pdb-|-(?:pdb|(?:pod-?)?(?:disruption-?)?budget)$")
 
 
 def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]]:

@@ -1,6 +1,5 @@
 """What the checks of PodDisruptionBudgets share: which pods a budget counts, and how many evictions it allows."""
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 
@@ -10,13 +9,14 @@ from quorate.audit.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SET
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.owners import controller_of
 from quorate.objects.selectors import matches, selector
 from quorate.rehearsal.fixes.budget import allowed_disruptions
 from quorate.rehearsal.member_sets import pod_labels
 
 LIMITS = ("minAvailable", "maxUnavailable")
-_ROLE = re.compile(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
+_ROLE = lazy_regex(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
 """Keys of labels that pods get while they run."""
 
 

@@ -3,7 +3,6 @@
 A claim that a pod uses stays until that pod goes. So the loss shows only with the next restart, long after the script has run.
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from quorate.apiserver.access.rbac import RESOURCES as RBAC
@@ -21,6 +20,7 @@ from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
 from quorate.controllers.statefulset.names import claim_name
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.strings import strings_in
 from quorate.rehearsal.live_objects import without_server_fields
 from quorate.rehearsal.unavailability import join_words
@@ -39,7 +39,7 @@ NEEDS = (SETS, CRON_JOBS)
 RELEASED = "quorate.dev/may-delete"
 ADMISSION = "admissionregistration.k8s.io"
 POLICY_RESOURCES = (POLICIES, POLICY_BINDINGS)
-_DELETES_CLAIMS = re.compile(r"\bdelete\b[^\n]*\b(?:pvc|persistentvolumeclaims?)\b")
+_DELETES_CLAIMS = lazy_regex(r"\bdelete\b[^\n]*\b(?:pvc|persistentvolumeclaims?)\b")
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,6 +15,7 @@ from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.scope import Scope
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.api_resources import built_in_resources
 from quorate.objects.strings import strings_in
 from quorate.objects.versions import minor_version, own_minor_version
@@ -32,8 +33,8 @@ FIX = "the corrected field, if it is misspelt or a number in quotes"
 SILENT = "custom resources without a definition or a schema; what depends on the cluster: namespaces, service accounts, classes, addresses and ports"
 NEEDS = ()
 
-_OF_THE_CLUSTER = re.compile(r"not configured (?:for|on)|not in the valid range|failed to allocate")
-_UNKNOWN_FIELD = re.compile(r'unknown field "([^"]*)"')
+_OF_THE_CLUSTER = lazy_regex(r"not configured (?:for|on)|not in the valid range|failed to allocate")
+_UNKNOWN_FIELD = lazy_regex(r'unknown field "([^"]*)"')
 MAX_MESSAGE = 160
 
 

@@ -9,19 +9,20 @@ from quorate.audit.changes import Change, ObjectRef
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import resource_of
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import go_yaml
 from quorate.objects.api_resources import by_kind
 
 CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
 QUOTED = r"'[^']*'"
-PROGRAM = re.compile(rf"{QUOTED}|(?<![\w/.=-])({'|'.join(CONTEXT_OPTIONS)})(?= [a-z-])")
-OWN_COMMAND = re.compile(
+PROGRAM = lazy_regex(rf"{QUOTED}|(?<![\w/.=-])({'|'.join(CONTEXT_OPTIONS)})(?= [a-z-])")
+OWN_COMMAND = lazy_regex(
     rf"{QUOTED}|\b(quorate) (?:audit|checklist|claims|diagnose|drill|metrics|rehearse --from-cluster|resize|rollout|"
     r"watch(?! dashboards| routes| rules))\b"
     rf"(?:{QUOTED}|[^'|;&#>\n])*?(?= *(?:[|;&#>]|$))"
 )
 """Commands of quorate that read a cluster."""
-WRITING = re.compile(r"\bkubectl (annotate|apply|create|edit|label|patch|replace|scale|set)\b")
+WRITING = lazy_regex(r"\bkubectl (annotate|apply|create|edit|label|patch|replace|scale|set)\b")
 SHORT_NAMES = {"PersistentVolume": ("pv",), "PersistentVolumeClaim": ("pvc",), "PodDisruptionBudget": ("pdb",)}
 MAX_INLINE = 70
 """Characters of a patch that stands on the line of its command."""

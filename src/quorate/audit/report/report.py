@@ -13,11 +13,12 @@ from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
 from quorate.diagnosis.case import plural
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.unavailability import join_words
 
 MAX_CHECKS = 8
 """More checks that could not tell for one reason are only counted."""
-VARYING = re.compile(r"\d+(?: (\w+?)s?\b)?|\b[A-Z]\w+/[\w.-]+")
+VARYING = lazy_regex(r"\d+(?: (\w+?)s?\b)?|\b[A-Z]\w+/[\w.-]+")
 """Numbers with the plural of their nouns, and objects such as Kafka/prod."""
 STATEFUL = "StatefulSets, and Deployments that hold data"
 

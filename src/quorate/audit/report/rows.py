@@ -1,6 +1,5 @@
 """The rows of a table of findings. In a long one, warnings and notes that say the same of many objects share a row."""
 
-import re
 from collections import Counter
 from collections.abc import Sequence
 
@@ -8,12 +7,13 @@ from quorate.audit.finding import Finding
 from quorate.audit.report.report import Report
 from quorate.diagnosis.case import plural
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 
 MAX_FIXES = 12
 """With more findings than these, text shows one fix for each check, and findings may share a row."""
 MIN_ALIKE = 3
 MAX_NAMES = 20
-VARYING = re.compile(r" \(with [^)]*\)|\d[\d.hms]*(?: volumes?\b)?")
+VARYING = lazy_regex(r" \(with [^)]*\)|\d[\d.hms]*(?: volumes?\b)?")
 """Numbers, durations, and the names of other workloads."""
 
 

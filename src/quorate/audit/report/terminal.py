@@ -1,6 +1,5 @@
 """The report for a terminal: a line for each finding, the worst first; how to fix them; what could not be told; the counts."""
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
@@ -21,11 +20,12 @@ from quorate.audit.report.report import (
 )
 from quorate.audit.report.rows import Row, fixes_to_show, more_fixes, rows_of
 from quorate.diagnosis.case import plural
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.report.terminal import GAP, wrap
 
 COLOURS = {"error": "bold red", "warning": "yellow", "note": "cyan", "could not tell": "yellow", "passed": "green"}
 UNLIMITED = 100_000
-CONTROLS = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
+CONTROLS = lazy_regex(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
 """Text from manifests must neither steer the terminal nor start a line. Surrogates are bytes of a file name that is not UTF-8."""
 MIN_TEXT_WIDTH = 70
 """If fewer columns remain beside the names, what is wrong is printed below them."""

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 import orjson
 
 from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.diagnosis.report.data import report
 from quorate.diagnosis.shared_causes import SharedCause
 
 
@@ -17,7 +16,7 @@ def render(
     exit_code: int | None = None,
 ) -> str:
     """Render diagnoses. `output` is one of FORMATS. Raises ValueError for another one."""
-    from quorate.objects import go_yaml
+    from quorate.diagnosis.report.data import report
 
     match output:
         case "json":
@@ -25,6 +24,8 @@ def render(
                 orjson.dumps(report(diagnoses, source, shared, exit_code), option=orjson.OPT_INDENT_2).decode() + "\n"
             )
         case "yaml":
+            from quorate.objects import go_yaml
+
             return go_yaml.dump(report(diagnoses, source, shared, exit_code))
         case "markdown":
             from quorate.diagnosis.report.markdown import markdown

@@ -8,6 +8,7 @@ from quorate.edge.pasted.commands import kind_named
 from quorate.edge.pasted.custom_resources import failure_in
 from quorate.edge.pasted.events import event
 from quorate.kernel.clock import Instant
+from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]
 
@@ -22,14 +23,14 @@ _RECORDED = (
         r'reason="(?P<reason>\w+)" message="(?P<message>(?:[^"\\]|\\.)*)"'
     ),
 )
-_NOT_STARTED = re.compile(
+_NOT_STARTED = lazy_regex(
     r"Cannot determine if (?P<namespace>[^/\s]+)/(?P<name>\S+) needs to be started: (?P<message>.+)"
 )
-_NOT_PROVISIONED = re.compile(
+_NOT_PROVISIONED = lazy_regex(
     r'error syncing claim "(?P<namespace>[^"/]+)/(?P<name>[^"]+)": (?P<message>failed to provision .+)', re.I
 )
 """What provisioners say of a claim. The event that they record beside it may be missing."""
-_NOT_FITTING = re.compile(
+_NOT_FITTING = lazy_regex(
     r"\b[Pp]od (?:(?P<namespace>[\w-]+)/)?(?P<name>[a-z0-9][\w.-]*) can't be scheduled on (?P<group>\S+?),? "
     r"predicate (?:failed|checking error): (?:.*cannot put (?P<place>[\w-]+)/)?(?:.*?\breasons?: )?(?P<message>[^;]+)"
 )
@@ -52,7 +53,7 @@ _DEFAULTS = {
 }
 _OWN = ("ConfigMap", "Lease", "Endpoints")
 """Events about these tell of the controller itself: the cluster autoscaler keeps its status in a ConfigMap."""
-_NO_LOG = re.compile(
+_NO_LOG = lazy_regex(
     r"(?i)error(?: from server)?\b.*(?:is waiting to start|pod is not in|previous terminated container|container name must be)"
 )
 

@@ -1,11 +1,11 @@
 """The dashboards for Grafana. Their JSON is made by `python -m tools.dashboards`; nothing here needs Grafana's SDK."""
 
 import json
-import re
 from collections.abc import Iterator, Mapping
 from importlib import resources
 
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 
 NAMES = ("executive", "on-call", "debug")
 SCHEMAS = ("classic", "v2")
@@ -15,7 +15,7 @@ SIDECAR_LABELS = {"grafana_dashboard": "1"}
 """By which the sidecar of Grafana's chart, as kube-prometheus-stack configures it, finds ConfigMaps."""
 
 _MEMBERS = 'kube_pod_info{cluster="$cluster", namespace="$namespace", pod=~"${statefulset}-[0-9]+"}'
-_VARIABLE = re.compile(r"\$\{?(namespace|statefulset)\b")
+_VARIABLE = lazy_regex(r"\$\{?(namespace|statefulset)\b")
 
 
 def dashboard(name: str, schema: str = "classic", queries: Mapping[str, str] | None = None) -> Obj:

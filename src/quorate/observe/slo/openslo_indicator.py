@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 
 from quorate.kernel.clock import MINUTE, Duration
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.observe.promql import duration, selectors, words
 from quorate.observe.slo.fields import Field, suggestion
 from quorate.observe.slo.measures import ByQuery, summed
@@ -14,7 +15,7 @@ _RATIO_FIELDS = ("counter", "good", "bad", "total", "raw", "rawType")
 _VIOLATES = {"lt": ">=", "lte": ">", "gt": "<=", "gte": "<"}
 _SELECTOR = r"""(?:[A-Za-z_:][\w:]*)?(?:\s*\{(?:[^}"'`]|"(?:[^"\\]|\\.)*"|'[^']*'|`[^`]*`)*})?"""
 _BY = r"(?:\s*(?:by|without)\s*\([^)]*\))?"
-_SUM = re.compile(rf"(sum{_BY}\s*\()\s*({_SELECTOR})\s*(\){_BY})")
+_SUM = lazy_regex(rf"(sum{_BY}\s*\()\s*({_SELECTOR})\s*(\){_BY})")
 
 
 def indicator_of(sli: Field, method: Field, entry: Field, every: Sequence[Field]) -> tuple[Indicator, tuple[str, ...]]:

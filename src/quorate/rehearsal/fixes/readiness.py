@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
 from quorate.rehearsal.manifests import Manifest
 from quorate.rehearsal.member_sets import main_container
@@ -41,7 +42,7 @@ TLS = r"--cert-file|^ETCD_CERT_FILE=|client-urls[= \"]+https:|CLIENT_URLS=https:
 """Settings of servers that answer no plain request at the port for clients."""
 FIRST_READYZ = (3, 5, 11)
 """The version of etcd from which on it has /readyz. Older ones have /health."""
-WATCHER = re.compile(r"exporter|metrics|fluent|filebeat|promtail|reloader")
+WATCHER = lazy_regex(r"exporter|metrics|fluent|filebeat|promtail|reloader")
 """In the name or the image of a sidecar that answers whether the server does or not."""
 
 

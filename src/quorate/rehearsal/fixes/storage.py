@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.api_resources import by_kind
 from quorate.objects.images import full_name
 from quorate.objects.patch.difference import strategic_difference
@@ -22,8 +23,8 @@ from quorate.rehearsal.workload import title_of, workload_of
 
 RANK = 7
 KINDS = ("StatefulSet", "Deployment")
-DATA = re.compile(r"data|/var/lib/|/bitnami/|/db\b")
-TEMPORARY = re.compile(r"/(?:tmp|run|etc|dev|var/run|var/log|config|scripts)\b")
+DATA = lazy_regex(r"data|/var/lib/|/bitnami/|/db\b")
+TEMPORARY = lazy_regex(r"/(?:tmp|run|etc|dev|var/run|var/log|config|scripts)\b")
 ROOT = 0
 DIRECTORIES = (
     (r"docker.io/(?:library/)?postgres:(?:9|1[0-7])\b", "/var/lib/postgresql/data", ROOT),

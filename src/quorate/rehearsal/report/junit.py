@@ -1,14 +1,14 @@
 """The report as JUnit XML, which CI servers show as test results: a suite for each application, a case for each drill."""
 
-import re
 from collections.abc import Collection
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.rehearse import Report
 from quorate.rehearsal.report.advice import fixes_of
 from quorate.rehearsal.verdict import Outcome
 
-FORBIDDEN = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
+FORBIDDEN = lazy_regex("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 """Characters that XML 1.0 does not allow, not even escaped."""
 
 

@@ -1,12 +1,12 @@
 """The summary of a sweep: for each combination of parameters the verdicts, the outages and the worst seeds."""
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from math import ceil
 
 from quorate.kernel.clock import Duration
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.sweep.grid import Case, Combination
 from quorate.rehearsal.sweep.results import CaseResult
 from quorate.rehearsal.verdict import Outcome
@@ -15,7 +15,7 @@ WORST_FIRST = ("fail", "degraded", "pass", "skipped")
 WORST_SEEDS = 3
 """How many seeds are named for each row."""
 
-_NUMBER = re.compile(r"(?:\d+(?:\.\d+)?(?:ms|[smhd])?)+")
+_NUMBER = lazy_regex(r"(?:\d+(?:\.\d+)?(?:ms|[smhd])?)+")
 """A duration, the ordinal of a member or node, or a count: reasons that differ only in these are one."""
 
 

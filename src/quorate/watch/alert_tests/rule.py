@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
 from quorate.kernel.dataclass import dataclass
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.observe.promql import Selector, duration, lookback, required_selectors, selectors, windows
 from quorate.watch.alert_tests.series import SCRAPE, accepts
 
@@ -18,7 +19,7 @@ MAX_COUNTED_HISTORY = 2 * HOUR + 1800
 """A rule that counts samples needs its real step, so it gets at most this much time before a drill."""
 NO_PAGE = frozenset({"warning", "warn", "info", "none", "ticket", "low", "minor", "notice", "medium"})
 """Severities that wake nobody. Any other one, or no severity, counts as a page."""
-_OF_TWO = re.compile(r"\b(?:i?rate|increase|i?delta|changes|resets|deriv|predict_linear)\s*\([^[]*\[\s*(\w+)")
+_OF_TWO = lazy_regex(r"\b(?:i?rate|increase|i?delta|changes|resets|deriv|predict_linear)\s*\([^[]*\[\s*(\w+)")
 """The windows of functions that need two samples."""
 
 

@@ -8,13 +8,14 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from quorate.kernel.clock import HOUR, SECOND
+from quorate.kernel.lazy_regex import lazy_regex
 from quorate.observe.promql import Selector
 from quorate.rehearsal.alerts.sampling import INTERVAL, is_time
 
 SCRAPE = INTERVAL // SECOND
 AGE = 24 * HOUR // SECOND
 """Added to the age of what exists at the start of a drill: it was deployed a minute before, and rules may ask for its age."""
-_LABEL = re.compile(r'(\w+)="((?:[^"\\]|\\.)*)"')
+_LABEL = lazy_regex(r'(\w+)="((?:[^"\\]|\\.)*)"')
 
 
 class Piece(NamedTuple):

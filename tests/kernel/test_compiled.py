@@ -1,0 +1,33 @@
+"""What a build has parsed is used as long as it is what parsing would give."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from quorate.diagnosis import playbook
+from quorate.kernel import compiled
+from quorate.kernel.compiled import COMPILED, CompiledFolder
+from quorate.software import entry
+
+
+def test_a_change_of_a_file_or_of_its_parser_is_noticed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(compiled, "PACKAGE", tmp_path)
+    monkeypatch.setattr(compiled, "_ALWAYS", ())
+    for name in ("a.yaml", "b.yaml", "parser.py"):
+        (tmp_path / name).write_text("old")
+
+    def folder(mark: str) -> CompiledFolder[str]:
+        return CompiledFolder(tmp_path, lambda name, content: f"{mark} {content.decode()}", ["*.py"])
+
+    (tmp_path / COMPILED).write_bytes(folder("built").compile())
+    (tmp_path / "b.yaml").write_text("new")
+    assert folder("parsed").values() == ["built old", "parsed new"]
+    (tmp_path / "parser.py").write_text("new")
+    assert folder("parsed").values() == ["parsed old", "parsed new"]
+
+
+@pytest.mark.parametrize("files", [playbook.FILES, entry.FILES], ids=["playbooks", "software"])
+def test_built_files_are_valid_and_equal_to_parsed_ones(files: CompiledFolder[Any]) -> None:
+    """A playbook that was compiled is not checked again when a cause that it names is renamed."""
+    assert files.values() == [files.parse(name, files.content(name)) for name in files.names]
