@@ -11,6 +11,7 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.rehearse_alerts import CommandWithAlerts
+from quorate.edge.memory import loading_modules
 from quorate.kernel.dataclass import replace
 
 EPILOG = """\
@@ -126,8 +127,9 @@ def rehearse(
     ] = "fail",
 ) -> None:
     """Run drills against manifests in a simulated cluster and report quorum, data loss and availability."""
-    from quorate.assemble.drills import DrillsError, known_drills
-    from quorate.assemble.rehearsing import rehearse_manifests
+    with loading_modules():
+        from quorate.assemble.drills import DrillsError, known_drills
+        from quorate.assemble.rehearsing import rehearse_manifests
     from quorate.cli.output_file import OutputFile
     from quorate.cli.progress import shown_progress
     from quorate.cli.rehearse_alerts import alert_judge, taken_as_rules

@@ -5,7 +5,6 @@ import io
 import lzma
 import sys
 import tarfile
-import tempfile
 import zipfile
 import zlib
 from collections.abc import Callable, Iterator, Sequence
@@ -161,6 +160,8 @@ class _Spool:
     """An unnamed temporary file, deleted with its last reference."""
 
     def __init__(self) -> None:
+        import tempfile
+
         self.file = tempfile.SpooledTemporaryFile(1 << 24)  # noqa: SIM115  # closed in __del__
 
     def __del__(self) -> None:

@@ -1,8 +1,24 @@
 """Settings of Python's garbage collector for a world: many long-lived objects and hardly any cycles."""
 
 import gc
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 
 def collect_seldom() -> None:
     """Collect rarely. A full collection visits the whole world, so its cost per pod grows with the number of pods."""
     gc.set_threshold(50_000, 20, 100)
+
+
+@contextmanager
+def loading_modules() -> Iterator[None]:
+    """Spare the collector the modules that are imported here: they hold no garbage, so they count as old at once."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        gc.freeze()
+        gc.unfreeze()  # into the oldest generation
+        if was_enabled:
+            gc.enable()

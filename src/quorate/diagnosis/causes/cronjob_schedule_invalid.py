@@ -1,7 +1,5 @@
 """The schedule of a CronJob can never start a run: it cannot be parsed, its time zone does not exist, or no day matches it."""
 
-from zoneinfo import available_timezones
-
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.cron_runs import CronRuns
 from quorate.diagnosis.finding import Advice, Assessment, Finding
@@ -28,6 +26,8 @@ def detect(case: Case) -> Finding | None:
     except cron.ScheduleError as error:
         problem = f"its schedule {schedule!r} is invalid: {error}"
         if zone and cron.zone(zone) is None:
+            from zoneinfo import available_timezones
+
             found = nearest(zone, available_timezones(), 1)
             problem = f"there is no time zone {zone}{f' (did you mean {found[0]}?)' if found else ''}"
             set_ = f"""{{"spec":{{"timeZone":"{found[0] if found else "'<zone>'"}"}}}}"""
