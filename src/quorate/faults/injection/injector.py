@@ -1,15 +1,13 @@
 """Starts and ends faults in a world. The injector is part of the world, so a fork has its own copy of the active faults."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate.contract.errors import StatusError
+from quorate.faults.injection.catalogue import Fault, fault_named
 from quorate.faults.injection.fault import ActiveFault, FaultError, FaultNotFoundError, unknown
 from quorate.faults.injection.ports import World
 from quorate.kernel.clock import SECOND, Duration
 from quorate.kernel.loop import TimerHandle
-
-if TYPE_CHECKING:
-    from quorate.faults.injection.catalogue import Fault
 
 RETRY = 10 * SECOND
 
@@ -34,8 +32,6 @@ class FaultInjector:
 
     def inject(self, name: str, arguments: dict[str, Any], duration: Duration | None = None) -> ActiveFault:
         """Start a fault. It ends after `duration` of the world's time; None: when it is cleared. Raises FaultError."""
-        from quorate.faults.injection.catalogue import fault_named
-
         fault = fault_named(name)
         if duration is not None and duration <= 0:
             raise FaultError("the duration of a fault must be greater than 0")
@@ -55,8 +51,6 @@ class FaultInjector:
 
     def undo(self, id: str) -> ActiveFault:
         """End a fault and return it. Raises FaultNotFoundError, and StatusError if the API server refuses to restore an object."""
-        from quorate.faults.injection.catalogue import fault_named
-
         active = self.get(id)
         fault_named(active.fault).undo(self._world, active.undo_data)
         del self._active[id]
@@ -77,7 +71,7 @@ class FaultInjector:
         except StatusError:
             self._timers[id] = self._world.loop.call_later(RETRY, self._expire, id)
 
-    def _check_not_active(self, fault: "Fault", arguments: dict[str, Any]) -> None:
+    def _check_not_active(self, fault: Fault, arguments: dict[str, Any]) -> None:
         """Raise FaultError if the same fault is already active for the same target."""
         formatted = fault.format_arguments(arguments)
         subjects = {p.name: formatted[p.name] for p in fault.parameters if p.subject}
