@@ -23,8 +23,10 @@ def driver_of(volume: Obj) -> str:
 
 def must_attach(volume: Obj, driver: Obj | None) -> bool:
     """Whether the volume needs a VolumeAttachment. `driver` is its CSIDriver object, or None if there is none."""
-    if not driver_of(volume):
-        return False
+    return is_attach_required(driver) and bool(driver_of(volume))
+
+
+def is_attach_required(driver: Obj | None) -> bool:
     return driver is None or (driver.get("spec") or {}).get("attachRequired") is not False
 
 

@@ -35,8 +35,8 @@ def annotation(obj: Obj, name: str) -> str | None:
 
 def storage_class_name(obj: Obj) -> str:
     """The storage class of a claim or a volume; "" for none. The beta annotation takes precedence over the field."""
-    beta = annotation(obj, BETA_CLASS)
-    return beta if beta is not None else obj["spec"].get("storageClassName") or ""
+    beta = (obj["metadata"].get("annotations") or {}).get(BETA_CLASS)
+    return str(beta) if beta is not None else obj["spec"].get("storageClassName") or ""
 
 
 def has_class(claim: Obj) -> bool:
@@ -101,9 +101,10 @@ def satisfies_claim(volume: Obj, claim: Obj) -> bool:
     """Whether the volume meets the requirements that apply even if it is reserved for the claim."""
     if volume["spec"].get("claimRef") and not is_volume_bound_to(volume, claim):
         return False
+    offered, requested = capacity(volume), requested_storage(claim)
     return (
         not volume["metadata"].get("deletionTimestamp")
-        and compare(capacity(volume), requested_storage(claim)) >= 0
+        and (offered == requested or compare(offered, requested) >= 0)
         and volume_mode(volume) == volume_mode(claim)
         and attributes_class(volume) == attributes_class(claim)
     )

@@ -1,12 +1,15 @@
 """The writes that bind and release volumes, and the events of waiting claims."""
 
+from itertools import product
 from typing import Any
 
 import pytest
 
 from quorate.contract.plan import Delete, Patch, Plan, RecordEvent, Update
 from quorate.controllers.volumes.binding import CONTROLLER
+from quorate.controllers.volumes.snapshot import ClaimState, VolumeState
 from quorate.kernel.clock import SECOND
+from quorate.objects.claims import BIND_COMPLETED
 from quorate.objects.indexer import Indexer
 
 Obj = dict[str, Any]
@@ -407,3 +410,23 @@ def test_which_changes_enqueue_which_keys() -> None:
     cache.apply("persistentvolumeclaims", waiting, claim(volumeName="v"), 2)
     bound = volume("v", claimRef=ref())
     assert list(on_volume(cache, bound, {**bound, "status": {"phase": "Bound"}})) == [("", "v")]
+
+
+def test_only_a_binding_that_needs_no_write_is_skipped() -> None:
+    ref = {"namespace": "n", "name": "data", "uid": "claim-data"}
+    refs = (ref, {**ref, "uid": ""}, {**ref, "uid": "other"}, {**ref, "name": "other"}, None)
+    phases, modes = ("Bound", "Pending"), (["ReadWriteOnce"], ["ReadWriteMany"])
+    skipped = 0
+    for claim_ref, volume_phase, claim_phase, shown, annotations, name in product(
+        refs, phases, phases, modes, ({BIND_COMPLETED: "yes"}, {}), ("v", "other")
+    ):
+        pvc = claim(annotations=annotations, status={"phase": claim_phase, "accessModes": shown}, volumeName=name)
+        pv = volume("v", phase=volume_phase, claimRef=claim_ref)
+        cache = Indexer()
+        cache.apply("persistentvolumeclaims", None, pvc, 1)
+        cache.apply("persistentvolumes", None, pv, 2)
+        for key, state in ((("n", "data"), ClaimState(pvc, pv)), (("", "v"), VolumeState(pv, pvc))):
+            if CONTROLLER.take_snapshot(cache, key, None) is None:
+                skipped += 1
+                assert CONTROLLER.decide(state, NOW) == Plan()
+    assert skipped == 2

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from quorate.kernel.clock import HOUR, SECOND
 from quorate.nodes.simulated.decide import decide
 from quorate.nodes.simulated.snapshot import take_snapshot
+from quorate.nodes.simulated.sync import Idle
 
 NAMES = ("web-0", "web-1", "web-2")
 PROBE = {"httpGet": {"port": 80}, "periodSeconds": 2}
@@ -116,4 +117,4 @@ def test_replicas_share_the_equal_parts_of_their_statuses_and_settle(cluster: An
     assert one["containerStatuses"][0]["state"] is other["containerStatuses"][0]["state"]
     key = ("default", "web-2")
     snapshot = take_snapshot(cluster.objects, key, cluster.manager.runners["kubelet"].memory_of(key))
-    assert snapshot is not None and snapshot.idle
+    assert isinstance(snapshot, Idle)

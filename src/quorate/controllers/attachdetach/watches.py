@@ -15,12 +15,11 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
     """The volumes of a pod that is bound to a node, is deleted or no longer needs its volumes."""
     pod = new if new is not None else old
     assert pod is not None
-    if not pod["spec"].get("volumes") or not pod["spec"].get("nodeName"):
+    node = pod["spec"].get("nodeName")
+    if not node or not pod["spec"].get("volumes"):
         return ()
-    if old is not None and new is not None:
-        bound = old["spec"].get("nodeName") == new["spec"].get("nodeName")
-        if bound and needs_volumes(old) == needs_volumes(new):
-            return ()
+    if old and new and old["spec"].get("nodeName") == node and needs_volumes(old) == needs_volumes(new):
+        return ()
     namespace, keys = pod["metadata"]["namespace"], []
     for name in claim_names(pod):
         claim = reader.get(CLAIMS, namespace, name)

@@ -2,12 +2,13 @@
 
 from functools import lru_cache
 
-from quorate.contract.plan import NOTHING, Action, Delete, Obj, Plan, RecordEvent, Ref, Update
+from quorate.contract.plan import Action, Delete, Obj, Plan, RecordEvent, Ref, Update
 from quorate.controllers.volumes.matching import check_volume_satisfies_claim, find_matching_volume
 from quorate.controllers.volumes.snapshot import ClaimState, VolumeState
 from quorate.controllers.volumes.writes import (
     CLAIMS,
     VOLUMES,
+    annotated,
     bind,
     phase,
     unbind,
@@ -27,7 +28,6 @@ from quorate.objects.claims import (
     storage_class_name,
     volume_mode,
     waits_for_consumer,
-    with_annotations,
 )  # fmt: skip
 
 RESYNC_PERIOD = 15 * SECOND
@@ -36,16 +36,12 @@ RESYNC_PERIOD = 15 * SECOND
 
 def decide(snapshot: ClaimState | VolumeState, now: Instant) -> Plan:
     if isinstance(snapshot, VolumeState):
-        return _plan(sync_volume(snapshot, now))
-    if annotation(snapshot.claim, BIND_COMPLETED) is not None:
-        return _plan(sync_bound_claim(snapshot, now))
+        return Plan(sync_volume(snapshot, now))
+    if BIND_COMPLETED in (snapshot.claim["metadata"].get("annotations") or ()):
+        return Plan(sync_bound_claim(snapshot, now))
     if snapshot.claim["spec"].get("volumeName"):
         return _sync_claim_with_volume_name(snapshot, now)
     return _sync_unbound_claim(snapshot, now)
-
-
-def _plan(actions: tuple[Action, ...]) -> Plan:
-    return Plan(actions) if actions else NOTHING
 
 
 # -- claims
@@ -90,8 +86,8 @@ def _provision_claim(snapshot: ClaimState, now: Instant) -> Plan:
     event = RecordEvent(claim, "Normal", "ExternalProvisioning", _external_provisioning(provisioner))
     actions: tuple[Action, ...] = ()
     if annotation(claim, STORAGE_PROVISIONER) != provisioner:
-        annotations = {BETA_STORAGE_PROVISIONER: provisioner, STORAGE_PROVISIONER: provisioner}
-        actions = (Update(CLAIMS, with_annotations(claim, annotations)),)
+        requested = annotated(claim, (BETA_STORAGE_PROVISIONER, provisioner), (STORAGE_PROVISIONER, provisioner))
+        actions = (Update(CLAIMS, requested),)
     return _wait(snapshot, now, event, actions, status=False)
 
 

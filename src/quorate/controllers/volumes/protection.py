@@ -49,16 +49,14 @@ def _needs_update(obj: Obj, finalizer: str) -> bool:
 
 
 def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None or not _needs_update(new, CLAIM_PROTECTION):
-        return ()
-    return (key_of(new),)
+    return (key_of(new),) if new is not None and _needs_update(new, CLAIM_PROTECTION) else ()
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The claims of a pod that is deleted, finished or without a node: only such a pod may have released a claim."""
     pod = new if new is not None else old
     assert pod is not None
-    if not pod["spec"].get("volumes") or (new is not None and pod["spec"].get("nodeName") and not is_finished(pod)):
+    if new is not None and pod["spec"].get("nodeName") and not is_finished(pod):
         return ()
     namespace, keys = pod["metadata"]["namespace"], []
     for name in claim_names(pod):

@@ -1,29 +1,25 @@
 """The snapshots of claims and volumes. Both share one queue: a volume's key has no namespace."""
 
 from collections.abc import Iterable
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.contract.controller import Index, Watch
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
 from quorate.objects.claims import (
     BIND_COMPLETED,
-    annotation,
     default_class,
     has_class,
     storage_class_name,
     waits_for_consumer,
 )
-from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_finished
 
 LastEvent = tuple[str, str, int]
 """The last event about a waiting claim: (uid of the claim, message, time)."""
 
 
-@dataclass(frozen=True, slots=True)
-class ClaimState:
+class ClaimState(NamedTuple):
     """`volume`: the one in spec.volumeName. `candidates`: volumes that are free or reserved for the claim."""
 
     claim: Obj
@@ -36,8 +32,7 @@ class ClaimState:
     last_event: LastEvent | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class VolumeState:
+class VolumeState(NamedTuple):
     """`claim`: the one in spec.claimRef; None if missing or if its uid differs."""
 
     volume: Obj
@@ -45,6 +40,7 @@ class VolumeState:
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimState | VolumeState | None:
+    """Return None for an object that does not exist, or whose binding is complete."""
     namespace, name = key
     if namespace:
         claim = reader.get("persistentvolumeclaims", namespace, name)
@@ -53,19 +49,37 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimState | VolumeS
     if volume is None:
         return None
     ref = volume["spec"].get("claimRef") or {}
-    found = reader.get("persistentvolumeclaims", ref["namespace"], ref["name"]) if ref.get("uid") else None
-    return VolumeState(volume, found if found is not None and found["metadata"]["uid"] == ref["uid"] else None)
+    claim = reader.get("persistentvolumeclaims", ref["namespace"], ref["name"]) if ref.get("uid") else None
+    if claim is None or claim["metadata"]["uid"] != ref["uid"]:
+        return VolumeState(volume, None)
+    return None if _is_complete(claim, volume) else VolumeState(volume, claim)
 
 
-def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState:
-    last_event: LastEvent | None = memory if memory and memory[0] == claim["metadata"]["uid"] else None
+def _is_complete(claim: Obj, volume: Obj) -> bool:
+    """Whether the two refer to each other, and all that `writes.bind` sets is set."""
+    meta, status, spec = claim["metadata"], claim.get("status"), volume["spec"]
+    if not status or status.get("phase") != "Bound" or (volume.get("status") or {}).get("phase") != "Bound":
+        return False
+    ref = spec.get("claimRef") or {}
+    return (
+        claim["spec"].get("volumeName") == volume["metadata"]["name"]
+        and (ref.get("uid"), ref.get("namespace"), ref.get("name")) == (meta["uid"], meta["namespace"], meta["name"])
+        and status.get("accessModes") == spec.get("accessModes")
+        and BIND_COMPLETED in (meta.get("annotations") or ())
+    )
+
+
+def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState | None:
+    meta = claim["metadata"]
+    last_event: LastEvent | None = memory if memory and memory[0] == meta["uid"] else None
     volume_name = claim["spec"].get("volumeName")
-    if volume_name or annotation(claim, BIND_COMPLETED) is not None:
+    if volume_name or BIND_COMPLETED in (meta.get("annotations") or ()):
         volume = reader.get("persistentvolumes", "", volume_name) if volume_name else None
+        if volume is not None and _is_complete(claim, volume):
+            return None
         return ClaimState(claim, volume, last_event=last_event)
     class_name = storage_class_name(claim)
     storage_class = reader.get("storageclasses.storage.k8s.io", "", class_name)
-    meta = claim["metadata"]
     claim_key = f"{meta['namespace']}/{meta['name']}"
     reserved = reader.indexed("persistentvolumes", RESERVED_FOR_CLAIM.name, claim_key)
     pods: tuple[str, ...] = ()
@@ -103,11 +117,11 @@ FREE_IN_CLASS = Index("persistentvolumes", "binder-free", _free_in_class)
 
 def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The claim; if deleted, its volume, which is then released."""
-    claim = new if new is not None else old
-    assert claim is not None
     if new is not None:
-        return (key_of(new),)
-    volume_name = claim["spec"].get("volumeName")
+        meta = new["metadata"]
+        return ((meta["namespace"], meta["name"]),)
+    assert old is not None
+    volume_name = old["spec"].get("volumeName")
     return (("", volume_name),) if volume_name else ()
 
 

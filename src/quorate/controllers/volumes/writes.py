@@ -1,5 +1,6 @@
 """The writes that bind and release claims and volumes. Each changes one thing; unnecessary ones are left out."""
 
+from functools import lru_cache
 from typing import Any
 
 from quorate.contract.plan import NO_EVENTS, Action, ActionEvents, Obj, Patch, RecordEvent, Ref, Update
@@ -9,7 +10,6 @@ from quorate.objects.claims import (
     BOUND_BY_CONTROLLER,
     annotation,
     capacity,
-    with_annotations,
     with_claim_ref,
 )
 from quorate.objects.quantity import compare
@@ -41,15 +41,27 @@ def bind(volume: Obj, claim: Obj, now: Instant) -> tuple[Action, ...]:
 
 
 def _with_volume_name(claim: Obj, volume: Obj) -> Obj:
-    name = volume["metadata"]["name"]
-    updated, annotations = claim, {}
+    name, old = volume["metadata"]["name"], claim["metadata"].get("annotations") or ()
+    updated, annotations = claim, []
     if claim["spec"].get("volumeName") != name:
         updated = {**claim, "spec": {**claim["spec"], "volumeName": name}}
-        if annotation(claim, BOUND_BY_CONTROLLER) is None:
-            annotations[BOUND_BY_CONTROLLER] = "yes"
-    if annotation(claim, BIND_COMPLETED) is None:
-        annotations[BIND_COMPLETED] = "yes"
-    return with_annotations(updated, annotations) if annotations else updated
+        if BOUND_BY_CONTROLLER not in old:
+            annotations.append((BOUND_BY_CONTROLLER, "yes"))
+    if BIND_COMPLETED not in old:
+        annotations.append((BIND_COMPLETED, "yes"))
+    return annotated(updated, *annotations) if annotations else updated
+
+
+def annotated(claim: Obj, *new: tuple[str, str]) -> Obj:
+    """Return the claim with these annotations. Claims with equal annotations share them."""
+    meta = claim["metadata"]
+    old = meta.get("annotations")
+    return {**claim, "metadata": {**meta, "annotations": _annotations((*old.items(), *new) if old else new)}}
+
+
+@lru_cache(maxsize=256)
+def _annotations(items: tuple[tuple[str, str], ...]) -> Obj:
+    return dict(items)
 
 
 def unbind(volume: Obj, now: Instant) -> tuple[Action, ...]:

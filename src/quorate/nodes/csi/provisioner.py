@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from functools import lru_cache
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from quorate.contract.controller import Controller, Index, Watch
 from quorate.contract.plan import (
@@ -49,8 +49,7 @@ from quorate.objects.indexer import key_of
 from quorate.objects.node_labels import ZONE
 
 
-@dataclass(frozen=True, slots=True)
-class ProvisionAttempt:
+class ProvisionAttempt(NamedTuple):
     """The progress of a claim (`uid`): number of failures, and the start or the next attempt."""
 
     uid: str
@@ -77,13 +76,10 @@ def volume_name(claim: Obj) -> str:
     return f"pvc-{claim['metadata']['uid']}"
 
 
-def is_ours(claim: Obj) -> bool:
-    """Whether one of the simulated drivers provisions the claim."""
-    return driver_for(claim) in DRIVERS
-
-
 def driver_for(claim: Obj) -> str:
-    return annotation(claim, STORAGE_PROVISIONER) or annotation(claim, BETA_STORAGE_PROVISIONER) or ""
+    """Return the provisioner that the binder has asked for a volume; "" for none."""
+    annotations = claim["metadata"].get("annotations") or {}
+    return annotations.get(STORAGE_PROVISIONER) or annotations.get(BETA_STORAGE_PROVISIONER) or ""
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimSnapshot | Obj | None:
@@ -95,7 +91,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimSnapshot | Obj 
             return None
         return volume
     claim = reader.get("persistentvolumeclaims", namespace, name)
-    if claim is None or claim["spec"].get("volumeName") or not is_ours(claim):
+    if claim is None or claim["spec"].get("volumeName") or driver_for(claim) not in DRIVERS:
         return None
     meta = claim["metadata"]
     if meta.get("deletionTimestamp"):
@@ -154,7 +150,9 @@ def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
         failed = ProvisionAttempt(attempt.uid, attempt.failures + 1, now + wait)
         return Plan((*first_actions, _failed(claim, error)), requeue_at=failed.due, memory=failed)
     volume = new_volume(claim, snapshot.storage_class, snapshot.node)
-    event = _event(claim, "Normal", "ProvisioningSucceeded", f"Successfully provisioned volume {volume_name(claim)}")
+    event = _event(
+        claim, "Normal", "ProvisioningSucceeded", f"Successfully provisioned volume {volume['metadata']['name']}"
+    )
     create = Create("persistentvolumes", volume, ActionEvents(on_success=event, ignore=IGNORE_EXISTING.ignore))
     return Plan((*first_actions, create), memory=attempt)
 
@@ -246,7 +244,7 @@ def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
 
 
 def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None or new["spec"].get("volumeName") or not is_ours(new):
+    if new is None or new["spec"].get("volumeName") or driver_for(new) not in DRIVERS:
         return ()
     return (key_of(new),)
 

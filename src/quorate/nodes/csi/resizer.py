@@ -56,8 +56,8 @@ def shown_capacity(claim: Obj) -> str | None:
 
 
 def needs_resize(claim: Obj) -> bool:
-    shown = shown_capacity(claim) if claim["spec"].get("volumeName") else None
-    if shown is None:
+    shown = shown_capacity(claim)
+    if shown is None or not claim["spec"].get("volumeName"):
         return False
     requested = requested_storage(claim)
     return requested != shown and compare(requested, shown) > 0
@@ -195,9 +195,7 @@ def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Act
 
 
 def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if new is None or not needs_resize(new):
-        return ()
-    return (key_of(new),)
+    return (key_of(new),) if new is not None and new["spec"].get("volumeName") and needs_resize(new) else ()
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

@@ -8,8 +8,9 @@ from quorate.contract.ports import Reader
 from quorate.kernel.clock import SECOND, Duration
 from quorate.nodes.simulated import heartbeat, volumes_in_use
 from quorate.nodes.simulated.allocations import NodeAllocations
-from quorate.nodes.simulated.annotations import is_unreachable
+from quorate.nodes.simulated.annotations import has_reachability_changed
 from quorate.nodes.simulated.decide import decide
+from quorate.nodes.simulated.drivers import VolumeDrivers
 from quorate.nodes.simulated.snapshot import take_snapshot
 from quorate.objects.attachments import VOLUME_ATTACHMENTS, is_attached, node_of, volume_of
 from quorate.objects.indexer import key_of
@@ -18,12 +19,13 @@ from quorate.objects.indexer import key_of
 def _pod_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the key of a pod that is bound to a node."""
     pod = new or old or {}
-    return (key_of(pod),) if pod["spec"].get("nodeName") else ()
+    meta = pod["metadata"]
+    return ((meta["namespace"], meta["name"]),) if pod["spec"].get("nodeName") else ()
 
 
 def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return all pods of a node that was added or deleted, or whose kubelet stopped or started."""
-    if old is not None and new is not None and is_unreachable(old) == is_unreachable(new):
+    if old is not None and new is not None and not has_reachability_changed(old, new):
         return ()
     name = (new or old or {})["metadata"]["name"]
     return [key_of(p) for p in reader.indexed("pods", "node", name)]
@@ -44,7 +46,8 @@ KUBELET = Controller(
     watches=(
         Watch("pods", _pod_keys), Watch("nodes", _node_keys, only_with="pods"), Watch(VOLUME_ATTACHMENTS, _attachment_keys),
     ),
-    take_snapshot=take_snapshot, decide=decide, views=(NodeAllocations,), user="system:nodes", field_manager="kubelet",
+    take_snapshot=take_snapshot, decide=decide, views=(NodeAllocations, VolumeDrivers),
+    user="system:nodes", field_manager="kubelet",
 )  # fmt: skip
 
 

@@ -1,5 +1,6 @@
 """What the pods of each node use: addresses, images, requested resources. Derived from the cache."""
 
+from collections import defaultdict
 from typing import Any
 
 from quorate.nodes.simulated.node import ORDINAL
@@ -34,37 +35,17 @@ class NodeAllocations:
         self._next: dict[str, int] = {}
         self._pods: dict[str, tuple[str, int, int, int]] = {}
         self._asked: dict[str, list[int]] = {}
-        self._images: dict[str, set[str]] = {}
+        self._images: defaultdict[str, set[str]] = defaultdict(set)
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         if resource == "nodes":
             if old is None and new is not None:
                 self._subnets_of(new["metadata"]["name"])
-            return
-        if new is None:
+        elif new is None:
             if old is not None:
                 self._remove_pod(old["metadata"]["uid"])
-            return
-        node = new["spec"].get("nodeName")
-        if not node:
-            return
-        uid = new["metadata"]["uid"]
-        status = new.get("status") or {}
-        if is_finished(new):
-            self._remove_pod(uid)
-        elif uid not in self._pods:
-            self._add_pod(node, uid, new)
-        elif (
-            old is not None
-            and old["metadata"].get("generation") != new["metadata"].get("generation")
-            and not new["metadata"].get("deletionTimestamp")
-        ):
-            self._resize_pod(uid, new)
-        statuses = status.get("containerStatuses")
-        if statuses and (old is None or (old.get("status") or {}).get("containerStatuses") is not statuses):
-            for found in statuses:
-                if found.get("imageID"):
-                    self._images.setdefault(node, set()).add(found["image"])
+        elif new["spec"].get("nodeName"):
+            self._update_pod(old, new)
 
     def address(self, node: str, uid: str) -> str:
         """Return the pod's address; "" if the pod is not on the node or is finished."""
@@ -80,13 +61,28 @@ class NodeAllocations:
         on_node = self._images.get(node)
         if on_node is None:
             return NO_IMAGES
-        missing = [image for image in images if full_name(image) not in on_node]
-        return images.difference(missing) if missing else images
+        for image in images:
+            if full_name(image) not in on_node:
+                return frozenset(other for other in images if full_name(other) in on_node)
+        return images
 
     def requested(self, node: str) -> tuple[int, int, int]:
         """Return (millicores, bytes, pods): the sums over the unfinished pods of the node."""
         cpu, memory, pods = self._asked.get(node, (0, 0, 0))
         return cpu, memory, pods
+
+    def _update_pod(self, old: Obj | None, new: Obj) -> None:
+        meta, node = new["metadata"], new["spec"]["nodeName"]
+        uid = meta["uid"]
+        if is_finished(new):
+            self._remove_pod(uid)
+        elif uid not in self._pods:
+            self._add_pod(node, uid, new)
+        elif old and old["metadata"].get("generation") != meta.get("generation") and not meta.get("deletionTimestamp"):
+            self._resize_pod(uid, new)
+        for found in (new.get("status") or {}).get("containerStatuses") or ():
+            if found.get("imageID"):
+                self._images[node].add(found["image"])
 
     def _add_pod(self, node: str, uid: str, pod: Obj) -> None:
         taken = self._taken.get(node)

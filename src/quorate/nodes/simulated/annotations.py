@@ -180,6 +180,13 @@ def is_unreachable(node: Obj) -> bool:
     return annotations.get(DOWN) == "true" or bool(annotations.get(NETWORK))
 
 
+def has_reachability_changed(old: Obj, new: Obj) -> bool:
+    """Whether a node has become reachable or unreachable with an update."""
+    if old["metadata"].get("annotations") is new["metadata"].get("annotations"):
+        return False
+    return is_unreachable(old) != is_unreachable(new)
+
+
 def registry_down(node: Obj) -> str:
     """Return the registry that the node cannot reach; "*" for all, "" for none."""
     annotations = node["metadata"].get("annotations")

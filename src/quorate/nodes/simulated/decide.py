@@ -8,15 +8,15 @@ from quorate.nodes.simulated.lifecycle import PodLifecycle
 from quorate.nodes.simulated.posted import posted
 from quorate.nodes.simulated.resize import advance_resize
 from quorate.nodes.simulated.status import status
-from quorate.nodes.simulated.sync import Snapshot, SyncContext
+from quorate.nodes.simulated.sync import Idle, Snapshot, SyncContext
 
 REJECTION_DELAY: Duration = 3 * SECOND
 """Until a rejected pod is Failed. Its controller then creates the next one: clusters get one every few seconds (k/k#114637)."""
 
 
-def decide(snapshot: Snapshot, now: Instant) -> Plan:
+def decide(snapshot: Snapshot | Idle, now: Instant) -> Plan:
     """While its node is down, nothing happens to a pod, and its timers do not run."""
-    if snapshot.idle:
+    if isinstance(snapshot, Idle):
         return Plan(memory=snapshot.lifecycle)
     sync = SyncContext(snapshot, now)
     lifecycle = snapshot.lifecycle or _admit(sync)

@@ -6,14 +6,13 @@ future, and corrects it when the node fails. The control plane then sees the sam
 
 from collections.abc import Iterable
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from quorate.contract.controller import Controller, Watch
 from quorate.contract.plan import IGNORE_EXISTING, Action, Create, Key, Obj, Patch, Plan, RecordEvent, Ref, Update
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
-from quorate.nodes.simulated.annotations import is_down, is_unreachable
+from quorate.nodes.simulated.annotations import has_reachability_changed, is_down, is_unreachable
 from quorate.nodes.simulated.node import HEALTHY, healthy_conditions, is_healthy, machine_status, own_labels
 from quorate.objects.times import micro_time_text
 
@@ -33,8 +32,7 @@ _EVENT_REASONS = {
 }  # fmt: skip
 
 
-@dataclass(frozen=True, slots=True)
-class Heartbeats:
+class Heartbeats(NamedTuple):
     """When the lease and the status were last written. `down`: the kubelet was stopped at the last sync."""
 
     lease_renewed_at: Instant
@@ -42,8 +40,7 @@ class Heartbeats:
     down: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Snapshot:
+class Snapshot(NamedTuple):
     node: Obj
     lease: Obj | None
     heartbeats: Heartbeats | None
@@ -149,7 +146,7 @@ def _event(node: Obj, reason: str, message: str) -> RecordEvent:
 
 def _node_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the node if it was added or deleted, or if its kubelet became reachable or unreachable. Heartbeats enqueue nothing."""
-    if old is None or new is None or is_unreachable(old) != is_unreachable(new):
+    if old is None or new is None or has_reachability_changed(old, new):
         return (("", (new or old or {})["metadata"]["name"]),)
     return ()
 

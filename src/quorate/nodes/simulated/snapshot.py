@@ -10,6 +10,7 @@ from quorate.nodes.simulated.annotations import Behaviour, is_unreachable
 from quorate.nodes.simulated.annotations import behaviour as behaviour_of
 from quorate.nodes.simulated.calls import PEERS
 from quorate.nodes.simulated.connections import call_error
+from quorate.nodes.simulated.drivers import VolumeDrivers
 from quorate.nodes.simulated.lifecycle import PodLifecycle
 from quorate.nodes.simulated.mounts import config_problem, find_unattached, mount_problem
 from quorate.nodes.simulated.needs import needs_of
@@ -18,10 +19,10 @@ from quorate.nodes.simulated.peers import find_peers
 from quorate.nodes.simulated.posted import is_current
 from quorate.nodes.simulated.recover import recover
 from quorate.nodes.simulated.resize import requested_resize
-from quorate.nodes.simulated.sync import Snapshot
+from quorate.nodes.simulated.sync import Idle, Snapshot
 
 
-def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
+def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | None:
     """Return None for a pod without a node, or whose node does not exist: the pod garbage collector handles that one."""
     pod = reader.get("pods", *key)
     name: str = pod["spec"].get("nodeName", "") if pod is not None else ""
@@ -34,12 +35,10 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     is_posted = last is not None and is_current(last, pod, node)
     settled = is_posted and last is not None and last.settled and last.annotations is pod["metadata"].get("annotations")
     if settled or is_unreachable(node):
-        return Snapshot(pod, node, lifecycle, idle=True)
-    rejection = None
-    if lifecycle is None:
+        return Idle(lifecycle)
+    if lifecycle is None and "startTime" in (pod.get("status") or ()):
         lifecycle = recover(pod, 0)
-        if lifecycle is None:
-            rejection = rejection_of(reader, pod, node)
+    rejection = rejection_of(reader, pod, node) if lifecycle is None else None
     behaviour = behaviour_of(pod)
     call_errors = _call_errors(reader, pod, behaviour) if behaviour.calls or behaviour.containers else ()
     peers = 0
@@ -63,9 +62,10 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     unattached_volumes: tuple[str, ...] = ()
     if pod["spec"].get("volumes") and not (lifecycle and lifecycle.address):
         mount_error = mount_problem(reader, pod)
-        unattached_volumes = find_unattached(reader, pod) if not mount_error else ()
+        if not mount_error and reader.view(VolumeDrivers).attaching:
+            unattached_volumes = find_unattached(reader, pod)
     return Snapshot(
-        pod, node, lifecycle, False, address, rejection, mount_error, config_errors,
+        pod, node, lifecycle, address, rejection, mount_error, config_errors,
         allocations.present_images(name, needs.images), unattached_volumes, peers, call_errors, None, is_posted,
     )  # fmt: skip
 

@@ -26,7 +26,6 @@ class Snapshot:
     """The kubelet's view of one of its pods.
 
     lifecycle            its memory of the pod; None if it has none
-    idle                 nothing happens to the pod: the node's kubelet is stopped, or the pod has settled
     address              for the pod's sandbox
     rejection            (reason, message) if the node cannot run the pod
     mount_error          why its volumes cannot be mounted; "" if they can
@@ -42,7 +41,6 @@ class Snapshot:
     pod: Obj
     node: Obj
     lifecycle: PodLifecycle | None
-    idle: bool = False
     address: str = ""
     rejection: tuple[str, str] | None = None
     mount_error: str = ""
@@ -53,6 +51,13 @@ class Snapshot:
     call_errors: tuple[tuple[str, str], ...] = ()
     resize: Resize | None = None
     is_posted: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Idle:
+    """In place of a snapshot while nothing happens to a pod: its kubelet is stopped, or it has settled."""
+
+    lifecycle: PodLifecycle | None
 
 
 class SyncContext:

@@ -8,7 +8,8 @@ from quorate.contract.plan import NOTHING, Key, Obj, Patch, Plan, Ref
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
-from quorate.nodes.simulated.annotations import is_unreachable
+from quorate.nodes.simulated.annotations import has_reachability_changed, is_unreachable
+from quorate.nodes.simulated.drivers import VolumeDrivers
 from quorate.nodes.simulated.mounts import attachable
 from quorate.objects.attachments import unique_volume_name
 from quorate.objects.pod import is_finished
@@ -44,29 +45,32 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 def pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the node of a pod with attachable volumes that was added, deleted, or has finished."""
+    if not reader.view(VolumeDrivers).attaching:
+        return ()
     pod = new if new is not None else old
     assert pod is not None
     node = pod["spec"].get("nodeName")
     if not node or not pod["spec"].get("volumes"):
         return ()
-    if old is not None and new is not None and _same(old, new):
+    if (
+        old is not None
+        and new is not None
+        and old["spec"].get("nodeName") == node
+        and is_finished(old) == is_finished(new)
+    ):
         return ()
     return (("", node),) if attachable(reader, pod) else ()
 
 
-def _same(old: Obj, new: Obj) -> bool:
-    return old["spec"].get("nodeName") == new["spec"].get("nodeName") and is_finished(old) == is_finished(new)
-
-
 def node_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the node if its kubelet stopped or started."""
-    if old is None or new is None or is_unreachable(old) == is_unreachable(new):
+    if old is None or new is None or not has_reachability_changed(old, new):
         return ()
     return (("", new["metadata"]["name"]),)
 
 
 CONTROLLER = Controller(
     name="kubelet-volumes", watches=(Watch("pods", pod_keys, only_with="persistentvolumes"), Watch("nodes", node_keys)),
-    take_snapshot=take_snapshot, decide=decide,
+    take_snapshot=take_snapshot, decide=decide, views=(VolumeDrivers,),
     user="system:nodes", field_manager="kubelet",
 )  # fmt: skip
