@@ -19,15 +19,15 @@ class EventTTL:
         self._expiries: deque[Instant] = deque()
         self._written: deque[Obj] = deque()
         self._reaper: TimerHandle | None = None
-        store.subscribe(self.on_change)
+        store.subscribe(self.on_change, ("events",))
 
     def on_change(self, change: Change) -> None:
-        if change.resource == "events" and change.type != "DELETED":
+        if change.type != "DELETED":
             self.remember(change.new)
 
     def remember(self, event: Obj) -> None:
         """Start the TTL of a committed event."""
-        self._expiries.append(self.loop.now() + TTL)
+        self._expiries.append(self.loop.clock.instant + TTL)
         self._written.append(event["metadata"])
         if self._reaper is None:
             self._reaper = self.loop.call_at(self._expiries[0], self._forget)

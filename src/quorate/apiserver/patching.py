@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.apiserver.bodies import Body
 from quorate.apiserver.conversion import is_converted, to_served
-from quorate.apiserver.decoding import convert_to_stored, decode_patched, duplicate_warnings
+from quorate.apiserver.decoding import decode_patched, duplicate_warnings
 from quorate.apiserver.naming import check_name, check_namespace
 from quorate.apiserver.request import Options, WriteResult
 from quorate.apiserver.strategies.registry import strategy_of
@@ -67,7 +67,7 @@ def server_side_apply(
     if old is not None and merged is current:
         return WriteResult(200, old, warnings)
     try:
-        obj = convert_to_stored(server.rest_mapper, resource, strategy.decode(resource, merged).obj)
+        obj = strategy.decode(resource, merged).obj
     except DecodeError as error:
         raise StatusError("", str(error), code=500) from None
     return server.write(resource, namespace, subresource, obj, old, options, warnings, applied=True)

@@ -58,7 +58,8 @@ def _kept_metadata(resource: APIResource, meta: Obj, old: Obj) -> Obj:
     """Return the metadata of an update with the fields that clients cannot change as in the committed object."""
     meta = dict(meta)
     for field in COPIED_METADATA:
-        copy_field(meta, field, old)
+        if field in meta or field in old:
+            copy_field(meta, field, old)
     # A deletionTimestamp cannot be removed or changed. Validation rejects setting one.
     if "deletionTimestamp" in old:
         meta["deletionTimestamp"] = old["deletionTimestamp"]

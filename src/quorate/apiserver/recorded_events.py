@@ -9,6 +9,7 @@ from quorate.apiserver.request import Options
 from quorate.apiserver.server import ApiServer
 from quorate.apiserver.validation.event import validate
 from quorate.contract.plan import Obj
+from quorate.objects.api_resources import by_resource
 from quorate.objects.patch.merge import apply_merge_patch
 from quorate.objects.times import time_text
 
@@ -30,9 +31,10 @@ def create(server: ApiServer, event: Obj, options: Options) -> Obj | None:
         return None
     if not _is_admitted(server, namespace) or objects.get("events", namespace, name) is not None:
         return None
-    created = time_text(server.loop.now())
+    created = time_text(server.loop.clock.instant)
     meta = {"name": name, "namespace": namespace, "uid": server.rng.uid(), "creationTimestamp": created}
-    return _commit(server, {**event, "metadata": meta}, None, options)
+    event = {**event, "metadata": meta}
+    return server.store.put("events", _tracked(server, event, None, options) if server.managed_fields else event)
 
 
 def patch(server: ApiServer, namespace: str, name: str, changes: Obj, options: Options) -> Obj | None:
@@ -43,7 +45,7 @@ def patch(server: ApiServer, namespace: str, name: str, changes: Obj, options: O
     event = apply_merge_patch(old, changes)
     if event is old or not event.get("message") or validate(event):
         return None
-    return _commit(server, event, old, options)
+    return server.store.put("events", _tracked(server, event, old, options) if server.managed_fields else event)
 
 
 def _is_admitted(server: ApiServer, namespace: str) -> bool:
@@ -57,9 +59,7 @@ def _is_admitted(server: ApiServer, namespace: str) -> bool:
     return found is not None and "status" in found and found["status"].get("phase") == "Active"
 
 
-def _commit(server: ApiServer, event: Obj, old: Obj | None, options: Options) -> Obj:
-    if server.managed_fields:
-        kind = server.rest_mapper.by_resource("events")
-        assert kind is not None
-        event = server.update_managed_fields(kind, old, event, options, "")
-    return server.store.put("events", event)
+def _tracked(server: ApiServer, event: Obj, old: Obj | None, options: Options) -> Obj:
+    kind = by_resource("events")
+    assert kind is not None
+    return server.update_managed_fields(kind, old, event, options, "")

@@ -11,13 +11,14 @@ from quorate.apiserver.access.authorizer import AuthorizationMode, Authorizer
 from quorate.apiserver.admission import POSTED, RBAC_PLUGINS, webhook_rules
 from quorate.apiserver.admission.attributes import AdmissionAttributes
 from quorate.apiserver.admission.chain import PluginChain, without
+from quorate.apiserver.admission.dynamic.configurations import RESOURCES as CONFIGURATIONS
 from quorate.apiserver.admission.dynamic.configurations import AdmissionConfigurations
 from quorate.apiserver.admission.dynamic.functions import WebhookFunctions
 from quorate.apiserver.admission.dynamic.phases import DynamicAdmission, MutatingPhase, ValidatingPhase
 from quorate.apiserver.bodies import Body
 from quorate.apiserver.compaction import Compaction
 from quorate.apiserver.conversion import is_converted, stored_kind, to_served
-from quorate.apiserver.custom.registry import Registry
+from quorate.apiserver.custom.registry import CustomResources, Registry
 from quorate.apiserver.decoding import convert_to_stored, decode_body
 from quorate.apiserver.event_ttl import EventTTL
 from quorate.apiserver.naming import (
@@ -56,13 +57,13 @@ class ApiServer:
         self.rest_mapper = RESTMapper()
         self.custom = Registry(self.rest_mapper)
         self.custom.load(store.objects)
-        store.subscribe(self.custom.on_change)
+        store.subscribe(self.custom.on_change, CustomResources())
         self.managed_fields = managed_fields
         self.event_ttl = EventTTL(store, loop)
         self.compaction = Compaction(store, loop)
         self.webhook_functions = WebhookFunctions()
         configurations = AdmissionConfigurations(store.objects, disabled_plugins)
-        store.subscribe(configurations.on_change)
+        store.subscribe(configurations.on_change, CONFIGURATIONS)
         self.dynamic_admission = DynamicAdmission(
             configurations, self.rest_mapper, self.webhook_functions, self.authorizer
         )
@@ -88,7 +89,6 @@ class ApiServer:
         version = (obj.get("metadata") or {}).get("resourceVersion")
         if version and str(version).isdecimal() and int(version):  # Kubernetes ignores what is not a number
             raise StatusError("", "resourceVersion should not be set on objects to be created", code=500)
-        obj = convert_to_stored(self.rest_mapper, resource, obj)
         return self.write(resource, namespace, "", obj, None, options, warnings)
 
     def replace(
@@ -100,7 +100,6 @@ class ApiServer:
             _check_identity(resource, namespace, name, subresource, obj, old)
         if old is not None and resource.custom is not None:
             old = strategy_of(resource).from_storage(resource, old)
-        obj = convert_to_stored(self.rest_mapper, resource, obj)
         return self.write(resource, namespace, subresource, obj, old, options, warnings)
 
     def patch(
@@ -119,19 +118,20 @@ class ApiServer:
         if obj.get("metadata") is not old["metadata"]:
             check_namespace(resource, namespace, obj)
             check_name(name, obj)
-        obj = convert_to_stored(self.rest_mapper, resource, obj)
         return self.write(resource, namespace, subresource, obj, old, options, warnings)
 
     def write(
         self, resource: APIResource, namespace: str, subresource: str, obj: Obj, old: Obj | None, options: Options,
         warnings: tuple[str, ...] = (), applied: bool = False,
     ) -> WriteResult:  # fmt: skip
-        """Take a decoded object through the steps of a write. `obj` and `old` (None for a create) are of the stored kind.
+        """Take a decoded object through the steps of a write. `old` (None for a create) is of the stored kind.
 
         `applied`: a server-side apply has already set its managed fields.
         """
         path = self.paths.get(resource, subresource, old is None, self.dynamic_admission.configurations.has_any)
-        if path.is_plain_status and old is not None and obj.get("metadata") is old["metadata"] and not applied:
+        if path.stored_kind is not None:
+            obj = convert_to_stored(self.rest_mapper, resource, obj)
+        elif path.is_plain_status and old is not None and obj.get("metadata") is old["metadata"] and not applied:
             committed = status_writes.commit(self, path, resource, obj, old, options)
             if committed is not None:
                 return WriteResult(200, committed, warnings)
@@ -202,7 +202,7 @@ class ApiServer:
         if is_converted(resource):
             served, old_served = to_served(resource, obj), to_served(resource, old) if old is not None else None
         tracked = track(
-            type, old_served, served, options.field_manager, time_text(self.loop.now()), resource.api_version, subresource,
+            type, old_served, served, options.field_manager, time_text(self.loop.clock.instant), resource.api_version, subresource,
             reset=reset,
         )  # fmt: skip
         if served is obj:
@@ -215,7 +215,9 @@ class ApiServer:
 
     def put(self, resource: APIResource, obj: Obj) -> Obj:
         """Commit an object and return it with its resourceVersion."""
-        return self.store.put(resource.group_resource, strategy_of(resource).to_storage(resource, obj))
+        if resource.custom is not None:
+            obj = strategy_of(resource).to_storage(resource, obj)
+        return self.store.put(resource.group_resource, obj)
 
 
 def _check_identity(

@@ -11,6 +11,7 @@ from quorate.apiserver.access.rbac import GROUP as RBAC_GROUP
 from quorate.apiserver.admission import MUTATING, STATUS_PLUGINS, VALIDATING, namespace_lifecycle, webhook_rules
 from quorate.apiserver.admission.chain import Handler, Plugin, plugins_for, without
 from quorate.apiserver.conversion import is_converted
+from quorate.apiserver.defaults import DEFAULTS
 from quorate.apiserver.strategies.registry import strategy_of
 from quorate.contract.webhook_rules import WebhookRule
 from quorate.objects.api_resources import APIResource, by_resource
@@ -47,8 +48,11 @@ class WritePath:
             is_status and resource.custom is None and self.stored_kind is None and not (completes or is_dynamic)
             and {*self.mutating, *self.validating} <= {namespace_lifecycle.admit}
         )  # fmt: skip
+        has_initial_fields = strategy.initial_status is not None or strategy.overrides("prepare_for_create")
         applies: dict[write_steps.Step, bool] = {
             write_steps.set_identity: creates,
+            prepare.set_system_fields: not creates or has_initial_fields,
+            prepare.apply_defaults: stored.group_resource in DEFAULTS or strategy.overrides("drop_disabled_fields"),
             prepare.bump_generation: not (creates or is_status),
             write_steps.track_managers: paths.managed_fields,
             write_steps.find_free_name: creates,

@@ -55,7 +55,7 @@ class WriteRequest(AdmissionAttributes):
         self.namespace, self.name = namespace, ""
         self.obj, self.old, self.object_kind = None, old, None
         self.options, self.user, self.dry_run = options, options.user, options.dry_run
-        self.now, self.rng, self.authorizer = server.loop.now(), server.rng, server.authorizer
+        self.now, self.rng, self.authorizer = server.loop.clock.instant, server.rng, server.authorizer
         self.applied, self.warnings = applied, warnings
         self.mutated: AdmissionAttributes | None = None
 
@@ -212,7 +212,7 @@ def _commit_new(request: WriteRequest, obj: Obj) -> WriteResult:
             error = StatusError(error.reason, f"object is being deleted: {error.message}", error.details)
         raise error
     if not request.dry_run:
-        obj = server.store.put(request.group_resource, request.strategy.to_storage(request.resource, obj))
+        obj = server.put(request.resource, obj)
     return WriteResult(201, obj, request.warnings)
 
 
@@ -227,5 +227,4 @@ def _commit_update(request: WriteRequest, obj: Obj, old: Obj) -> WriteResult:
     if is_terminating and request.strategy.is_finalized(obj):
         server.store.remove(request.group_resource, request.namespace, meta["name"])
         return WriteResult(200, obj, warnings)
-    stored = request.strategy.to_storage(request.resource, obj)
-    return WriteResult(200, server.store.put(request.group_resource, stored), warnings)
+    return WriteResult(200, server.put(request.resource, obj), warnings)

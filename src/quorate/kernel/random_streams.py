@@ -32,7 +32,8 @@ class RandomStreams:
 
     def uid(self, stream: str = "uid") -> str:
         """Draw a version-4 UUID from this stream."""
-        text = (self.stream(stream).getrandbits(128) & _UUID_RANDOM | _UUID_VERSION).to_bytes(16, "big").hex()
+        source = self._streams.get(stream) or self.stream(stream)
+        text = (source.getrandbits(128) & _UUID_RANDOM | _UUID_VERSION).to_bytes(16, "big").hex()
         return f"{text[:8]}-{text[8:12]}-{text[12:16]}-{text[16:20]}-{text[20:]}"
 
     def suffix(self, length: int = 5) -> str:

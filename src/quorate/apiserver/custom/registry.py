@@ -5,8 +5,15 @@ from typing import Any
 from quorate.apiserver.custom.version import CRDS, served_resources, storage_resource
 from quorate.apiserver.store.store import Change
 from quorate.contract.plan import Obj
-from quorate.objects.api_resources import APIResource, RESTMapper
+from quorate.objects.api_resources import APIResource, RESTMapper, by_resource
 from quorate.objects.indexer import Indexer, key_of
+
+
+class CustomResources:
+    """Contains the names of all custom resources, present and future, and that of their definitions."""
+
+    def __contains__(self, resource: object) -> bool:
+        return resource == CRDS or by_resource(str(resource)) is None
 
 
 class Registry:

@@ -1,7 +1,7 @@
 """Committed objects with one revision counter, and the log of changes from which watches resume."""
 
 from collections import deque
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Container, Iterable
 from typing import Literal
 
 import orjson
@@ -60,7 +60,7 @@ class Store:
         self.watch_cache_size = watch_cache_size
         self._log: deque[Change] = deque()
         self._encoded: dict[tuple[str, str, str], tuple[Obj, bytes]] = {}
-        self._subscribers: list[tuple[Callable[[Change], None], Collection[str] | None]] = []
+        self._subscribers: list[tuple[Callable[[Change], None], Container[str] | None]] = []
         self._subscribers_of: dict[str, tuple[Callable[[Change], None], ...]] = {}
         self._watchers: dict[str, dict[Callable[[Change], None], None]] = {}
 
@@ -84,7 +84,7 @@ class Store:
         self.revision = self.objects.revision = revision
         self.compacted = compacted
 
-    def subscribe(self, on_change: Callable[[Change], None], resources: Collection[str] | None = None) -> None:
+    def subscribe(self, on_change: Callable[[Change], None], resources: Container[str] | None = None) -> None:
         """Call `on_change(change)` after each commit, in order; with `resources` only after theirs."""
         self._subscribers.append((on_change, resources))
         self._subscribers_of.clear()

@@ -27,8 +27,12 @@ def _maps(shape: Shape, old: Obj, new: Obj, changed: Node, removed: Node) -> Non
             if new_value is not None or name in old:
                 continue
         elif old_value is not None:
-            if old_value != new_value:
+            if old_value == new_value:
+                continue
+            if isinstance(old_value, (dict, list)):
                 _values(shape.field(name), old_value, new_value, "f:" + name, changed, removed)
+            else:
+                changed["f:" + name] = LEAF
             continue
         inner = shape.field(name)
         if name in old or inner.zero is not ABSENT:
@@ -112,10 +116,11 @@ def all_fields(shape: Shape, value: Any) -> Node:
     if shape.atomic or not value or shape.kind == "scalar":
         return LEAF
     if isinstance(value, dict):
-        inner = {"f:" + name: all_fields(shape.field(name), item) for name, item in value.items()}
-    elif isinstance(value, list) and shape.kind == "list":
+        fields: Node = {SELF: LEAF}
+        for name, item in value.items():
+            fields["f:" + name] = all_fields(shape.field(name), item) if isinstance(item, (dict, list)) else LEAF
+        return fields
+    if isinstance(value, list) and shape.kind == "list":
         assert shape.element is not None
-        inner = {key: _group(shape.element, items) for key, items in by_key(shape, value).items()}
-    else:
-        return LEAF
-    return {SELF: LEAF, **inner}
+        return {SELF: LEAF, **{key: _group(shape.element, items) for key, items in by_key(shape, value).items()}}
+    return LEAF

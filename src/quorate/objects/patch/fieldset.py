@@ -184,7 +184,13 @@ def ordered(node: Node) -> Node:
 
 def ordered_through(node: Node) -> Node:
     """The node and all below it in Kubernetes' order."""
-    return {key: ordered_through(node[key]) for key in sorted(node, key=order)} if node else node
+    if not node:
+        return node
+    out = {}
+    for key in sorted(node, key=order) if len(node) > 1 else node:
+        child = node[key]
+        out[key] = ordered_through(child) if child else child
+    return out
 
 
 @lru_cache(maxsize=16384)

@@ -4,6 +4,7 @@
 """
 
 import operator
+from copy import deepcopy
 from typing import Any, NamedTuple
 
 from quorate.kernel.clock import Instant
@@ -11,8 +12,9 @@ from quorate.objects.patch import fieldset as sets
 from quorate.objects.patch.compare import compare
 from quorate.objects.patch.fieldset import Node
 from quorate.objects.patch.new_fields import fields_of_new
-from quorate.objects.patch.reset import STRIPPED, reset_fields
+from quorate.objects.patch.reset import reset_fields
 from quorate.objects.patch.shape import Shape, shape_of
+from quorate.objects.patch.transfer import transfer_of
 from quorate.objects.schema import Type
 from quorate.objects.times import parse_time, time_text
 
@@ -86,7 +88,8 @@ def _entries(old: Obj | None, new: Obj, subresource: str) -> list[Obj]:
         return stored
     if requested in ([], [{}]):
         return []
-    return requested if requested != stored and all(map(_is_valid, requested)) else stored
+    # A copy, because sets of fields are remembered by their identity and the client may change its own.
+    return deepcopy(requested) if requested != stored and all(map(_is_valid, requested)) else stored
 
 
 def _is_valid(entry: Any) -> bool:
@@ -103,29 +106,24 @@ def _update_entries(
     entries: list[Obj], changed: Node, removed: Node, reset: Node, manager: str, operation: str, now: str | Instant,
     api_version: str, subresource: str,
 ) -> list[Obj]:  # fmt: skip
-    changed, removed = sets.recursive_difference(changed, reset), sets.recursive_difference(removed, reset)
-    if not changed and not removed:
+    transfer = transfer_of(changed, removed, reset)
+    if not transfer.lost:
         return entries
-    lost = sets.union(changed, removed)
-    own = sets.difference(changed, STRIPPED)
     writer = ManagerId(manager, operation, api_version, subresource)
-    out, found = [], False
+    out, needs_entry = [], bool(transfer.own)
     for entry in entries:
         fields = entry.get("fieldsV1") or sets.EMPTY
-        if own and not found and entry.get("manager", "") == manager and id_of(entry) == writer:
-            found = True
-            kept = sets.difference(fields, removed)
-            both = sets.union(kept, own)
-            # Only new fields need sorting, and usually there are none.
-            out.append(new_entry(writer, both if both is kept else sets.union(kept, sets.ordered_through(own)), now))
+        if needs_entry and entry.get("manager", "") == manager and id_of(entry) == writer:
+            needs_entry = False
+            out.append(new_entry(writer, transfer.of_writer(fields), now))
             continue
-        left = sets.difference(fields, lost)
+        left = transfer.of_other(fields)
         if left is fields:
             out.append(entry)
         elif left:
             out.append({**entry, "fieldsV1": left})
-    if own and not found:
-        out.append(new_entry(writer, sets.ordered_through(own), now))
+    if needs_entry:
+        out.append(new_entry(writer, transfer.own, now))
     if len(out) == len(entries) and all(map(operator.is_, out, entries)):
         return entries
     return sort_entries(cap_updaters(out))

@@ -16,6 +16,7 @@ from quorate.objects.patch.shape import Shape
 Obj = dict[str, Any]
 
 MAX_OUTLINES = 512
+_SCALARS = frozenset({str, int, bool})
 
 _known: dict[tuple[Shape, Hashable], tuple[Node, Node]] = {}
 """(reset fields, owned fields) by (shape, outline)."""
@@ -23,7 +24,8 @@ _known: dict[tuple[Shape, Hashable], tuple[Node, Node]] = {}
 
 def fields_of_new(shape: Shape, obj: Obj, reset: Node) -> Node:
     """Return the ordered set of the fields of a new object, except those in `reset` and those that nobody owns."""
-    key = shape, _map_outline(shape, obj)
+    # `compare` looks into the object itself even if its type is atomic.
+    key = shape, _outline(shape, obj, True)
     known = _known.get(key)
     if known is None or known[0] is not reset:
         changed = sets.recursive_difference(compare(shape, {}, obj)[0], reset)
@@ -33,27 +35,21 @@ def fields_of_new(shape: Shape, obj: Obj, reset: Node) -> Node:
     return known[1]
 
 
-def _map_outline(shape: Shape, value: Obj) -> Hashable:
-    """Return the names of the fields, each followed by its outline unless it is an ordinary text."""
-    outline: list[Hashable] = []
-    for name, item in value.items():
-        outline.append(name)
-        if item.__class__ is not str or not item or item == "0":
-            outline.append((_outline(shape.field(name), item),))
-    return tuple(outline)
-
-
-def _outline(shape: Shape, value: Any) -> Hashable:
-    """Return what `compare` can see of a value: the keys in it, and whether it is some type's zero value."""
+def _outline(shape: Shape, value: Any, is_root: bool = False) -> Hashable:
+    """Return what `compare` can see of a value: the keys in it, and whether it is the zero value of some type."""
     if not value or value == "0":
         return type(value).__name__, bool(value)
-    if shape.atomic:
-        return None
-    if isinstance(value, dict):
-        return "map", _map_outline(shape, value)
-    if not isinstance(value, list) or shape.kind != "list":
+    if shape.atomic and not is_root:
         return None
     element = shape.element
-    assert element is not None
+    if isinstance(value, dict):
+        outline: list[Hashable] = ["map", *value]
+        if shape.kind != "map" or element is None or element.kind != "scalar":
+            for name, item in value.items():
+                if not item or item.__class__ not in _SCALARS or item == "0":
+                    outline.append((name, _outline(shape.field(name), item)))
+        return tuple(outline)
+    if not isinstance(value, list) or shape.kind != "list" or element is None:
+        return None
     groups = by_key(shape, value).items()
     return "list", tuple([(key, _outline(element, items[0]) if len(items) == 1 else None) for key, items in groups])

@@ -37,20 +37,28 @@ class Webhook:
 
 
 class AdmissionConfigurations:
-    """Caches the compiled configurations until one of them changes in the store."""
+    """Caches the compiled configurations until one of them changes in the store.
+
+    `has_any`: whether there are webhooks or bound policies. Each write asks, so it is kept up to date.
+    """
 
     def __init__(self, objects: Indexer, disabled_plugins: frozenset[str] = frozenset()) -> None:
         self._objects, self._disabled_plugins = objects, disabled_plugins
         self._cache: dict[str, Any] = {}
-        self._has_any: bool | None = None
+        self.has_any = self._any()
 
     def __getstate__(self) -> dict[str, Any]:
-        return {"_objects": self._objects, "_disabled_plugins": self._disabled_plugins, "_cache": {}, "_has_any": None}
+        return {
+            "_objects": self._objects,
+            "_disabled_plugins": self._disabled_plugins,
+            "_cache": {},
+            "has_any": self.has_any,
+        }
 
     def on_change(self, change: Change) -> None:
-        if change.resource in _RESOURCES:
-            self._cache.clear()
-            self._has_any = None
+        """Take note of a change of one of `RESOURCES`."""
+        self._cache.clear()
+        self.has_any = self._any()
 
     @property
     def mutating_webhooks(self) -> tuple[Webhook, ...]:
@@ -66,12 +74,8 @@ class AdmissionConfigurations:
     def has_webhooks(self) -> bool:
         return bool(self.mutating_webhooks or self.validating_webhooks)
 
-    @property
-    def has_any(self) -> bool:
-        """Whether there are webhooks or bound policies."""
-        if self._has_any is None:
-            self._has_any = bool(self.has_webhooks or self.validating_policies or self.mutating_policies)
-        return self._has_any
+    def _any(self) -> bool:
+        return bool(self.has_webhooks or self.validating_policies or self.mutating_policies)
 
     @property
     def validating_policies(self) -> "tuple[ValidatingPolicy, ...]":
@@ -124,7 +128,7 @@ PLUGIN_OF = {
     MUTATING_POLICIES: "MutatingAdmissionPolicy", MUTATING_WEBHOOKS: "MutatingAdmissionWebhook",
     VALIDATING_POLICIES: "ValidatingAdmissionPolicy", VALIDATING_WEBHOOKS: "ValidatingAdmissionWebhook",
 }  # fmt: skip
-_RESOURCES = frozenset(
+RESOURCES = frozenset(
     {
         MUTATING_WEBHOOKS,
         VALIDATING_WEBHOOKS,
