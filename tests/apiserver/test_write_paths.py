@@ -63,7 +63,7 @@ def server_with_policy(is_bound: bool, managed_fields: bool) -> ApiServer:
 
 def outcome(write: Callable[..., Any], *arguments: Any) -> bytes:
     try:
-        return orjson.dumps(tuple(write(*arguments)))
+        return orjson.dumps(write(*arguments))
     except StatusError as error:
         return orjson.dumps([error.reason, error.message, error.details])
 

@@ -1,6 +1,6 @@
 """Options and results of write requests."""
 
-from typing import Literal, NamedTuple
+from typing import Literal
 
 from quorate.apiserver.access.user import ADMIN, User
 from quorate.contract.plan import Obj
@@ -32,7 +32,8 @@ class Options:
     internal: bool = False
 
 
-class WriteResult(NamedTuple):
+@dataclass(slots=True)
+class WriteResult:
     """`obj` is an API object or a Status. `warnings` become Warning headers."""
 
     code: int

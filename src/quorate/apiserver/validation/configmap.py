@@ -9,11 +9,13 @@ RESOURCE = "configmaps"
 
 def validate(obj: Obj) -> list[FieldError]:
     data, binary = obj.get("data"), obj.get("binaryData")
-    errors = keys("data", data)
-    for key in (data or {}).keys() & (binary or {}).keys():
-        errors.append(invalid(f"data[{key}]", key, "duplicate of key present in binaryData"))
-    errors += keys("binaryData", binary)
-    if text_bytes(data) + encoded_bytes(binary) > MAX_BYTES:
+    errors, size = keys("data", data), text_bytes(data)
+    if binary:
+        for key in (data or {}).keys() & binary.keys():
+            errors.append(invalid(f"data[{key}]", key, "duplicate of key present in binaryData"))
+        errors += keys("binaryData", binary)
+        size += encoded_bytes(binary)
+    if size > MAX_BYTES:
         errors.append(too_long("", MAX_BYTES))
     return errors
 

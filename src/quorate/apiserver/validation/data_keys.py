@@ -8,13 +8,16 @@ MAX_BYTES = 1024 * 1024
 
 
 def keys(field: str, data: Obj | None) -> list[FieldError]:
-    if not data:
+    if not data or not any(map(config_key_errors, data)):
         return []
     return [e for key in data for e in each_invalid(f"{field}[{key}]", key, config_key_errors(key))]
 
 
 def text_bytes(data: Obj | None) -> int:
-    return sum(len(value) if value.isascii() else len(value.encode()) for value in data.values()) if data else 0
+    size = 0
+    for value in data.values() if data else ():
+        size += len(value) if value.isascii() else len(value.encode())
+    return size
 
 
 def encoded_bytes(data: Obj | None) -> int:

@@ -5,6 +5,7 @@
 
 import operator
 from copy import deepcopy
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from quorate.kernel.clock import Instant
@@ -53,7 +54,9 @@ def track(
     if old is None and not entries:
         own = fields_of_new(shape, new, reset)
         if own:
-            entries = [new_entry(ManagerId(manager or UNKNOWN, operation, api_version, subresource), own, now)]
+            entries = [
+                {**_entry_without_fields(manager or UNKNOWN, operation, api_version, subresource, now), "fieldsV1": own}
+            ]
     elif entries:
         changed, removed = compare(shape, old or {}, new)
         entries = _update_entries(
@@ -109,13 +112,13 @@ def _update_entries(
     transfer = transfer_of(changed, removed, reset)
     if not transfer.lost:
         return entries
-    writer = ManagerId(manager, operation, api_version, subresource)
+    writer = (manager, operation, api_version, subresource)
     out, needs_entry = [], bool(transfer.own)
     for entry in entries:
         fields = entry.get("fieldsV1") or sets.EMPTY
         if needs_entry and entry.get("manager", "") == manager and id_of(entry) == writer:
             needs_entry = False
-            out.append(new_entry(writer, transfer.of_writer(fields), now))
+            out.append({**_entry_without_fields(*writer, now), "fieldsV1": transfer.of_writer(fields)})
             continue
         left = transfer.of_other(fields)
         if left is fields:
@@ -123,7 +126,7 @@ def _update_entries(
         elif left:
             out.append({**entry, "fieldsV1": left})
     if needs_entry:
-        out.append(new_entry(writer, transfer.own, now))
+        out.append({**_entry_without_fields(*writer, now), "fieldsV1": transfer.own})
     if len(out) == len(entries) and all(map(operator.is_, out, entries)):
         return entries
     return sort_entries(cap_updaters(out))
@@ -142,6 +145,11 @@ def new_entry(manager_id: ManagerId, fields: Node, now: str | Instant | None) ->
     if manager_id.subresource:
         entry["subresource"] = manager_id.subresource
     return entry
+
+
+@lru_cache(maxsize=256)
+def _entry_without_fields(manager: str, operation: str, api_version: str, subresource: str, now: str | Instant) -> Obj:
+    return new_entry(ManagerId(manager, operation, api_version, subresource), sets.EMPTY, now)
 
 
 def id_of(entry: Obj) -> ManagerId:
