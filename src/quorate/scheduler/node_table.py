@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 from quorate.scheduler.nodeinfo import NodeInfo
 
 A = TypeVar("A")
+T = TypeVar("T")
 V = TypeVar("V", bound=Hashable)
 
 NodeSet = int
@@ -36,10 +37,11 @@ class Grouping:
 class NodeTable:
     """Valid until a node is added or deleted. The view reports other changes: `node_changed`, `usage_changed`."""
 
-    __slots__ = ("_by_node", "_by_usage", "_used", "all", "nodes")
+    __slots__ = ("_by_node", "_by_usage", "_used", "all", "encoded_names", "nodes")
 
     def __init__(self, nodes: list[NodeInfo]) -> None:
         self.nodes = nodes
+        self.encoded_names = [node.name.encode() for node in nodes]
         self.all: NodeSet = (1 << len(nodes)) - 1
         for position, node in enumerate(nodes):
             node.bit = 1 << position
@@ -58,14 +60,7 @@ class NodeTable:
 
     def members(self, nodes: NodeSet) -> list[NodeInfo]:
         """Return the nodes of a set, in order."""
-        if nodes.bit_count() > FEW_NODES:
-            return list(compress(self.nodes, bin(nodes)[:1:-1].encode().translate(_DIGITS)))
-        found = []
-        while nodes:
-            first = nodes & -nodes
-            found.append(self.nodes[first.bit_length() - 1])
-            nodes ^= first
-        return found
+        return pick(self.nodes, nodes)
 
     def span(self, first: int, count: int) -> NodeSet:
         """Return `count` nodes from the position `first` on; the last node is followed by the first."""
@@ -110,7 +105,7 @@ class NodeTable:
     def _regroup(self, grouping: Grouping, among: NodeSet, function: Callable[[A, NodeInfo], V], argument: A) -> None:
         stale = grouping.stale & among
         groups = within(grouping.groups, self.all ^ stale)
-        for node in self.members(stale):
+        for node in pick(self.nodes, stale):
             result = function(argument, node)
             groups[result] = groups.get(result, 0) | node.bit
         grouping.groups = groups
@@ -119,6 +114,18 @@ class NodeTable:
 
 def _label(key: str, node: NodeInfo) -> str | None:
     return node.labels.get(key)
+
+
+def pick(items: list[T], nodes: NodeSet) -> list[T]:
+    """Return the items of these nodes, from a list with one item for each node of the table."""
+    if nodes.bit_count() > FEW_NODES:
+        return list(compress(items, bin(nodes)[:1:-1].encode().translate(_DIGITS)))
+    found = []
+    while nodes:
+        first = nodes & -nodes
+        found.append(items[first.bit_length() - 1])
+        nodes ^= first
+    return found
 
 
 def node_set(nodes: Iterable[NodeInfo]) -> NodeSet:

@@ -20,13 +20,13 @@ class NodeInfo:
     """
 
     __slots__ = (
-        "bit", "cpu", "encoded_name", "labels", "max_pods", "memory", "name", "node", "nominated",
+        "bit", "cpu", "labels", "max_pods", "memory", "name", "node", "nominated",
         "pods", "ports", "scalars", "score_cpu", "score_memory", "selector_cache", "storage", "taints",
         "unschedulable", "used_cpu", "used_memory", "used_scalars", "used_storage",
     )  # fmt: skip
 
     def __init__(self, name: str) -> None:
-        self.name, self.encoded_name = name, name.encode()
+        self.name = name
         self.bit = 0
         self.node: Obj | None = None
         self.labels: dict[str, str] = {}

@@ -5,7 +5,7 @@ from typing import Any
 import orjson
 
 from quorate.contract.plan import Key
-from quorate.objects.pod import claim_names, condition, is_terminating
+from quorate.objects.pod import claim_names, condition, is_finished, is_terminating
 from quorate.scheduler.requests import requests_of
 from quorate.scheduler.terms import Term, affinity_term
 
@@ -113,6 +113,11 @@ def only_deletion_requested(old: Obj, new: Obj) -> bool:
 
 def is_ours(pod: Obj) -> bool:
     return (pod["spec"].get("schedulerName") or SCHEDULER) == SCHEDULER
+
+
+def is_pending(pod: Obj) -> bool:
+    """Whether a pod waits for this scheduler, if only behind a gate."""
+    return not pod["spec"].get("nodeName") and is_ours(pod) and not is_terminating(pod) and not is_finished(pod)
 
 
 def is_gated(pod: Obj) -> bool:

@@ -10,10 +10,10 @@ from quorate.contract.controller import Index, Watch
 from quorate.contract.plan import Key
 from quorate.contract.ports import Reader
 from quorate.objects.indexer import key_of
-from quorate.objects.pod import is_finished, is_terminating
+from quorate.objects.pod import is_finished
 from quorate.scheduler import reasons
 from quorate.scheduler.hints import NODE_HINTS, POD_ASSIGNED_HINTS, POD_REMOVED_HINTS
-from quorate.scheduler.podinfo import PodInfo, is_ours, same_for_scheduling
+from quorate.scheduler.podinfo import PodInfo, is_pending, same_for_scheduling
 from quorate.scheduler.spread import service_labels
 from quorate.scheduler.unschedulable_plugins import ANY, CLAIMS, unschedulable_plugins
 from quorate.scheduler.view import ClusterView, same_node
@@ -40,8 +40,11 @@ def _pods_to_requeue(view: ClusterView, hints: dict[str, Callable[..., bool]], *
 
 def _pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     keys: list[Key] = []
-    if new is not None and _is_pending(new) and _needs_sync(old, new):
-        keys = [key_of(new)]
+    if new is not None and not new["spec"].get("nodeName"):
+        if is_pending(new) and _needs_sync(old, new):
+            keys = [key_of(new)]
+        if old is None or not old["spec"].get("nodeName"):
+            return keys
     view = reader.view(ClusterView)
     if not view.pending or not any(view.unschedulable_pods.values()):
         return keys
@@ -65,10 +68,6 @@ def _is_assigned(pod: Obj | None) -> bool:
     return pod is not None and bool(pod["spec"].get("nodeName")) and not is_finished(pod)
 
 
-def _is_pending(pod: Obj) -> bool:
-    return not pod["spec"].get("nodeName") and is_ours(pod) and not is_terminating(pod) and not is_finished(pod)
-
-
 def _needs_sync(old: Obj | None, new: Obj) -> bool:
     """Whether the pod is new or has changed, or has just been rejected: events since its attempt could not requeue it."""
     if old is None or not same_for_scheduling(old, new):
@@ -77,9 +76,9 @@ def _needs_sync(old: Obj | None, new: Obj) -> bool:
 
 
 def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    if old is not None and new is not None and same_node(old, new):
-        return ()
     view = reader.view(ClusterView)
+    if not view.pending or (old is not None and new is not None and same_node(old, new)):
+        return ()
     keys = _pods_to_requeue(view, NODE_HINTS, old, new)
     if new is None and old is not None:
         # Pods assumed on a deleted node must be scheduled again.
@@ -90,25 +89,25 @@ def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key
 
 def _claim_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the pending pods that use the claim."""
-    namespace, name = key_of(new or old or {})
-    found = reader.indexed("pods", "claim", f"{namespace}/{name}")
-    keys = [key_of(pod) for pod in found if _is_pending(pod)]
-    return dict.fromkeys([*keys, *(reader.view(ClusterView).unschedulable_pods.get(ANY) or ())])
+    keys = _pending_users(reader, "/".join(key_of(new or old or {})))
+    waiting = reader.view(ClusterView).unschedulable_pods.get(ANY)
+    return dict.fromkeys([*keys, *waiting]) if waiting else keys
+
+
+def _pending_users(reader: Reader, claim: str) -> list[Key]:
+    return [key_of(pod) for pod in reader.indexed("pods", "claim", claim) if is_pending(pod)]
 
 
 def _volume_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the pods rejected for their volumes, and those whose claim this volume is bound or reserved for."""
-    view = reader.view(ClusterView)
-    found: dict[Key, None] = dict(view.unschedulable_pods.get(ANY) or {})
+    rejected = reader.view(ClusterView).unschedulable_pods
+    keys = [*rejected.get(ANY, ())]
     if new is not None:
-        found |= (view.unschedulable_pods.get(reasons.VOLUME_BINDING) or {}) | (
-            view.unschedulable_pods.get(reasons.VOLUME_ZONE) or {}
-        )
+        keys += rejected.get(reasons.VOLUME_BINDING, ())
+        keys += rejected.get(reasons.VOLUME_ZONE, ())
         for claim in volume_claim(new):
-            for pod in reader.indexed("pods", "claim", claim):
-                if _is_pending(pod):
-                    found[key_of(pod)] = None
-    return found
+            keys += _pending_users(reader, claim)
+    return dict.fromkeys(keys)
 
 
 def _class_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

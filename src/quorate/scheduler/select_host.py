@@ -1,9 +1,10 @@
 """Selects the node with the highest weighted score among those that fit (selectHost)."""
 
+from itertools import repeat
 from zlib import crc32
 
 from quorate.scheduler.cluster import Cluster
-from quorate.scheduler.node_table import NodeSet
+from quorate.scheduler.node_table import NodeSet, pick
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.scores import SCORES
@@ -19,15 +20,12 @@ def select_host(pod: PodInfo, cluster: Cluster, nodes: NodeSet, first: int = 0) 
     if nodes.bit_count() > 1:
         totals = _totals(pod, cluster, nodes)
         nodes = totals[max(totals)]
-    best = cluster.view.table().members(nodes)
-    if len(best) == 1:
-        return best[0]
+    names = pick(cluster.view.table().encoded_names, nodes)
     if first:
         before = (nodes & ((1 << first) - 1)).bit_count()
-        best = best[before:] + best[:before]
-    of_pod = crc32(f"{pod.uid}/".encode())
-    hashes = [crc32(node.encoded_name, of_pod) for node in best]
-    return best[hashes.index(max(hashes))]
+        names = names[before:] + names[:before]
+    hashes = list(map(crc32, names, repeat(crc32(f"{pod.uid}/".encode()))))
+    return cluster.view.node_infos[names[hashes.index(max(hashes))].decode()]
 
 
 def _totals(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points:

@@ -6,9 +6,8 @@ from quorate.contract.plan import Key
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
-from quorate.objects.pod import is_finished, is_terminating
 from quorate.scheduler.cluster import Cluster
-from quorate.scheduler.podinfo import PodInfo, is_ours
+from quorate.scheduler.podinfo import PodInfo, is_pending
 from quorate.scheduler.view import ClusterView
 
 
@@ -42,9 +41,11 @@ class Snapshot:
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     """Return None for a pod that is deleted, assigned, terminating, finished, or another scheduler's."""
-    pod = reader.get("pods", *key)
-    if pod is None or pod["spec"].get("nodeName") or is_terminating(pod) or is_finished(pod) or not is_ours(pod):
-        return None
     view = reader.view(ClusterView)
-    info = view.pods.get(key)
-    return Snapshot(info if info is not None else PodInfo(pod), Cluster(view, reader), memory)
+    info = view.pending.get(key)
+    if info is None:
+        pod = reader.get("pods", *key)
+        if pod is None or not is_pending(pod):
+            return None
+        info = view.pods.get(key) or PodInfo(pod)
+    return Snapshot(info, Cluster(view, reader), memory)

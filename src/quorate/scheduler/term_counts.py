@@ -6,6 +6,8 @@ Inter-pod affinity in both directions and topology spread read these, without go
 from collections.abc import Iterable
 
 from quorate.contract.plan import Key
+from quorate.scheduler.node_table import NodeSet
+from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.terms import Labels, NamespaceLabels, SelectorIndex, Term
 
@@ -16,11 +18,13 @@ MAX_POD_COUNTS = 4096
 class PodCounts:
     """The number of pods on each node that all `terms` match; optionally without those being deleted."""
 
-    __slots__ = ("counts", "exclude_terminating", "terms")
+    __slots__ = ("by_count", "counts", "exclude_terminating", "terms")
 
     def __init__(self, terms: tuple[Term, ...], exclude_terminating: bool) -> None:
         self.terms, self.exclude_terminating = terms, exclude_terminating
         self.counts: dict[str, int] = {}
+        self.by_count: dict[int, NodeSet] | None = None
+        """The same as sets of nodes; None until they are asked for."""
 
     def matches(self, pod: PodInfo, namespace_labels: NamespaceLabels) -> bool:
         if self.exclude_terminating and pod.terminating:
@@ -30,12 +34,27 @@ class PodCounts:
                 return False
         return True
 
-    def count(self, pod: PodInfo, by: int) -> None:
-        left = self.counts.get(pod.node_name, 0) + by
+    def count(self, node: NodeInfo, by: int) -> None:
+        before = self.counts.get(node.name, 0)
+        left = before + by
         if left:
-            self.counts[pod.node_name] = left
+            self.counts[node.name] = left
         else:
-            self.counts.pop(pod.node_name, None)
+            self.counts.pop(node.name, None)
+        if self.by_count is not None:
+            for count in (before, left):
+                nodes = self.by_count.pop(count, 0) ^ node.bit
+                if nodes and count:
+                    self.by_count[count] = nodes
+
+    def nodes_by_count(self, node_infos: dict[str, NodeInfo]) -> dict[int, NodeSet]:
+        """Return the nodes that have such pods, by their number. The result is shared."""
+        if self.by_count is None:
+            self.by_count = {}
+            for name, count in self.counts.items():
+                if name in node_infos:
+                    self.by_count[count] = self.by_count.get(count, 0) | node_infos[name].bit
+        return self.by_count
 
 
 class AssignedPods:
@@ -104,7 +123,7 @@ class PodCountCache:
         first_term = terms[0]
         for pod in assigned_pods.candidates(first_term):
             if found.matches(pod, namespace_labels):
-                found.count(pod, 1)
+                found.counts[pod.node_name] = found.counts.get(pod.node_name, 0) + 1
         if len(self._all) >= MAX_POD_COUNTS:
             oldest = next(iter(self._all))
             self._by_selector.drop(oldest, self._all.pop(oldest).terms[0])
@@ -112,10 +131,15 @@ class PodCountCache:
         self._by_selector.put(key, first_term, found)
         return found
 
-    def count(self, pod: PodInfo, by: int, namespace_labels: NamespaceLabels) -> None:
+    def count(self, pod: PodInfo, node: NodeInfo, by: int, namespace_labels: NamespaceLabels) -> None:
         for pod_counts in self._by_selector.candidates(pod.labels):
             if pod_counts.matches(pod, namespace_labels):
-                pod_counts.count(pod, by)
+                pod_counts.count(node, by)
+
+    def forget_node_sets(self) -> None:
+        """Drop the sets of nodes, because there is a new table."""
+        for pod_counts in self._all.values():
+            pod_counts.by_count = None
 
     def forget_by_namespace_labels(self) -> None:
         """Drop counts that depend on namespace labels, because these changed."""

@@ -17,6 +17,8 @@ ANY = "*"
 CLAIMS = "VolumeBinding/claims"
 """Rejected because of its own claims: only a change of these or of their class can help."""
 
+NO_PLUGINS: frozenset[str] = frozenset()
+
 _NAMED = (
     (reasons.UNSCHEDULABLE, reasons.NODE_UNSCHEDULABLE),
     (reasons.OTHER_NAME, reasons.NODE_NAME),
@@ -48,7 +50,7 @@ def unschedulable_plugins(pod: Obj) -> frozenset[str]:
     """Return the plugins that rejected the pod; empty if none did."""
     found = condition(pod, "PodScheduled")
     if found is None or found["status"] != "False" or found.get("reason") == "SchedulingGated":
-        return frozenset()
+        return NO_PLUGINS
     if found.get("reason") != "Unschedulable":
         return frozenset((ANY,))
     return _named(found.get("message") or "")

@@ -22,7 +22,7 @@ from quorate.scheduler.podinfo import (
 )
 from quorate.scheduler.term_counts import AssignedPods, PodCountCache, PodCounts, TermIndex
 from quorate.scheduler.terms import Labels, Term
-from quorate.scheduler.unschedulable_plugins import unschedulable_plugins
+from quorate.scheduler.unschedulable_plugins import NO_PLUGINS, unschedulable_plugins
 
 Obj = dict[str, Any]
 
@@ -63,6 +63,7 @@ class ClusterView:
         """Return the table of the existing nodes. `NodeInfo.bit` is valid from then on."""
         if self._table is None:
             self._table = NodeTable([e for _, e in sorted(self.node_infos.items()) if e.node is not None])
+            self._pod_counts.forget_node_sets()
         return self._table
 
     def node(self, name: str) -> NodeInfo | None:
@@ -164,8 +165,9 @@ class ClusterView:
                 return
             if not known.node_name:
                 self.version += 1
-        before, only_terminating = self.version, known is not None and only_deletion_requested(known.pod, new)
+        before, only_terminating = self.version, False
         if known is not None:
+            only_terminating = "deletionTimestamp" in meta and only_deletion_requested(known.pod, new)
             self._forget(known)
         pod = PodInfo(new)
         self.pods[pod.key] = pod
@@ -189,14 +191,14 @@ class ClusterView:
         nominated = nominated_node(pod.pod)
         if nominated and pod.claims and self._is_assumed_on(pod, nominated):
             self._move(pod, nominated, "")
-        else:
+        elif nominated or pod.nominated or pod.node_name:
             self._move(pod, "", nominated)
         if not is_ours(pod.pod) or is_gated(pod.pod) or pod.terminating:
             self._unqueue(pod.key)
             return
         self.pending[pod.key] = pod
         plugins = unschedulable_plugins(pod.pod)
-        before = self._plugins_of.get(pod.key, frozenset())
+        before = self._plugins_of.get(pod.key, NO_PLUGINS)
         if plugins != before:
             for name in sorted(before - plugins):
                 self.unschedulable_pods[name].pop(pod.key, None)
@@ -262,7 +264,7 @@ class ClusterView:
             self.preferred_terms.count(term, 1, pod.node_name, by)
         for term, weight in pod.preferred_terms:
             self.preferred_terms.count(term, weight, pod.node_name, by)
-        self._pod_counts.count(pod, by, self.namespace_labels)
+        self._pod_counts.count(pod, node, by, self.namespace_labels)
 
 
 def same_node(old: Obj, new: Obj) -> bool:

@@ -6,12 +6,12 @@ A pod without constraints gets the default ones: its siblings are spread over ho
 from math import floor, log
 
 from quorate.scheduler.cluster import Cluster, fits_selector
-from quorate.scheduler.node_table import NodeSet
+from quorate.scheduler.node_table import NodeSet, NodeTable, within
+from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo, selects_nodes
 from quorate.scheduler.scores.normalize import MAX_SCORE
 from quorate.scheduler.scores.points import Points, added, rescaled, with_rest
 from quorate.scheduler.spread import HOSTNAME, Constraint, constraints, counts, default_constraints
-from quorate.scheduler.view import ClusterView
 
 WEIGHT = 2
 
@@ -30,60 +30,55 @@ def score(pod: PodInfo, cluster: Cluster, nodes: NodeSet) -> Points | None:
     scored = nodes & included
     if not scored:
         return {0: nodes}
-    totals = {0.0: scored}
+    totals: dict[float, NodeSet] = {}
     for constraint in wanted:
-        per_node = view.pod_counts((constraint.term,), exclude_terminating=True).counts
         domains = table.domains(constraint.key)
+        hosts = view.pod_counts((constraint.term,), exclude_terminating=True).nodes_by_count(view.node_infos)
         if constraint.key == HOSTNAME:
-            by_count, size = _hosts_by_count(per_node, view, scored), scored.bit_count()
+            by_count, size = with_rest(within(hosts, scored), scored), scored.bit_count()
         else:
-            per_domain = _pods_per_domain(pod, constraint, per_node, view, included)
-            by_count, size = _domains_by_count(per_domain, domains, scored)
-        totals = added(totals, _raw_scores(by_count, size, constraint, scored & domains.get(None, 0)))
+            counted = _counted_nodes(pod, constraint, included, table)
+            by_count, size = _domains_by_count(within(hosts, counted), domains, scored)
+        raw = _raw_scores(by_count, size, constraint, scored & domains.get(None, 0))
+        totals = added(totals, raw) if totals else raw
     rounded = [floor(total + 0.5) for total in totals]
     low, high = min(rounded), max(rounded)
     points = rescaled(totals, [MAX_SCORE * (high + low - total) // high if high else MAX_SCORE for total in rounded])
     return points if scored == nodes else with_rest(points, nodes)
 
 
-def _hosts_by_count(per_node: dict[str, int], view: ClusterView, scored: NodeSet) -> dict[int, NodeSet]:
-    """Return the nodes by their number of matching pods."""
-    by_count: dict[int, NodeSet] = {}
-    for name, count in per_node.items():
-        node = view.node_infos.get(name)
-        if node is not None and node.bit & scored:
-            by_count[count] = by_count.get(count, 0) | node.bit
-    return with_rest(by_count, scored)
+def _counted_nodes(pod: PodInfo, constraint: Constraint, included: NodeSet, table: NodeTable) -> NodeSet:
+    """Return the nodes whose pods count under the node policies."""
+    if not constraint.honor_taints and not selects_nodes(pod.pod["spec"]):
+        return included
+    key = ("counted", constraint.honor_affinity, constraint.honor_taints, pod.signature())
+    return included & table.by_node(key, included, _is_counted, (pod, constraint)).get(True, 0)
 
 
-def _pods_per_domain(
-    pod: PodInfo, constraint: Constraint, per_node: dict[str, int], view: ClusterView, included: NodeSet
-) -> dict[str, int]:
-    """Return the number of matching pods in each domain. Nodes without the label form the domain ""."""
-    key, all_count = constraint.key, not constraint.honor_taints and not selects_nodes(pod.pod["spec"])
-    per_domain: dict[str, int] = {}
-    for name, count in per_node.items():
-        node = view.node_infos.get(name)
-        if node is None or not node.bit & included:
-            continue
-        if all_count or counts(constraint, pod, fits_selector(pod, node), node.taints):
-            value = node.labels.get(key, "")
-            per_domain[value] = per_domain.get(value, 0) + count
-    return per_domain
+def _is_counted(of: tuple[PodInfo, Constraint], node: NodeInfo) -> bool:
+    pod, constraint = of
+    return counts(constraint, pod, fits_selector(pod, node), node.taints)
 
 
 def _domains_by_count(
-    per_domain: dict[str, int], domains: dict[str | None, NodeSet], scored: NodeSet
+    hosts: dict[int, NodeSet], domains: dict[str | None, NodeSet], scored: NodeSet
 ) -> tuple[dict[int, NodeSet], int]:
-    """Return the nodes by the number of matching pods in their domain, and the number of their domains."""
+    """Return the scored nodes by the number of matching pods in their domain, and the number of their domains.
+
+    `hosts` has the nodes by their own number of such pods. Nodes without the label belong to the domain "".
+    """
+    if None in domains and "" in domains:
+        domains = {**domains, "": domains[""] | domains[None], None: 0}
     by_count: dict[int, NodeSet] = {}
-    present = set()
-    for value, nodes in domains.items():
-        if common := nodes & scored:
-            present.add(value or "")
-            count = per_domain.get(value or "", 0)
+    size = 0
+    for domain in domains.values():
+        if common := domain & scored:
+            size += 1
+            count = 0
+            for own, nodes in hosts.items():
+                count += own * (nodes & domain).bit_count()
             by_count[count] = by_count.get(count, 0) | common
-    return by_count, len(present)
+    return by_count, size
 
 
 def _raw_scores(
@@ -91,7 +86,8 @@ def _raw_scores(
 ) -> dict[float, NodeSet]:
     """Return the nodes by their raw score for a constraint with `size` domains. Those without its label get none."""
     factor, extra = log(size + 2), constraint.max_skew - 1
-    raw = {count * factor + extra: nodes & ~unlabelled for count, nodes in by_count.items()}
+    raw = {count * factor + extra: nodes for count, nodes in by_count.items()}
     if unlabelled:
+        raw = within(raw, ~unlabelled)
         raw[0.0] = raw.get(0.0, 0) | unlabelled
     return raw
