@@ -9,7 +9,7 @@ from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.filter_status import FilterStatus, PreFilterStatus
 from quorate.scheduler.filters import NODE_PLUGINS, PRE_FILTER_PLUGINS, node_affinity, volume_binding
-from quorate.scheduler.node_table import NodeSet, node_set
+from quorate.scheduler.node_table import NodeSet, node_set, within
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo, nominated_node
 from quorate.scheduler.volumes.matching import NO_VOLUMES, PodVolumes
@@ -103,11 +103,19 @@ class Cycle:
         if self._rejection is not None:
             return Diagnosis(len(table.nodes), {}, self._rejection.reason)
         statuses = {node.name: NOT_NAMED for node in table.members(table.all ^ self._candidates)}
-        for of_node, nodes in self._by_node_status(self._candidates).items():
-            for node in table.members(nodes & self._candidates):
-                status = of_node or self._check_with_nominated_pods(node) or self.run_checks(self.checks, node)
-                if status is not None:
-                    statuses[node.name] = status
+        by_status = within(self._by_node_status(self._candidates), self._candidates)
+        for status, nodes in by_status.items():
+            if status is not None:
+                statuses |= {node.name: status for node in table.members(nodes)}
+        left = by_status.get(None, 0)
+        for node in self.cluster.view.with_nominations.values():
+            if left & node.bit and (status := self._check_with_nominated_pods(node)):
+                statuses[node.name] = status
+                left ^= node.bit
+        for check in self.checks:
+            fitting = check.fitting(left, table)
+            statuses |= {node.name: status for node in table.members(left ^ fitting) if (status := check.check(node))}
+            left = fitting
         return Diagnosis(len(table.nodes), statuses)
 
     def _by_node_status(self, among: NodeSet) -> dict[FilterStatus | None, NodeSet]:
@@ -123,8 +131,6 @@ class Cycle:
 
     def _check_with_nominated_pods(self, node: NodeInfo) -> FilterStatus | None:
         """Pods nominated for this node, with the same or a higher priority, must fit beside this one."""
-        if not node.nominated:
-            return None
         nominated_pods = [p for k, p in node.nominated.items() if k != self.pod.key and p.priority >= self.pod.priority]
         if not nominated_pods:
             return None

@@ -20,7 +20,7 @@ Obj = dict[str, Any]
 
 def _info(node: Obj) -> NodeInfo:
     out = NodeInfo(node["metadata"]["name"])
-    out.set_node(node)
+    out.set_labels_and_taints(node)
     return out
 
 
@@ -54,7 +54,7 @@ def _node_added(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
 
 def _resources_added(pod: PodInfo, old: Obj | None, new: Obj | None) -> bool:
     """Whether the node could hold the pod when empty, and is new or has more of a resource that the pod requests."""
-    if new is None:
+    if new is None or (old is not None and old.get("status") is new.get("status")):
         return False
     own = pod.requests
     requested = {"cpu": own.cpu, "memory": own.memory, "ephemeral-storage": own.storage, **dict(own.scalars)}

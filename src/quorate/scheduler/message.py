@@ -25,7 +25,7 @@ def fit_error(diagnosis: Diagnosis, after: str) -> str:
 
 def histogram(statuses: Iterable[FilterStatus]) -> str:
     """ "1 Insufficient cpu, 2 node(s) were unschedulable": sorted as text including the counts, as in Kubernetes."""
-    counts = Counter(reason for status in statuses for reason in status.reasons)
+    counts = Counter([reason for status in statuses for reason in status.reasons])
     return ", ".join(sorted(f"{count} {reason}" for reason, count in counts.items()))
 
 

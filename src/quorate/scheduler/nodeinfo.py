@@ -44,18 +44,24 @@ class NodeInfo:
 
     def set_node(self, node: Obj | None) -> None:
         """Apply a new version of the Node object; None if it was deleted."""
+        before, allocatable = _allocatable(self.node), _allocatable(node)
+        self.set_labels_and_taints(node)
+        if node is None:
+            self.bit = 0
+        if allocatable != before:
+            has = amounts(allocatable)
+            self.cpu, self.memory = has.pop("cpu", 0), has.pop("memory", 0)
+            self.storage, self.max_pods = has.pop("ephemeral-storage", 0), has.pop("pods", 0)
+            self.scalars = dict(has)
+
+    def set_labels_and_taints(self, node: Obj | None) -> None:
+        """Apply the part of a Node object that is enough for NODE_PLUGINS."""
         self.node = node
         spec = (node or {}).get("spec") or {}
         self.labels = ((node or {}).get("metadata") or {}).get("labels") or {}
         self.taints = tuple(spec.get("taints") or ())
         self.unschedulable = bool(spec.get("unschedulable"))
         self.selector_cache.clear()
-        if node is None:
-            self.bit = 0
-        has = amounts(((node or {}).get("status") or {}).get("allocatable"))
-        self.cpu, self.memory = has.pop("cpu", 0), has.pop("memory", 0)
-        self.storage, self.max_pods = has.pop("ephemeral-storage", 0), has.pop("pods", 0)
-        self.scalars = dict(has)
 
     def add(self, pod: PodInfo) -> None:
         self.pods[pod.key] = pod
@@ -95,3 +101,7 @@ class NodeInfo:
         """The Node object. Only valid while it exists."""
         assert self.node is not None
         return self.node
+
+
+def _allocatable(node: Obj | None) -> Obj | None:
+    return None if node is None else (node.get("status") or {}).get("allocatable")

@@ -20,6 +20,8 @@ BUDGETS = "poddisruptionbudgets.policy"
 MIN_CANDIDATES = 100
 """Search for at least this many candidate nodes (minCandidateNodesAbsolute), or a tenth of the nodes if that is more."""
 MIN_PRIORITY = -(1 << 31)
+NOT_HELPFUL = FilterStatus((reasons.NOT_HELPFUL,), unresolvable=True)
+NO_VICTIMS = FilterStatus((reasons.NO_VICTIMS,), unresolvable=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +52,7 @@ def preempt(cycle: Cycle, diagnosis: Diagnosis) -> Preemption:
         return Preemption("not eligible due to preemptionPolicy=Never.", None)
     if _has_terminating_victim(cycle, diagnosis):
         return Preemption("not eligible due to a terminating pod on the nominated node.", None)
-    nodes = [n for n in cycle.cluster.view.nodes() if not _status(diagnosis, n).unresolvable]
+    nodes = [n for n in cycle.cluster.view.nodes() if not diagnosis.statuses.get(n.name, NOT_HELPFUL).unresolvable]
     if len(nodes) > MIN_CANDIDATES:
         start = crc32(pod.uid.encode()) % len(nodes)
         nodes = nodes[start:] + nodes[:start]
@@ -68,20 +70,16 @@ def preempt(cycle: Cycle, diagnosis: Diagnosis) -> Preemption:
             if len(candidates) >= enough and any(not one.violations for one in candidates):
                 break
     if not candidates:
-        statuses += [FilterStatus((reasons.NOT_HELPFUL,))] * (diagnosis.nodes - len(statuses))
+        statuses += [NOT_HELPFUL] * (diagnosis.nodes - len(statuses))
         return Preemption(f"0/{diagnosis.nodes} nodes are available: {histogram(statuses)}.")
     best = min(candidates, key=_by_harm)
     return Preemption("", best.node.name, best.victims)
 
 
-def _status(diagnosis: Diagnosis, node: NodeInfo) -> FilterStatus:
-    return diagnosis.statuses.get(node.name) or FilterStatus((reasons.NOT_HELPFUL,), unresolvable=True)
-
-
 def _has_terminating_victim(cycle: Cycle, diagnosis: Diagnosis) -> bool:
     """Whether a victim of this pod is still terminating."""
     node = cycle.cluster.view.node(nominated_node(cycle.pod.pod))
-    if node is None or _status(diagnosis, node).unresolvable:
+    if node is None or diagnosis.statuses.get(node.name, NOT_HELPFUL).unresolvable:
         return False
     for other in node.pods.values():
         if other.priority < cycle.pod.priority and other.terminating:
@@ -96,7 +94,7 @@ def _select_victims(cycle: Cycle, node: NodeInfo, budgets: list[Obj]) -> Candida
     pod = cycle.pod
     lower_priority_pods = [p for p in node.pods.values() if p.priority < pod.priority]
     if not lower_priority_pods:
-        return FilterStatus((reasons.NO_VICTIMS,), unresolvable=True)
+        return NO_VICTIMS
     node_copy, checks = node.copy(), [c.copy() for c in cycle.checks]
     for victim in lower_priority_pods:
         remove_pod(checks, node_copy, victim)

@@ -44,8 +44,6 @@ class ClusterView:
         self.claim_users: dict[str, int] = {}
         self.anti_affinity_terms = TermIndex()
         self.preferred_terms = TermIndex()
-        self.memo: dict[Any, Any] = {}
-        """Cache of results that depend only on Node objects; emptied when one of them changes."""
         self._table: NodeTable | None = None
         self._assigned_pods = AssignedPods(self.pods)
         self._pod_counts = PodCountCache()
@@ -120,7 +118,6 @@ class ClusterView:
             self._table.node_changed(node_info)
         node_info.set_node(new)
         self.version += 1
-        self.memo.clear()
         self._remove_if_unused(node_info)
 
     def _node_info(self, name: str) -> NodeInfo:

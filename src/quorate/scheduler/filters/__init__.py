@@ -1,7 +1,7 @@
 """The filter plugins in order; a node's first rejection is the one reported.
 
 NODE_PLUGINS depend only on the pod's spec and the Node object, so their result is cached until the node changes. The
-others are prepared once per pod. (Kubernetes: the default profile, apis/config/v1/default_plugins.go.)
+others are prepared once per pod (see Check). (Kubernetes: the default profile, apis/config/v1/default_plugins.go.)
 """
 
 from quorate.scheduler.filters import (

@@ -4,44 +4,42 @@ from quorate.scheduler import reasons
 from quorate.scheduler.check import Check
 from quorate.scheduler.cluster import Cluster, fits_selector
 from quorate.scheduler.filter_status import FilterStatus
-from quorate.scheduler.node_table import MAX_GROUPINGS, NodeSet, NodeTable
+from quorate.scheduler.node_table import NodeSet, NodeTable
 from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 from quorate.scheduler.spread import Constraint, constraints, counts
+
+SKEWED = FilterStatus((reasons.SPREAD,))
 
 
 def pre_filter(pod: PodInfo, cluster: Cluster) -> Check | None:
     all_constraints = constraints(pod, "DoNotSchedule")
     if not all_constraints:
         return None
-    found = []
-    for number, constraint in enumerate(all_constraints):
-        domains = _domains(pod, all_constraints, number, cluster)
-        per_domain = dict.fromkeys(domains.values(), 0)
-        for name, count in cluster.view.pod_counts((constraint.term,), exclude_terminating=True).counts.items():
-            value = domains.get(name)
-            if value is not None:
-                per_domain[value] += count
-        found.append(per_domain)
-    return Spread(pod, all_constraints, found)
+    keys = tuple([c.key for c in all_constraints])
+    return Spread(pod, all_constraints, [_per_domain(pod, c, keys, cluster) for c in all_constraints])
 
 
-def _domains(pod: PodInfo, all_constraints: tuple[Constraint, ...], number: int, cluster: Cluster) -> dict[str, str]:
-    """Return node -> topology value, for the nodes whose pods count: those that have all topology keys."""
-    constraint = all_constraints[number]
-    keys = tuple(c.key for c in all_constraints)
-    memo = cluster.view.memo
-    key = ("spread", keys, number, constraint.honor_affinity, constraint.honor_taints, pod.signature())
-    known: dict[str, str] | None = memo.get(key)
-    if known is None:
-        if len(memo) >= MAX_GROUPINGS:
-            memo.clear()
-        known = memo[key] = {
-            node.name: node.labels[constraint.key]
-            for node in cluster.view.nodes()
-            if all(k in node.labels for k in keys) and counts(constraint, pod, fits_selector(pod, node), node.taints)
-        }
-    return known
+def _per_domain(pod: PodInfo, constraint: Constraint, keys: tuple[str, ...], cluster: Cluster) -> dict[str, int]:
+    """Return the number of matching pods in each domain."""
+    view, table = cluster.view, cluster.view.table()
+    key = ("spread", keys, constraint.key, constraint.honor_affinity, constraint.honor_taints, pod.signature())
+    domains = table.by_node(key, table.all, _domain, (pod, constraint, keys))
+    per_domain = {value: 0 for value in domains if value is not None}
+    counted = table.all ^ domains.get(None, 0)
+    for name, count in view.pod_counts((constraint.term,), exclude_terminating=True).counts.items():
+        node = view.node_infos.get(name)
+        if node is not None and node.bit & counted:
+            per_domain[node.labels[constraint.key]] += count
+    return per_domain
+
+
+def _domain(of: tuple[PodInfo, Constraint, tuple[str, ...]], node: NodeInfo) -> str | None:
+    """Return the node's topology value if its pods count: it must have all topology keys, and meet the node policies."""
+    pod, constraint, keys = of
+    if all(k in node.labels for k in keys) and counts(constraint, pod, fits_selector(pod, node), node.taints):
+        return node.labels[constraint.key]
+    return None
 
 
 class Spread(Check):
@@ -59,7 +57,7 @@ class Spread(Check):
                 return FilterStatus((reasons.SPREAD_LABEL,), unresolvable=True)
             skew = self.per_domain[number].get(value, 0) + self.self_match[number] - self.min_match[number]
             if skew > constraint.max_skew:
-                return FilterStatus((reasons.SPREAD,))
+                return SKEWED
         return None
 
     def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:

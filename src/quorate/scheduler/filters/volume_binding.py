@@ -43,8 +43,10 @@ class Binding(Check):
 
     def check(self, node: NodeInfo) -> FilterStatus | None:
         messages: list[str] = []
-        if not all(volume is None or reachable(volume, node) for volume in self.volumes):
-            messages.append(reasons.VOLUME_ELSEWHERE)
+        for volume in self.volumes:
+            if volume is not None and not reachable(volume, node):
+                messages.append(reasons.VOLUME_ELSEWHERE)
+                break
         if self.options and self.pod_volumes(node) is None:
             messages.append(reasons.NO_VOLUME)
         if None in self.volumes:
