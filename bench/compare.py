@@ -122,7 +122,7 @@ def installed(commit: str) -> Build:
     if not checkout.exists():
         git("clone", "--quiet", "--no-checkout", ".", str(checkout))
         git("-C", str(checkout), "checkout", "--quiet", checkout.name)
-    subprocess.run(["make", "--silent", ".venv/quorate"], cwd=checkout, env=ENVIRONMENT, stdout=sys.stderr, check=True)
+    subprocess.run(["make", "--silent", "install"], cwd=checkout, env=ENVIRONMENT, stdout=sys.stderr, check=True)
     return Build(commit, checkout, checkout / ".venv" / "bin")
 
 
