@@ -40,8 +40,10 @@ class SimulationLoop:
 
     def __init__(self, clock: Clock) -> None:
         self.clock = clock
-        self._timers: list[tuple[Instant, int, TimerHandle]] = []
-        self._soon: deque[tuple[Instant, int, Callable[..., None], tuple[Any, ...]]] = deque()
+        self._timers: list[tuple[Any, ...]] = []
+        """A heap of (due, sequence, TimerHandle)."""
+        self._soon: deque[tuple[Any, ...]] = deque()
+        """(due, sequence, call, arguments)."""
         self._sequence = 0
 
     def now(self) -> Instant:

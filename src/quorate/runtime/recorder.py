@@ -86,11 +86,11 @@ class EventRecorder:
         if not self._normal and event.type == "Normal":
             self._take_token(subject, now)
             return
-        group = subject + (event.type, event.reason)  # noqa: RUF005 (twice as fast)
+        group: tuple[str, ...] = (*subject, event.type, event.reason)
         if self._too_many_similar(group, message, now):
             key, message = group, f"(combined from similar events): {message}"
         else:
-            key = group + (event.field_path, message)  # noqa: RUF005
+            key = (*group, event.field_path, message)
         stamp = self._next_stamp(now)
         recorded = self._recorded.get(key)
         if recorded is None:
