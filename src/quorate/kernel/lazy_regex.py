@@ -13,7 +13,7 @@ class LazyRegex:
     """Has the attributes of the compiled expression, which take no longer to call."""
 
     def __init__(self, pattern: str | bytes, flags: int) -> None:
-        self._arguments = pattern, flags
+        self._arguments: tuple[Any, int] = pattern, flags
         self.pattern = pattern
 
     def __getattr__(self, name: str) -> Any:
