@@ -30,12 +30,12 @@ STEP = st.tuples(
 )
 
 
-@given(st.lists(STEP, max_size=30), SPEC, LABELS)
+@given(st.lists(st.tuples(STEP, st.booleans()), max_size=30), SPEC, LABELS)
 def test_views_agree_with_a_scan(steps: list[Any], spec: Obj | None, labels: dict[str, str]) -> None:
     cache = Indexer()
     cache.add_view(PodsByLabel)
     cache.add_view(Budgets)
-    for resource, namespace, name, carried, wants in steps:
+    for (resource, namespace, name, carried, wants), asked in steps:
         old = cache.get(resource, namespace, name)
         gone = carried is None if resource == "pods" else False
         new = {
@@ -46,6 +46,12 @@ def test_views_agree_with_a_scan(steps: list[Any], spec: Obj | None, labels: dic
             new["spec"] = wants
         if not gone or old is not None:
             cache.apply(resource, old, None if gone else new, 1)
+        if asked:  # the views index and remember what they are asked for
+            agree_with_a_scan(cache, spec, labels)
+    agree_with_a_scan(cache, spec, labels)
+
+
+def agree_with_a_scan(cache: Indexer, spec: Obj | None, labels: dict[str, str]) -> None:
     wanted = selector(spec)
     scan = [p for p in cache.list("pods", "n") if wanted.matches(p["metadata"]["labels"])]
     assert selected_pods(cache, "n", wanted) == scan

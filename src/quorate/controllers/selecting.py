@@ -77,6 +77,8 @@ def selected_pods(reader: Reader, namespace: str, selector: Selector) -> list[Ob
     if candidates is None:
         return [pod for pod in reader.list("pods", namespace) if selector.matches(pod["metadata"].get("labels"))]
     pods = [reader.get("pods", namespace, name) for name in sorted(candidates)]
+    if len(selector.requirements) == 1:
+        return [pod for pod in pods if pod is not None]
     return [pod for pod in pods if pod is not None and selector.matches(pod["metadata"].get("labels"))]
 
 
@@ -93,6 +95,7 @@ class Selectors:
         self._selectors: dict[tuple[str, str], Selector] = {}
         self._by_label: dict[Pair, set[str]] = {}
         self._without_label: dict[str, set[str]] = {}
+        self._last_match: tuple[str, dict[str, str] | None, list[str]] | None = None
 
     def selector_of(self, obj: Obj) -> Selector:
         raise NotImplementedError
@@ -107,6 +110,7 @@ class Selectors:
         new_selector = self.selector_of(new) if new is not None else None
         if old_selector == new_selector:
             return
+        self._last_match = None
         if old_selector is not None:
             del self._selectors[namespace, name]
             self.count -= not old_selector.nothing
@@ -123,9 +127,16 @@ class Selectors:
                 self._without_label.setdefault(namespace, set()).add(name)
 
     def matching_names(self, namespace: str, labels: dict[str, str] | None) -> list[str]:
-        """Return the sorted names of the objects in the namespace whose selector matches these labels."""
+        """Return the sorted names of the objects in the namespace whose selector matches these labels. Never change them."""
         if not self.count:
             return []
+        # Several watches ask about one pod in turn, and the pods of a template have the same labels.
+        last = self._last_match
+        if last is None or last[0] != namespace or last[1] != labels:
+            last = self._last_match = namespace, labels, self._match(namespace, labels)
+        return last[2]
+
+    def _match(self, namespace: str, labels: dict[str, str] | None) -> list[str]:
         # An object is indexed by one label, of which `labels` has one value: no name is found twice.
         candidates = [*self._without_label.get(namespace, ())]
         for label, value in labels.items() if labels else ():

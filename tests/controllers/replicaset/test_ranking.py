@@ -12,7 +12,8 @@ COST = "controller.kubernetes.io/pod-deletion-cost"
 def first(a: Any, b: Any, crowd: Any = ()) -> str:
     """Return the pod that is deleted first; the order of the arguments must not matter."""
     counted = Counter(crowd)
-    one, other = ranking.compare(counted, EPOCH, a, b), ranking.compare(counted, EPOCH, b, a)
+    left, right = ranking.ranked(counted, a), ranking.ranked(counted, b)
+    one, other = ranking.compare(EPOCH, left, right), ranking.compare(EPOCH, right, left)
     assert (one < 0) == (other > 0)
     return "a" if one < 0 else "b" if other < 0 else "equal"
 

@@ -3,8 +3,7 @@
 from quorate.contract.plan import IGNORE_NOT_FOUND, Action, Create, Delete, Obj, Plan, RecordEvent, Ref, Update
 from quorate.controllers.endpointslices.endpoint import (
     Ports,
-    endpoint_ports,
-    pod_addresses,
+    ServicePorts,
     pod_to_endpoint,
     port_objects,
     should_be_endpoint,
@@ -34,7 +33,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
         family_slices = [s for s in snapshot.slices if s["addressType"] == family]
         actions += _reconcile_family(snapshot, family, family_slices)
     actions += [delete_slice(s) for s in snapshot.slices if s["addressType"] not in families]
-    pods_without_node = [pod for pod in snapshot.pods if should_be_endpoint(pod) and not _is_included(pod, snapshot)]
+    pods_without_node = [pod for pod in snapshot.pods if _lacks_node(pod, snapshot) and should_be_endpoint(pod)]
     if not pods_without_node:
         return Plan(tuple(actions))
     meta = snapshot.service["metadata"]
@@ -56,11 +55,12 @@ def _reconcile_family(snapshot: Snapshot, family: str, slices: list[Obj]) -> lis
     """Reconcile the slices of one address family. A service without endpoints has one empty slice."""
     service = snapshot.service
     desired: dict[Ports, list[Obj]] = {}
+    ports = ServicePorts(service)
     for pod in snapshot.pods:
-        if _is_included(pod, snapshot) and pod_addresses(pod, family):
-            desired.setdefault(endpoint_ports(service, pod), []).append(
-                pod_to_endpoint(pod, service, family, snapshot.zones)
-            )
+        if should_be_endpoint(pod) and not _lacks_node(pod, snapshot):
+            endpoint = pod_to_endpoint(pod, service, family, snapshot.zones)
+            if endpoint["addresses"]:
+                desired.setdefault(ports.of(pod), []).append(endpoint)
     by_ports: dict[Ports, list[Obj]] = {port_set: [] for port_set in desired}
     unused: list[Obj] = []
     for endpoint_slice in slices:
@@ -89,12 +89,10 @@ def _reconcile_family(snapshot: Snapshot, family: str, slices: list[Obj]) -> lis
     return _actions(snapshot, family, writes, unused, slices)
 
 
-def _is_included(pod: Obj, snapshot: Snapshot) -> bool:
-    """Whether the pod is an endpoint. Pods of missing nodes are not, except with publishNotReadyAddresses."""
-    if not should_be_endpoint(pod):
-        return False
+def _lacks_node(pod: Obj, snapshot: Snapshot) -> bool:
+    """Whether the pod is left out because its node is missing. With publishNotReadyAddresses none is."""
     node = pod["spec"].get("nodeName")
-    return not node or node in snapshot.zones or bool(snapshot.service["spec"].get("publishNotReadyAddresses"))
+    return bool(node) and node not in snapshot.zones and not snapshot.service["spec"].get("publishNotReadyAddresses")
 
 
 def _is_placeholder(endpoint_slice: Obj, service: Obj) -> bool:

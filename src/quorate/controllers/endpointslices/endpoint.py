@@ -21,7 +21,7 @@ def pod_addresses(pod: Obj, family: str) -> list[str]:
 
 def should_be_endpoint(pod: Obj) -> bool:
     """Whether the pod is an endpoint: it has an address and has not finished. Terminating pods are endpoints."""
-    return not is_finished(pod) and bool((pod.get("status") or {}).get("podIP"))
+    return bool((pod.get("status") or {}).get("podIP")) and not is_finished(pod)
 
 
 def pod_to_endpoint(pod: Obj, service: Obj, family: str, zones: Zones) -> Obj:
@@ -43,11 +43,12 @@ def pod_to_endpoint(pod: Obj, service: Obj, family: str, zones: Zones) -> Obj:
         zone = zones.get(node)
         if zone:
             endpoint["zone"] = zone
-    hints = _hints(service["spec"].get("trafficDistribution"), endpoint)
+    distribution = service["spec"].get("trafficDistribution")
+    hints = _hints(distribution, endpoint) if distribution else None
     return {**endpoint, "hints": hints} if hints else endpoint
 
 
-def _hints(distribution: str | None, endpoint: Obj) -> Obj | None:
+def _hints(distribution: str, endpoint: Obj) -> Obj | None:
     if not endpoint["conditions"]["ready"] or not endpoint.get("zone"):
         return None
     zones = [{"name": endpoint["zone"]}]
@@ -56,6 +57,21 @@ def _hints(distribution: str | None, endpoint: Obj) -> Obj | None:
     if distribution == "PreferSameNode":
         return {"forNodes": [{"name": endpoint["nodeName"]}], "forZones": zones}
     return None
+
+
+class ServicePorts:
+    """The ports of a service for each of its pods. The pods of a template share their containers, and so their ports."""
+
+    def __init__(self, service: Obj) -> None:
+        self._service = service
+        self._containers: tuple[object, object] | None = None
+        self._ports: Ports = ()
+
+    def of(self, pod: Obj) -> Ports:
+        containers = pod["spec"].get("containers"), pod["spec"].get("initContainers")
+        if containers != self._containers:
+            self._containers, self._ports = containers, endpoint_ports(self._service, pod)
+        return self._ports
 
 
 def endpoint_ports(service: Obj, pod: Obj) -> Ports:

@@ -6,7 +6,7 @@ from typing import Any
 from quorate.contract.controller import Watch
 from quorate.contract.plan import NOTHING, Create, Delete, Key, Obj, Plan, Ref, Update
 from quorate.contract.ports import Reader
-from quorate.controllers.endpointslices.endpoint import Port, endpoint_ports, pod_addresses, should_be_endpoint
+from quorate.controllers.endpointslices.endpoint import Port, ServicePorts, pod_addresses, should_be_endpoint
 from quorate.controllers.endpointslices.snapshot import needs_endpoints, pod_changed
 from quorate.controllers.selecting import selected_pods
 from quorate.kernel.clock import Instant
@@ -76,13 +76,13 @@ def endpoint_subsets(service: Obj, pods: Iterable[Obj]) -> tuple[list[Obj], bool
     """Return (subsets with ready and not ready addresses, by ports; whether they are truncated)."""
     family = (service["spec"].get("ipFamilies") or ["IPv4"])[0]
     grouped: dict[tuple[Port, ...], tuple[list[Obj], list[Obj]]] = {}
-    count = 0
+    count, ports = 0, ServicePorts(service)
     include_not_ready = bool(service["spec"].get("publishNotReadyAddresses"))
     for pod in pods:
-        ips = pod_addresses(pod, family)
-        if not should_be_endpoint(pod) or not ips or (is_terminating(pod) and not include_not_ready):
+        ips = pod_addresses(pod, family) if should_be_endpoint(pod) else ()
+        if not ips or (is_terminating(pod) and not include_not_ready):
             continue
-        port_set = endpoint_ports(service, pod)
+        port_set = ports.of(pod)
         if not port_set and service["spec"].get("ports"):
             continue
         count += 1

@@ -20,7 +20,7 @@ def pack_endpoints(slices: list[Obj], desired: list[Obj]) -> tuple[list[tuple[Sl
     reused: list[tuple[Obj, list[Obj], bool]] = []
     for endpoint_slice in slices:
         old = endpoint_slice.get("endpoints") or []
-        current = [remaining.pop(identity(endpoint)) for endpoint in old if identity(endpoint) in remaining]
+        current = [remaining.pop(key) for key in map(identity, old) if key in remaining]
         reused.append((endpoint_slice, current, current != old))
     new = list(remaining.values())
     # New endpoints go to slices that change anyway, the rest to the fullest slice with enough room.

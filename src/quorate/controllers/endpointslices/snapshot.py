@@ -88,11 +88,9 @@ SERVICE_INDEX = Index(
 
 
 def _same_endpoint(old: Obj, new: Obj) -> bool:
-    """Whether the fields of a pod that its endpoints depend on are unchanged."""
+    """Whether the fields of a pod that its endpoints depend on, besides its labels, are unchanged."""
     old_meta, meta, old_spec, spec = old["metadata"], new["metadata"], old["spec"], new["spec"]
-    if old_meta.get("labels") != meta.get("labels") or old_meta["uid"] != meta["uid"]:
-        return False
-    if bool(old_meta.get("deletionTimestamp")) != bool(meta.get("deletionTimestamp")):
+    if old_meta["uid"] != meta["uid"] or bool(old_meta.get("deletionTimestamp")) != bool(meta.get("deletionTimestamp")):
         return False
     if old_spec is not spec and _host(old_spec) != _host(spec):
         return False
@@ -115,11 +113,12 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
     if not view.count:
         return ()
     pods = (old, new)
-    if old is not None and new is not None:
-        if _same_endpoint(old, new):
+    if old is not None and new is not None and old["metadata"].get("labels") == new["metadata"].get("labels"):
+        if not view.matching_names(new["metadata"]["namespace"], new["metadata"].get("labels")) or _same_endpoint(
+            old, new
+        ):
             return ()
-        if old["metadata"].get("labels") is new["metadata"].get("labels"):
-            pods = (None, new)
+        pods = (None, new)
     keys: dict[Key, None] = {}
     for pod in pods:
         if pod is not None:

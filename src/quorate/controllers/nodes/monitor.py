@@ -6,6 +6,7 @@ skipped; a renewed lease only postpones the next one that matters.
 """
 
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import Any
 
 from quorate.contract.plan import Action, Key, Obj, Plan, RecordEvent, Update
@@ -17,6 +18,7 @@ from quorate.kernel.clock import MILLISECOND, MINUTE, Duration, Instant
 from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.conditions import new_condition
 from quorate.objects.node_labels import REGION, ZONE
+from quorate.objects.pod import condition
 from quorate.objects.times import parse_time
 
 LEASES, LEASE_NAMESPACE = "leases.coordination.k8s.io", "kube-node-lease"
@@ -65,7 +67,11 @@ def node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     if old is not None and new is not None:
         same_taints = old["spec"] is new["spec"] or no_execute(old) == no_execute(new)
         same_zone = old["metadata"].get("labels") is new["metadata"].get("labels") or _zone_of(old) == _zone_of(new)
-        if same_taints and same_zone and ready_status(old) == ready_status(new):
+        if (
+            same_taints
+            and same_zone
+            and (old.get("status") is new.get("status") or ready_status(old) == ready_status(new))
+        ):
             return ()
     return (KEY,)
 
@@ -79,8 +85,8 @@ def lease_set_back(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]
 
 def take_snapshot(reader: Reader, _: Key, memory: Any) -> Snapshot:
     nodes = tuple(reader.list("nodes"))
-    leases = (reader.get(LEASES, LEASE_NAMESPACE, n["metadata"]["name"]) for n in nodes)
-    renew_times = tuple((lease["spec"].get("renewTime") or "") if lease is not None else "" for lease in leases)
+    leases = [reader.get(LEASES, LEASE_NAMESPACE, n["metadata"]["name"]) for n in nodes]
+    renew_times = tuple([(lease["spec"].get("renewTime") or "") if lease is not None else "" for lease in leases])
     return Snapshot(nodes, renew_times, memory or Memory())
 
 
@@ -110,14 +116,16 @@ def _monitor_node_health(
     due_times: list[Instant] = []
     next_period = (now // period + 1) * period
     for node, renew_time in zip(snapshot.nodes, snapshot.renew_times, strict=True):
-        meta, status = node["metadata"], ready_status(node)
+        meta, ready_condition = node["metadata"], condition(node, "Ready")
+        status = ready_condition["status"] if ready_condition is not None else ""
+        heartbeat = (
+            meta.get("creationTimestamp") if ready_condition is None else ready_condition.get("lastHeartbeatTime")
+        )
         health = known.pop(meta["name"], None)
         if health is None or health.uid != meta["uid"]:
             health = NodeHealth(meta["name"], meta["uid"], now)
             actions.append(_node_event(node, "RegisteredNode", f"Registered Node {meta['name']} in Controller"))
-        last_sign = max(
-            health.probe_time, _observed_at(renew_time, period), _observed_at(_heartbeat_time(node), period)
-        )
+        last_sign = max(health.probe_time, _observed_at(renew_time, period), _observed_at(heartbeat or "", period))
         unknown_at = (last_sign + (grace if status else STARTUP_GRACE)) // period * period + period
         new_status = status
         if status != "Unknown" and now >= unknown_at:
@@ -154,7 +162,7 @@ def _monitor_node_health(
 def _process_taints(node: Obj, status: str, health: NodeHealth, now: Instant, actions: list[Action]) -> NodeHealth:
     """Update a node's NoExecute taints by its Ready condition before this sync (processTaintBaseEviction)."""
     if status == "True":
-        patch = remove_taints(node, now)
+        patch = remove_taints(node, now) if node["spec"].get("taints") else None
         if patch is not None:
             actions.append(patch)
         return replace(health, needs_taint=False) if health.needs_taint else health
@@ -206,13 +214,13 @@ def mark_unknown(node: Obj, now: Instant) -> Update:
     """Set the conditions of a silent node to Unknown."""
     meta, status = node["metadata"], node.get("status") or {}
     conditions, missing = [], list(POSTED_BY_KUBELET)
-    for condition in status.get("conditions") or ():
-        if condition["type"] in missing:
-            missing.remove(condition["type"])
-            if condition["status"] != "Unknown":
+    for posted in status.get("conditions") or ():
+        if posted["type"] in missing:
+            missing.remove(posted["type"])
+            if posted["status"] != "Unknown":
                 fields = {"reason": "NodeStatusUnknown", "message": "Kubelet stopped posting node status."}
-                condition = {**condition, **new_condition(condition["type"], "Unknown", now, **fields)}
-        conditions.append(condition)
+                posted = {**posted, **new_condition(posted["type"], "Unknown", now, **fields)}
+        conditions.append(posted)
     conditions += [
         new_condition(
             kind, "Unknown", now, lastHeartbeatTime=meta["creationTimestamp"],
@@ -223,13 +231,7 @@ def mark_unknown(node: Obj, now: Instant) -> Update:
     return Update("nodes", {**node, "status": {**status, "conditions": conditions}}, "status")
 
 
-def _heartbeat_time(node: Obj) -> str:
-    for condition in (node.get("status") or {}).get("conditions") or ():
-        if condition["type"] == "Ready":
-            return condition.get("lastHeartbeatTime") or ""
-    return node["metadata"].get("creationTimestamp") or ""
-
-
+@lru_cache(maxsize=1024)
 def _observed_at(text: str, period: Duration) -> Instant:
     """Return the first monitor period after a time: when the controller observes it."""
     try:

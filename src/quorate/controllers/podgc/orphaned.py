@@ -59,7 +59,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 def _is_shut_down(node: Obj) -> bool:
     """Whether the node is unready and has the out-of-service taint."""
-    return not is_ready(node) and is_out_of_service(node)
+    return bool((node.get("spec") or {}).get("taints")) and is_out_of_service(node) and not is_ready(node)
 
 
 def _node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

@@ -8,6 +8,7 @@ matter; equal ones are ordered by uid.
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from functools import cmp_to_key, partial
+from typing import NamedTuple
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
@@ -19,6 +20,16 @@ _PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
 _INT32 = 2**31
 
 
+class RankedPod(NamedTuple):
+    """A pod with all that is compared. `restarts`: of its containers, and of its sidecars."""
+
+    pod: Obj
+    rank: tuple[bool, int, bool, int, int]
+    ready_since: Instant | None
+    restarts: tuple[int, int]
+    created_at: Instant | None
+
+
 def pods_to_delete(active: Sequence[Obj], siblings: Iterable[Obj], surplus: int, now: Instant) -> list[Obj]:
     """Return the `surplus` pods of `active` to delete. `siblings`: pods of all ReplicaSets of the same Deployment."""
     if surplus >= len(active):
@@ -26,24 +37,25 @@ def pods_to_delete(active: Sequence[Obj], siblings: Iterable[Obj], surplus: int,
     pods_by_node = Counter(
         pod["spec"].get("nodeName", "") for pod in siblings if not is_finished(pod) and not is_terminating(pod)
     )
-    return sorted(active, key=cmp_to_key(partial(compare, pods_by_node, now)))[:surplus]
+    pods = sorted((ranked(pods_by_node, pod) for pod in active), key=cmp_to_key(partial(compare, now)))
+    return [found.pod for found in pods[:surplus]]
 
 
-def compare(pods_by_node: Counter[str], now: Instant, left: Obj, right: Obj) -> int:
+def ranked(pods_by_node: Counter[str], pod: Obj) -> RankedPod:
+    restarts = _restarts(pod, sidecars=False), _restarts(pod, sidecars=True)
+    return RankedPod(pod, _rank(pods_by_node, pod), _ready_since(pod), restarts, _created_at(pod))
+
+
+def compare(now: Instant, left: RankedPod, right: RankedPod) -> int:
     """Compare function for sorting: negative if `left` is deleted before `right`."""
-    one, other = _rank(pods_by_node, left), _rank(pods_by_node, right)
-    if one != other:
-        return -1 if one < other else 1
-    since, since_other = _ready_since(left), _ready_since(right)
-    if since != since_other:
-        return _compare_age(since, since_other, now) or _by_uid(left, right)
-    restarts = _restarts(right, sidecars=False) - _restarts(left, sidecars=False)
-    restarts = restarts or _restarts(right, sidecars=True) - _restarts(left, sidecars=True)
-    if restarts:
-        return restarts
-    created, created_other = _created_at(left), _created_at(right)
-    if created != created_other:
-        return _compare_age(created, created_other, now) or _by_uid(left, right)
+    if left.rank != right.rank:
+        return -1 if left.rank < right.rank else 1
+    if left.ready_since != right.ready_since:
+        return _compare_age(left.ready_since, right.ready_since, now) or _by_uid(left.pod, right.pod)
+    if left.restarts != right.restarts:
+        return -1 if left.restarts > right.restarts else 1
+    if left.created_at != right.created_at:
+        return _compare_age(left.created_at, right.created_at, now) or _by_uid(left.pod, right.pod)
     return 0
 
 
