@@ -35,7 +35,7 @@ def test_views_agree_with_a_scan(steps: list[Any], spec: Obj | None, labels: dic
     cache = Indexer()
     cache.add_view(PodsByLabel)
     cache.add_view(Budgets)
-    for (resource, namespace, name, carried, wants), asked in steps:
+    for (resource, namespace, name, carried, wants), queried in steps:
         old = cache.get(resource, namespace, name)
         gone = carried is None if resource == "pods" else False
         new = {
@@ -46,7 +46,7 @@ def test_views_agree_with_a_scan(steps: list[Any], spec: Obj | None, labels: dic
             new["spec"] = wants
         if not gone or old is not None:
             cache.apply(resource, old, None if gone else new, 1)
-        if asked:  # the views index and remember what they are asked for
+        if queried:  # the views index and remember what they are asked for
             agree_with_a_scan(cache, spec, labels)
     agree_with_a_scan(cache, spec, labels)
 

@@ -156,8 +156,8 @@ class Stage:
 
     # API server and event recorder, for the executors
 
-    def record(self, event: RecordEvent, writer: Any, now: int) -> None:
-        self.events.append(f"{event.regarding['kind']} {event.reason}: {event.message}")
+    def record(self, event: RecordEvent, writer: Any, now: int, component: str, message: str | None = None) -> None:
+        self.events.append(f"{event.regarding['kind']} {event.reason}: {message or event.message}")
 
     def _check(self, resource: str, obj: Obj) -> None:
         reason = self.refuse(resource, obj)
