@@ -21,7 +21,7 @@ import time
 import zlib
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 
 from bench.load import Client, ResponseError, Watch, connected, follow, open_watches, request, run
@@ -145,46 +145,64 @@ def gets_among_lists(server: Server, namespace: str) -> Samples:
     yield "get, every 200th a list", load(server, [request("GET", one) for one in paths])
 
 
-def fan_out(server: Server, namespace: str) -> Samples:
-    """An operation is an event at one watcher. Its latency begins when the create is sent."""
-    path = new_namespace(server, f"{namespace}-watched")
-    with connected(server.address, WATCHERS) as clients, connected(server.address, BURST) as writers:
-        watches = open_watches(clients, path)
-        sent: dict[bytes, float] = {}
-        samples = {}
-        for name, rounds, size in (("one at a time", SINGLE_EVENTS, 1), (f"{BURST} at once", 1, BURST)):
-            sample, first = Sample(rounds * size * WATCHERS), len(sent)
-            sample.resumed -= sum(len(watch.ended) for watch in watches)
-            for _ in range(rounds):
-                names = [f"e-{len(sent) + i}" for i in range(size)]
-                writes = [create(path, one) for one in names]
-                with sample.timing(server):
-                    follow(watches, writers, writes)
-                sent |= {one.encode(): writer.sent for one, writer in zip(names, writers, strict=False)}
-            sample.resumed += sum(len(watch.ended) for watch in watches)
-            samples[f"event, {name}"] = sample, list(sent)[first:]
-    arrived = [arrival_times(watch) for watch in watches]
-    for name, (sample, events) in samples.items():
-        sample.latencies = [times[event] - sent[event] for times in arrived for event in events if event in times]
+class FanOut:
+    """An operation is an event at one watcher. Its latency begins when the create is sent.
+
+    The watches stay open for all runs, because their handshakes take longer than the runs.
+    """
+
+    def __init__(self, pair: Sequence[Server], stack: ExitStack) -> None:
+        self._watches: dict[Server, list[Watch]] = {}
+        self._writers: dict[Server, list[Client]] = {}
+        for server in pair:
+            clients = stack.enter_context(connected(server.address, WATCHERS))
+            self._watches[server] = open_watches(clients, new_namespace(server, "watched"))
+        for server in pair:
+            self._writers[server] = stack.enter_context(connected(server.address, BURST))
+
+    def __call__(self, server: Server, run_name: str) -> Samples:
+        yield "event, one at a time", self._measure(server, f"{run_name}-single", SINGLE_EVENTS, 1)
+        yield f"event, {BURST} at once", self._measure(server, f"{run_name}-burst", 1, BURST)
+
+    def _measure(self, server: Server, prefix: str, rounds: int, size: int) -> Sample:
+        watches, writers = self._watches[server], self._writers[server]
+        sample, sent = Sample(rounds * size * WATCHERS), {}
+        for _ in range(rounds):
+            names = [f"{prefix}-{len(sent) + i}" for i in range(size)]
+            writes = [create(watches[0].path, name) for name in names]
+            with sample.timing(server):
+                follow(watches, writers, writes)
+            sent |= {name.encode(): writer.sent for name, writer in zip(names, writers, strict=False)}
+        for watch in watches:
+            times = arrival_times(watch)
+            sample.latencies += [times[name] - at for name, at in sent.items() if name in times]
+            sample.resumed += len(watch.ended)
+            watch.forget()
         sample.lost = sample.count - len(sample.latencies)
-        yield name, sample
+        return sample
 
 
 def arrival_times(watch: Watch) -> dict[bytes, float]:
     """Return when the event of each object has arrived, by its name."""
-    names = re.findall(rb'"name":"(e-\d+)"', b"".join((*watch.ended, watch.client.body())))
-    times, done = {}, 0
+    names, times, done = re.findall(rb'"name":"([^"]+)"', b"".join((*watch.ended, watch.client.body()))), {}, 0
     for at, events in watch.arrivals:
         times |= dict.fromkeys(names[done:events], at)
         done = max(done, events)
     return times
 
 
+@contextmanager
+def servers(*, durable: bool) -> Iterator[tuple[Server, Server]]:
+    """Start Quorate and Kubernetes, and warm them up."""
+    with quorate(tls=True, data=durable) as ours, kubernetes(fsync=durable) as theirs:
+        for server in (ours, theirs):
+            path = new_namespace(server, "warm")
+            load(server, [create(path, f"c-{i}") for i in range(200)] + [request("GET", path, accept=TABLE)])
+        yield ours, theirs
+
+
 def compare(title: str, ours: Server, theirs: Server, scenarios: Sequence[Scenario]) -> None:
     found: dict[str, dict[Server, list[Sample]]] = defaultdict(lambda: {ours: [], theirs: []})
-    for server in (ours, theirs):  # to warm up
-        path = new_namespace(server, "warm")
-        load(server, [create(path, f"c-{i}") for i in range(200)] + [request("GET", path, accept=TABLE)])
     for number in range(RUNS):
         for scenario in scenarios:
             for server in (theirs, ours) if number % 2 else (ours, theirs):
@@ -234,10 +252,12 @@ def main() -> None:
     most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     print(f"{CONNECTIONS} connections, lists of {OBJECTS:,} objects, {WATCHERS:,} watchers")
-    with quorate(tls=True, data=False) as ours, kubernetes(fsync=False) as theirs:
-        compare("In memory, etcd without fsync", ours, theirs, (creates, gets, lists, gets_among_lists, fan_out))
-    with quorate(tls=True, data=True) as ours, kubernetes(fsync=True) as theirs:
-        compare("With --data-dir, etcd with fsync", ours, theirs, (creates,))
+    with servers(durable=False) as pair:
+        compare("In memory, etcd without fsync", *pair, (creates, gets, lists, gets_among_lists))
+    with servers(durable=False) as pair, ExitStack() as stack:
+        compare("Fan-out, in memory, etcd without fsync", *pair, (FanOut(pair, stack),))
+    with servers(durable=True) as pair:
+        compare("With --data-dir, etcd with fsync", *pair, (creates,))
 
 
 if __name__ == "__main__":

@@ -109,7 +109,7 @@ class Client:
         raw = b"".join(self.parts).partition(b"\r\n\r\n")[2]
         if self._missing is not None:
             return raw
-        chunks, at = [], 0
+        chunks, at, raw = [], 0, raw.removeprefix(b"\r\n")  # that may end a chunk that a watch has forgotten
         while (end := raw.find(b"\r\n", at)) > 0:
             size = int(raw[at:end], 16)
             chunks.append(raw[end + 2 : end + 2 + size])
@@ -124,6 +124,9 @@ def connected(address: Address, count: int) -> Iterator[list[Client]]:
         for _ in range(count):
             clients.append(Client(address))
             stack.callback(clients[-1].socket.close)
+            clients[-1].ask(
+                request("GET", "/version")
+            )  # kube-apiserver soon closes a connection without a first request
         yield clients
 
 
@@ -177,9 +180,19 @@ class Watch:
             self.arrivals.append((time.perf_counter(), self.events))
         if has_ended:
             self.ended.append(client.body())
-            if self.ended[-1]:
-                self.version = json.loads(self.ended[-1].splitlines()[-1])["object"]["metadata"]["resourceVersion"]
+            self._note_version(self.ended[-1])
             self.request()
+
+    def forget(self) -> None:
+        """Drop the events so far. No event may be under way."""
+        self._note_version(self.client.body())
+        if self.client.parts:
+            self.client.parts = [b"\r\n\r\n"]  # the end of the head
+        self.events, self.arrivals, self.ended = 0, [], []
+
+    def _note_version(self, lines: bytes) -> None:
+        if lines:
+            self.version = json.loads(lines.splitlines()[-1])["object"]["metadata"]["resourceVersion"]
 
 
 def open_watches(clients: Sequence[Client], path: str) -> list[Watch]:

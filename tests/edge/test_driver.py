@@ -38,6 +38,15 @@ def test_a_new_call_wakes_a_sleeping_world() -> None:
     asyncio.run(schedule())
 
 
+def test_the_requests_of_one_turn_wait_for_one_slice_of_a_busy_world() -> None:
+    storm = Storm()
+    driver = Driver(storm.loop, WallClock(SECOND))
+    driver.catch_up()
+    calls = storm.calls
+    driver.catch_up()
+    assert storm.calls == calls > 0
+
+
 def test_requests_are_handled_while_the_world_never_rests() -> None:
     storm = Storm()
     driver = Driver(storm.loop, WallClock(SECOND))

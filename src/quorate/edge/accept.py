@@ -59,6 +59,9 @@ async def _shake_hands(
     connection: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None, buffer: memoryview
 ) -> None:
     loop = asyncio.get_running_loop()
+    with contextlib.suppress(OSError):  # the connection is then closed by its transport
+        # asyncio leaves this out for a socket of the default protocol. A second write would wait 40 ms for a delayed ACK.
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     with contextlib.suppress(OSError):  # the client has gone
         if tls is None:
             await loop.connect_accepted_socket(protocol, connection)

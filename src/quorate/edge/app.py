@@ -100,7 +100,7 @@ class App:
         self._tasks: set[asyncio.Task[None]] = set()
 
     def handle_request(self, request: Request, connection: Connection) -> None:
-        """Respond at once if possible, otherwise from a new task."""
+        """Respond at once if possible, otherwise from a callback or a new task."""
         try:
             rest = self._handle(request, connection)
         except Exception as error:
@@ -151,31 +151,42 @@ class App:
     def _respond(
         self, response: Any, headers: dict[str, str], connection: Connection
     ) -> Coroutine[Any, Any, None] | None:
-        """Send a response or begin a stream. Return a coroutine if the response has to be compressed or wait for the disk."""
+        """Send a response or begin a stream. Return a coroutine if the response has to be compressed."""
         if self.api.is_stream(response):
             self._stream(response, connection)
             return None
         accepted = headers.get("accept-encoding", "")
         compress = bool(accepted) and compression.should_compress(response.content, accepted)
-        if compress or (self.persistence is not None and self.persistence.has_unsynced):
-            return self._respond_later(response, compress, connection)
-        connection.reply(response.code, response.content, response.content_type, response.headers + self._date())
+        if compress:
+            return self._respond_compressed(response, connection)
+        if self.persistence is not None and self.persistence.has_unsynced:
+            self.persistence.when_synced().add_done_callback(partial(self._reply_when_synced, response, connection))
+        else:
+            self._reply(response, connection)
         return None
+
+    def _reply(self, response: Any, connection: Connection) -> None:
+        connection.reply(response.code, response.content, response.content_type, response.headers + self._date())
+
+    def _reply_when_synced(self, response: Any, connection: Connection, synced: asyncio.Future[None]) -> None:
+        try:
+            synced.result()
+            self._reply(response, connection)
+        except DataError as error:
+            _respond_to_disk_error(error, connection)
+        except Exception as error:
+            _respond_to_exception(error, connection)
 
     def _date(self) -> Headers:
         """Return the header with the world's time. Clients compare it with the times in objects."""
         return _date_header(self.driver.simulation_loop.now() // SECOND)
 
-    async def _respond_later(self, response: Any, compress: bool, connection: Connection) -> None:
-        if not await self._wait_until_synced(connection):
-            return
-        if compress:
+    async def _respond_compressed(self, response: Any, connection: Connection) -> None:
+        if await self._wait_until_synced(connection):
             raw = await compression.compress(response.content)
             connection.reply(
                 response.code, raw, response.content_type, response.headers + compression.HEADERS + self._date()
             )
-        else:
-            connection.reply(response.code, response.content, response.content_type, response.headers + self._date())
 
     async def _wait_until_synced(self, connection: Connection) -> bool:
         """Wait until everything a response may mention is on disk. Send an error and return False if the disk has failed."""
@@ -184,7 +195,7 @@ class App:
         try:
             await self.persistence.wait_until_synced()
         except DataError as error:
-            _respond_with_status(connection, 500, "InternalError", f"Internal error occurred: {error}")
+            _respond_to_disk_error(error, connection)
             return False
         return True
 
@@ -277,6 +288,10 @@ def _respond_with_status(connection: Connection, code: int, reason: str, message
         "code": code,
     }  # fmt: skip
     connection.reply(code, orjson.dumps(status))
+
+
+def _respond_to_disk_error(error: DataError, connection: Connection) -> None:
+    _respond_with_status(connection, 500, "InternalError", f"Internal error occurred: {error}")
 
 
 def _respond_to_exception(error: Exception, connection: Connection) -> None:

@@ -18,10 +18,12 @@ class Driver:
         self.simulation_loop, self.wall = simulation_loop, wall
         self._sleeping: asyncio.Future[None] | None = None
         self._sleeping_until: Instant | None = None
+        self._is_behind = False
 
     def catch_up(self) -> None:
-        """Run what is due before a request is handled, at most one slice."""
-        self._run_slice()
+        """Run what is due before a request is handled, at most one slice for all requests of one turn of the event loop."""
+        if not self._is_behind:
+            self._is_behind = not self._run_slice()
 
     def _run_slice(self) -> bool:
         """Run what is due, at most for one slice. Return whether nothing more is due."""
@@ -44,6 +46,7 @@ class Driver:
     async def run(self) -> None:
         """Run the world until cancelled."""
         while True:
+            self._is_behind = False
             if not self._run_slice():
                 await asyncio.sleep(0)
                 continue

@@ -113,7 +113,8 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
         """Send bytes that do not change. They are encrypted only when the socket takes them, so a slow client costs no copy."""
         if self._is_closing:
             return
-        for view in map(memoryview, list_of_data):
+        for data in list_of_data:
+            view = memoryview(data)
             self._backlog.extend(view[at : at + PIECE_BYTES] for at in range(0, len(view), PIECE_BYTES))
         if not self._is_paused:
             self._drain()
