@@ -76,3 +76,10 @@ def test_applying_the_difference_gives_the_target(old: dict[str, Any], new: dict
 def test_a_patch_that_changes_nothing_gives_the_object_itself(obj: dict[str, Any]) -> None:
     assert apply_merge_patch(obj, {}) is obj
     assert apply_merge_patch(obj, copy.deepcopy(obj)) is obj
+
+
+def test_a_patch_without_end_raises_also_where_the_module_is_compiled() -> None:
+    patch: dict[str, object] = {}
+    patch["a"] = patch
+    with pytest.raises(RecursionError):
+        apply_merge_patch({}, patch)
