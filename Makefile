@@ -2,15 +2,11 @@
 # make test   install the development tools, too, and run the tests
 # make lint   floors, style, types
 # make bench  print every figure of docs/figures.md
-# make compiled       install a wheel with compiled modules into .venv-compiled (needs a C compiler)
-# make test-compiled  run the same tests against it
 
 PYTHON ?= python3
 BIN := .venv/bin
-COMPILED := .venv-compiled
-PACKAGES := -c 'import sysconfig; print(sysconfig.get_path("purelib"))'
 
-.PHONY: demo test lint bench install lock compiled test-compiled
+.PHONY: demo test lint bench install lock
 
 demo: .venv/quorate
 	$(BIN)/quorate rehearse --fail-on never examples/spoiled/etcd-no-budget.yaml
@@ -28,12 +24,6 @@ lint: install
 bench: install
 	$(BIN)/python -m bench
 
-test-compiled: compiled
-	env -u PYTHONPATH $(COMPILED)/bin/quorate --version | grep compiled
-	env -u PYTHONPATH $(COMPILED)/bin/python -m pytest -n 3 --dist worksteal $(TESTS)
-
-compiled: $(COMPILED)/installed
-
 install: .venv/installed
 
 .venv/quorate: requirements.lock pyproject.toml
@@ -46,14 +36,6 @@ install: .venv/installed
 .venv/installed: .venv/quorate
 	@echo 'Installing the development tools into .venv (a few minutes) ...'
 	@$(BIN)/pip install --quiet --disable-pip-version-check -r requirements.lock
-	@touch $@
-
-# It holds only quorate, and finds all other packages in .venv.
-$(COMPILED)/installed: .venv/installed $(wildcard tools/*.py tools/*.txt) $(shell find src/quorate -name __pycache__ -prune -o -type f ! -name '*.pickle' -print)
-	@echo 'Compiling quorate into $(COMPILED) (a minute or two) ...'
-	@$(BIN)/python -m venv --clear --without-pip $(COMPILED)
-	@env -u PYTHONPATH QUORATE_COMPILE=1 $(BIN)/pip --python $(COMPILED)/bin/python install --quiet --disable-pip-version-check --no-deps .
-	@$(BIN)/python $(PACKAGES) > "$$($(COMPILED)/bin/python $(PACKAGES))/development.pth"
 	@touch $@
 
 # Resolve again: the newest versions that pyproject.toml allows.

@@ -5,7 +5,6 @@ import platform
 import sys
 from pathlib import Path
 
-from quorate.edge.build import build_name
 from quorate.edge.memory import collect_seldom
 
 
@@ -26,7 +25,7 @@ def machine() -> str:
 def main() -> None:
     collect_seldom()  # as the command line does
     names = sys.argv[1:] or sorted(f.stem for f in Path(__file__).parent.glob("[!_]*.py"))
-    print(f"# {machine()}, {build_name()}")
+    print(f"# {machine()}")
     for name in names:
         module = importlib.import_module(f"bench.{name}")
         if hasattr(module, "main"):

@@ -6,7 +6,7 @@
     python -m bench.compare --base main       beside another commit
 
 A machine is not always equally fast, so only the gains mean something: 2.00 is twice as fast, or half the memory. The other commit
-is installed into .tools/builds once. After `make compiled` that build is measured, too.
+is installed into .tools/builds once.
 """
 
 import argparse
@@ -26,7 +26,7 @@ from typing import NamedTuple
 
 ROOT = Path(__file__).parent.parent
 HISTORY = ROOT / "bench" / "history.csv"
-FIRST = "d40e99f"
+FIRST, THIS = "d40e99f", "this one"
 LOSS = 0.9
 """A gain below this share of the last recorded one is reported as a loss."""
 ENVIRONMENT = {
@@ -88,10 +88,8 @@ def command(figure: str, words: str, exit_code: int, build: Build) -> Costs:
 
 def tests(build: Build) -> Costs:
     """The processor time of that build's own tests, on all cores."""
-    subprocess.run(["make", "install"], cwd=build.checkout, env=ENVIRONMENT, stdout=subprocess.DEVNULL, check=True)
-    target = "test-compiled" if build.name == "compiled" else "test"
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    done = subprocess.run(["make", target], cwd=build.checkout, env=ENVIRONMENT, capture_output=True, text=True)
+    done = subprocess.run(["make", "test"], cwd=build.checkout, env=ENVIRONMENT, capture_output=True, text=True)
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
     print(f"{build.name}: {done.stdout.splitlines()[-1]}", file=sys.stderr)
     return {"tests": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime}
@@ -116,14 +114,22 @@ def git(*words: str) -> str:
     return subprocess.run(["git", *words], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
 
 
-def installed(commit: str) -> Build:
-    """Return the build of a commit, with the versions of libraries that it had."""
+def checkout_of(commit: str) -> Path:
     checkout = ROOT / ".tools" / "builds" / git("rev-parse", "--short=8", f"{commit}^{{commit}}")
     if not checkout.exists():
         git("clone", "--quiet", "--no-checkout", ".", str(checkout))
         git("-C", str(checkout), "checkout", "--quiet", checkout.name)
+    return checkout
+
+
+def installed(name: str, checkout: Path) -> Build:
+    """Return the build of a checkout, with the versions of libraries that it names."""
     subprocess.run(["make", "--silent", "install"], cwd=checkout, env=ENVIRONMENT, stdout=sys.stderr, check=True)
-    return Build(commit, checkout, checkout / ".venv" / "bin")
+    if checkout == ROOT:  # what the installation has prepared may be older than the sources
+        subprocess.run(
+            [checkout / ".venv/bin/python", "tools/build_hook.py"], cwd=checkout, env=ENVIRONMENT, check=True
+        )
+    return Build(name, checkout, checkout / ".venv" / "bin")
 
 
 def measure(builds: list[Build], names: list[str], runs: int) -> dict[str, dict[str, list[float]]]:
@@ -140,35 +146,26 @@ def measure(builds: list[Build], names: list[str], runs: int) -> dict[str, dict[
     return costs
 
 
-def last_recorded() -> dict[tuple[str, str], float]:
-    """Return (build, figure) -> the last gain in the history."""
-    rows = csv.DictReader(HISTORY.read_text().splitlines())
-    return {(row["build"], figure): float(row[figure]) for row in rows for figure in UNITS if row[figure]}
-
-
-def report(costs: dict[str, dict[str, list[float]]], base: str) -> dict[str, Costs]:
-    """Print the figures. Return build -> figure -> gain."""
-    gains: dict[str, Costs] = {}
-    recorded = last_recorded() if base == FIRST else {}
+def report(costs: dict[str, dict[str, list[float]]], base: str) -> Costs:
+    """Print the figures. Return figure -> gain."""
+    gains: Costs = {}
+    rows = csv.DictReader(HISTORY.read_text().splitlines()) if base == FIRST else ()
+    recorded = {figure: float(row[figure]) for row in rows for figure in UNITS if row[figure]}
+    print(f"{'':13} {base:>9} {THIS:>9} {'':6}  gain (least to most)")
     for figure, by_build in costs.items():
-        print(f"{figure:13} {base:9} {median(by_build[base]):8.3f} {UNITS[figure]}")
-        for build in (build for build in by_build if build != base):
-            pairs = [theirs / ours for theirs, ours in zip(by_build[base], by_build[build], strict=True)]
-            gain = gains.setdefault(build, {})[figure] = median(pairs)
-            last = recorded.get((build, figure), 0)
-            print(
-                f"{'':13} {build:9} {median(by_build[build]):8.3f} {UNITS[figure]:6} {gain:5.2f} x ({min(pairs):.2f} to {max(pairs):.2f})"
-                + (f"  A LOSS: it was {last:.2f}" if gain < last * LOSS else "")
-            )
+        pairs = [theirs / ours for theirs, ours in zip(by_build[base], by_build[THIS], strict=True)]
+        gain = gains[figure] = median(pairs)
+        loss = f"  A LOSS: it was {recorded[figure]:.2f}" if gain < recorded.get(figure, 0) * LOSS else ""
+        medians = f"{median(by_build[base]):9.3f} {median(by_build[THIS]):9.3f} {UNITS[figure]:6}"
+        print(f"{figure:13} {medians} {gain:5.2f} ({min(pairs):.2f} to {max(pairs):.2f}){loss}")
     return gains
 
 
-def record(gains: dict[str, Costs], runs: int) -> None:
+def record(gains: Costs, runs: int) -> None:
+    figures = (f"{gains[figure]:.2f}" if figure in gains else "" for figure in UNITS)
+    row = (datetime.date.today(), git("describe", "--always", "--dirty", "--abbrev=8"), runs, *figures)
     with HISTORY.open("a", newline="") as file:
-        for build, own in gains.items():
-            figures = (f"{own[figure]:.2f}" if figure in own else "" for figure in UNITS)
-            row = (datetime.date.today(), git("describe", "--always", "--dirty", "--abbrev=8"), build, runs, *figures)
-            csv.writer(file, lineterminator="\n").writerow(row)
+        csv.writer(file, lineterminator="\n").writerow(row)
 
 
 if __name__ == "__main__":
@@ -182,10 +179,7 @@ if __name__ == "__main__":
         parser.error(f"no such figure: {', '.join(sorted(unknown))}")
     if options.runs < 1 or (options.record and options.base != FIRST):
         parser.error(f"--runs is at least 1, and the history is relative to {FIRST}")
-    own = [Build("plain", ROOT, ROOT / ".venv" / "bin"), Build("compiled", ROOT, ROOT / ".venv-compiled" / "bin")]
-    builds = [installed(options.base), *(build for build in own if (build.programs / "quorate").exists())]
-    if len(builds) == 1:
-        parser.error("this checkout is not installed: make install")
+    builds = [installed(options.base, checkout_of(options.base)), installed(THIS, ROOT)]
     gains = report(measure(builds, options.figures or list(MEASURES)[:-1], options.runs), options.base)
     if options.record:
         record(gains, options.runs)

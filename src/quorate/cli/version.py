@@ -7,7 +7,6 @@ import typer
 
 from quorate import __version__
 from quorate.cli.errors import UsageError
-from quorate.edge.build import build_name
 
 KUBERNETES = "1.36"
 """The version that simulated clusters behave as."""
@@ -33,4 +32,4 @@ def version(
 
 
 def version_line() -> str:
-    return f"quorate {__version__} (Kubernetes {KUBERNETES}, Python {platform.python_version()}, {build_name()})"
+    return f"quorate {__version__} (Kubernetes {KUBERNETES}, Python {platform.python_version()})"

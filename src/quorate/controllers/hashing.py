@@ -37,7 +37,7 @@ def template_hash(template: Obj, collisions: int | None) -> str:
     """Return the pod-template-hash. It differs from Kubernetes', which hashes Go's dump of the struct."""
     known = _HASHES.get(template)
     if known is None or known[0] != collisions:
-        raw = orjson.dumps(template, option=orjson.OPT_SORT_KEYS)
+        raw = bytes(memoryview(orjson.dumps(template, option=orjson.OPT_SORT_KEYS)))  # without orjson's spare room
         raw += b"" if collisions is None else str(collisions).encode()
         known = _HASHES.put(template, (collisions, _template_hash(raw)))
     return known[1]

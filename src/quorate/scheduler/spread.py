@@ -82,7 +82,7 @@ def default_constraints(pod: PodInfo, reader: Reader) -> tuple[Constraint, ...]:
         if found is not None and found["metadata"].get("uid") == owner["uid"]:
             wanted = found["spec"].get("selector")
             wanted = {"matchLabels": wanted} if owner["kind"] == "ReplicationController" else wanted
-            owned = orjson.dumps(wanted)
+            owned = bytes(memoryview(orjson.dumps(wanted)))  # without the spare room that orjson leaves
     if not labels and owned is None:
         return ()
     return _defaults(tuple(labels.items()), owned, pod.namespace)

@@ -51,6 +51,7 @@ _DEFAULTS = {
     _NOT_PROVISIONED: {"kind": "PersistentVolumeClaim", "reason": "ProvisioningFailed"},
     _NOT_FITTING: {"kind": "Pod", "reason": "NotTriggerScaleUp"},
 }
+_DEFAULTS_BY_PATTERN = {form.pattern: cells for form, cells in _DEFAULTS.items()}
 _OWN = ("ConfigMap", "Lease", "Endpoints")
 """Events about these tell of the controller itself: the cluster autoscaler keeps its status in a ConfigMap."""
 _NO_LOG = lazy_regex(
@@ -85,7 +86,7 @@ def recorded_events(lines: Iterable[str], now: Instant) -> Iterator[Obj]:
         match = _parse(line)
         if match is None:
             continue
-        cells = {"type": "Warning", **_DEFAULTS.get(match.re, {}), **match.groupdict()}
+        cells = {"type": "Warning", **_DEFAULTS_BY_PATTERN.get(match.re.pattern, {}), **match.groupdict()}
         if "group" in cells:
             cells["namespace"] = cells["namespace"] or cells["place"]
             cells["message"] = f"pod didn't trigger scale-up of node group {cells['group']}: 1 {cells['message']}"
