@@ -13,8 +13,9 @@ from quorate.assemble.serving import WorldApi
 from quorate.contract.errors import StatusError
 from quorate.edge.background import Background, WorldStoppedError
 from quorate.edge.manifests import ManifestError
-from quorate.kernel.clock import MINUTE
-from quorate.testing import ClientMissingError, Cluster, WaitTimeoutError
+from quorate.kernel.clock import MINUTE, SECOND
+from quorate.testing import ClientMissingError, Cluster, WaitTimeoutError, apply
+from quorate.testing.cluster import in_memory_world
 from quorate.testing.conditions import WaitCondition
 from quorate.testing.rollout import rolled_out
 
@@ -272,3 +273,14 @@ def test_old_names_are_aliases() -> None:
     assert testing.NotYet is testing.WaitTimeoutError
     assert testing.KubectlFailed is testing.KubectlError
     assert testing.ClientMissing is testing.ClientMissingError
+
+
+def test_an_applied_object_may_be_changed_for_another_world() -> None:
+    annotations: dict[str, str] = {}
+    pod = {**POD, "metadata": {"name": "web", "annotations": annotations}}
+    for ready in (True, False):
+        annotations["sim.quorate.dev/ready"] = str(ready).lower()
+        world = in_memory_world(nodes=1)
+        apply(world, pod)
+        world.run_for(5 * SECOND)
+        assert world.reader.list("pods")[0]["status"]["containerStatuses"][0]["ready"] is ready

@@ -1,6 +1,7 @@
 """Apply manifests to a world, like `kubectl apply --server-side --force-conflicts`."""
 
 from collections.abc import Iterable, Mapping
+from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
@@ -43,7 +44,7 @@ def _objects(manifests: Manifests) -> Iterable[tuple[str, Obj]]:
     elif isinstance(manifests, str | Path):
         found = read_manifests([str(manifests)])
     elif isinstance(manifests, Mapping):
-        yield "<object>", dict(manifests)
+        yield "<object>", deepcopy(dict(manifests))  # a world keeps its parts, and the test may change them
         return
     else:
         for item in manifests:
