@@ -13,7 +13,7 @@ from quorate.kernel.clock import Instant
 from quorate.kernel.dataclass import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import api_resources
-from quorate.objects.indexer import Indexer
+from quorate.objects.indexer import Indexer, check_indexable
 
 Obj = dict[str, Any]
 
@@ -211,6 +211,7 @@ def collect(objects: Iterable[Obj], into: Indexer | None = None) -> Indexer:
     """Index the objects. The last of several with one key wins. Objects without a name are ignored."""
     out = Indexer() if into is None else into
     for resource, obj in _identified(objects):
+        check_indexable(resource, obj)  # later, the error would only keep a cause from being examined
         meta = obj["metadata"]
         out.apply(resource, out.get(resource, meta.get("namespace", ""), meta["name"]), obj, 0)
     return out

@@ -69,6 +69,14 @@ POD_INDEXES: dict[str, Definition] = {
     "claim": (pod_claims, ("spec", "volumes")),
 }
 
+
+def check_indexable(resource: str, obj: Obj) -> None:
+    """Raise now what these indexes would raise for a malformed object when they are first read."""
+    for definitions in (COMMON_INDEXES, POD_INDEXES) if resource == "pods" else (COMMON_INDEXES,):
+        for values, _ in definitions.values():
+            set(values(obj))
+
+
 Entry = list[Any]
 """[resource, namespace, name, object]. Indexes hold the entry, so an update that keeps an object's values does not touch them."""
 
