@@ -19,3 +19,10 @@ def test_copies_share_only_what_is_immutable(is_sent: bool) -> None:
     assert one["pods"][0] is other["pods"][0]
     assert one["first"] is one["pods"][0]["spec"]["containers"][0]
     assert (one["pods"][0] is pod) != is_sent
+
+
+def test_a_tuple_is_shared_unless_something_in_it_can_change() -> None:
+    state = (("default", "web", 0), ("default", []), frozenset({"a"}))
+    key, holder, names = Checkpoint(state).load()
+    assert key is state[0] and names is state[2]
+    assert holder == state[1] and holder[1] is not state[1][1]

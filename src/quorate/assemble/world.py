@@ -142,7 +142,9 @@ class World:
         runners = self.manager.runners.values()
         writers = [runner.executor.writer for runner in runners]
         options = [writer.options for writer in writers if isinstance(writer, LocalClient)]
-        return Checkpoint(state, (*committed, *(runner.controller for runner in runners), *options, *immutable))
+        controllers = [runner.controller for runner in runners]
+        parts = [part for controller in controllers for part in (controller.backoff, *controller.watches)]
+        return Checkpoint(state, (*committed, *controllers, *parts, *options, self.config, *immutable))
 
     def to_bytes(self) -> bytes:
         """Return the state as bytes, for `world_from_bytes` in any process."""

@@ -7,10 +7,13 @@ import io
 import pickle
 from collections.abc import Iterable
 from functools import lru_cache
+from itertools import chain
 from types import FunctionType
 from typing import Any, Generic, TypeVar
 
 T = TypeVar("T")
+
+_SCALARS = frozenset({str, int, float, bool, bytes, type(None)})
 
 
 class Checkpoint(Generic[T]):
@@ -45,14 +48,16 @@ def _received(whole: bytes) -> Checkpoint[Any]:
 
 
 def _with_parts(objects: Iterable[object]) -> dict[int, object]:
+    """Return the objects by their ids, with the dicts and lists within them."""
     found: dict[int, object] = {}
-    waiting = list(objects)
-    while waiting:
-        obj = waiting.pop()
-        if id(obj) not in found:
-            found[id(obj)] = obj
-            parts = obj.values() if type(obj) is dict else obj if type(obj) is list else ()
-            waiting += [part for part in parts if type(part) is dict or type(part) is list]
+    level: dict[int, Any] = {id(obj): obj for obj in objects}
+    while level:
+        found |= level
+        parts = chain(
+            chain.from_iterable([obj.values() for obj in level.values() if type(obj) is dict]),
+            chain.from_iterable([obj for obj in level.values() if type(obj) is list]),
+        )
+        level = {id(p): p for p in parts if (type(p) is dict or type(p) is list) and id(p) not in found}
     return found
 
 
@@ -65,19 +70,24 @@ class _Pickler(pickle.Pickler):
         self._immutable = immutable
         self._positions: dict[int, int] = {}
 
-    def persistent_id(self, obj: object) -> int | None:
-        if id(obj) not in self._immutable and type(obj) is not FunctionType and type(obj) is not type:
+    def persistent_id(self, obj: Any) -> int | None:
+        kind = type(obj)
+        if kind in _SCALARS:
             return None
-        position = self._positions.setdefault(id(obj), len(self.shared))
-        if position == len(self.shared):
+        identity = id(obj)
+        if kind is tuple or kind is frozenset:  # such as keys, and the long states of random streams
+            if not _SCALARS.issuperset(map(type, obj)) and identity not in self._immutable:
+                return None
+        elif identity not in self._immutable and kind is not FunctionType and kind is not type:
+            return None
+        position = self._positions.get(identity)
+        if position is None:
+            position = self._positions[identity] = len(self.shared)
             self.shared.append(obj)
         return position
 
 
 class _Unpickler(pickle.Unpickler):
     def __init__(self, file: io.BytesIO, shared: list[object]) -> None:
+        self.persistent_load = shared.__getitem__  # type: ignore[method-assign, assignment]
         super().__init__(file)
-        self._shared = shared
-
-    def persistent_load(self, position: int) -> object:
-        return self._shared[position]
