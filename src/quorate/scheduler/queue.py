@@ -89,7 +89,8 @@ def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key
 
 def _claim_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the pending pods that use the claim."""
-    keys = _pending_users(reader, "/".join(key_of(new or old or {})))
+    meta = (new or old or {})["metadata"]
+    keys = _pending_users(reader, f"{meta.get('namespace', '')}/{meta['name']}")
     waiting = reader.view(ClusterView).unschedulable_pods.get(ANY)
     return dict.fromkeys([*keys, *waiting]) if waiting else keys
 

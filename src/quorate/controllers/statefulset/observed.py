@@ -3,7 +3,9 @@
 Most syncs follow the change of one pod: what the last sync has found out about the others still holds.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import compress
+from operator import is_not
 from typing import NamedTuple
 
 from quorate.contract.controller import Index
@@ -26,16 +28,19 @@ class Observed(NamedTuple):
     """replicas  owned pods that belong to the set. If the set has minReadySeconds, none of them is available yet.
     released  owned pods that no longer belong to it
     claims    name -> existing claim of its templates, for any ordinal
+    found     the same claims, in the order of `prefixes`, the index values under which they are
     changed   False if replicas and claims differ from the last ones only in fields on which no decision depends
     """
 
     replicas: Sequence[Replica]
     released: Sequence[Obj]
     claims: Mapping[str, Obj]
+    prefixes: tuple[str, ...]
+    found: Sequence[Obj]
     changed: bool
 
 
-NOTHING_OBSERVED = Observed((), (), {}, changed=True)
+NOTHING_OBSERVED = Observed((), (), {}, (), (), changed=True)
 
 
 def _prefix_of(claim: Obj) -> Iterable[str]:
@@ -58,14 +63,22 @@ def belongs_to(stateful_set: Obj, pod: Obj) -> bool:
 
 def observe(reader: Reader, stateful_set: Obj, last: Observed) -> Observed:
     """`last`: what was observed for the same set with the same spec, or `NOTHING_OBSERVED`."""
-    claims = _claims(reader, stateful_set)
-    changed_claims = _changed_claims(last.claims, claims)
+    prefixes = _prefixes(stateful_set) if last is NOTHING_OBSERVED else last.prefixes
+    found = _find_claims(reader, prefixes)
+    claims, changed_claims = _by_name(found, last)
     changed = bool(changed_claims) or len(claims) != len(last.claims)
-    known = {replica.name: replica for replica in last.replicas}
+    pods = reader.indexed(PODS, "owner", stateful_set["metadata"]["uid"])
     replicas: list[Replica] = []
     released: list[Obj] = []
-    for pod in reader.indexed(PODS, "owner", stateful_set["metadata"]["uid"]):
-        old = known.get(pod["metadata"]["name"])
+    # Pods and last replicas are in the same order, so most pods are at their last position and need not be read.
+    known: Sequence[Replica] = last.replicas
+    position = 0
+    for pod in pods:
+        old = known[position] if position < len(known) else None
+        if old is None or old.pod is not pod:
+            old, position = _last_replica(pod, known, position)
+        else:
+            position += 1
         if old is not None and changed_claims and str(old.ordinal) in changed_claims:
             old = None
         if old is not None and old.pod is pod:
@@ -79,27 +92,52 @@ def observe(reader: Reader, stateful_set: Obj, last: Observed) -> Observed:
             changed = changed or old is None or not replica.has_state_of(old) or not _same_identity(old_pod, pod)
         else:
             released.append(pod)
-    # Pods of one name in several namespaces, which only odd owner references bring about, cannot be told apart.
-    return Observed(replicas, released, claims, changed or not len(replicas) == len(known) == len(last.replicas))
+    return Observed(replicas, released, claims, prefixes, found, changed or len(replicas) != len(known))
 
 
-def _claims(reader: Reader, stateful_set: Obj) -> dict[str, Obj]:
-    meta, claims = stateful_set["metadata"], {}
-    for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
-        prefix = claim_prefix(template["metadata"].get("name", ""), meta["name"])
-        for claim in reader.indexed(CLAIMS, CLAIMS_BY_PREFIX.name, f"{meta['namespace']}/{prefix}"):
-            claims[claim["metadata"]["name"]] = claim
-    return claims
+def _last_replica(pod: Obj, known: Sequence[Replica], start: int) -> tuple[Replica | None, int]:
+    """Return the replica of the pod's name from the position `start` on, and the position at which to go on."""
+    name = pod["metadata"]["name"]
+    position = start
+    while position < len(known) and known[position].name < name:
+        position += 1
+    if position < len(known) and known[position].name == name:
+        return known[position], position + 1
+    return None, position
 
 
-def _changed_claims(old_claims: Mapping[str, Obj], claims: Mapping[str, Obj]) -> set[str]:
-    """Return the ordinals, as in their names, of claims that are new, have other owners or begin to terminate."""
-    ordinals: set[str] = set()
-    for name, claim in claims.items() if claims != old_claims else ():
-        old = old_claims.get(name)
+def _prefixes(stateful_set: Obj) -> tuple[str, ...]:
+    """Return the index values of the set's claims, each once."""
+    meta, templates = stateful_set["metadata"], stateful_set["spec"].get("volumeClaimTemplates") or ()
+    names = dict.fromkeys(template["metadata"].get("name", "") for template in templates)
+    return tuple(f"{meta['namespace']}/{claim_prefix(name, meta['name'])}" for name in names)
+
+
+def _find_claims(reader: Reader, prefixes: Iterable[str]) -> list[Obj]:
+    found: list[Obj] = []
+    for prefix in prefixes:
+        found += reader.indexed(CLAIMS, CLAIMS_BY_PREFIX.name, prefix)
+    return found
+
+
+def _by_name(found: Sequence[Obj], last: Observed) -> tuple[Mapping[str, Obj], Collection[str]]:
+    """Return the claims by name, and the ordinals, as in their names, of those that are new, have other owners or terminate."""
+    if len(found) < len(last.found):
+        claims, others = {}, found
+    else:
+        others = [*compress(found, map(is_not, found, last.found)), *found[len(last.found) :]]
+        if not others:
+            return last.claims, ()
+        claims = dict(last.claims)
+        for gone in compress(last.found, map(is_not, found, last.found)):
+            claims.pop(gone["metadata"]["name"], None)
+    ordinals = set()
+    for claim in others:
+        name = claim["metadata"]["name"]
+        claims[name], old = claim, last.claims.get(name)
         if old is not claim and (old is None or _owners_and_deletion(old) != _owners_and_deletion(claim)):
             ordinals.add(split_claim_name(name)[1])
-    return ordinals
+    return claims, ordinals
 
 
 def _owners_and_deletion(claim: Obj) -> tuple[object, object]:

@@ -5,6 +5,7 @@ of 1, 2, 4, ... and stops after a batch with an error.
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
 
 from quorate.contract.plan import Action, Batch, Create, Delete, Obj, Ref, Update
 from quorate.controllers import slowstart
@@ -12,7 +13,6 @@ from quorate.controllers.statefulset import claims, events
 from quorate.controllers.statefulset.claims import ClaimOwners
 from quorate.controllers.statefulset.names import PODS
 from quorate.controllers.statefulset.pods import Replica, identity_matches, storage_matches, updated_pod
-from quorate.kernel.dataclass import dataclass
 
 _CONFLICT = frozenset({"Conflict"})
 _NOT_FOUND = frozenset({"NotFound"})
@@ -20,8 +20,7 @@ _ALREADY_EXISTS = frozenset({"AlreadyExists"})
 MAX_BATCH_SIZE = 500
 
 
-@dataclass(frozen=True, slots=True)
-class Step:
+class Step(NamedTuple):
     """The result for one pod. `stop`: an ordered set ends its sync here. `failed`: the sync is retried with back-off."""
 
     actions: Sequence[Action] = ()
@@ -32,8 +31,7 @@ class Step:
 DONE, WAIT = Step(), Step(stop=True)
 
 
-@dataclass(frozen=True, slots=True)
-class SyncContext:
+class SyncContext(NamedTuple):
     """What all steps of one sync share.
 
     `claims`: by name. `foreign_pods`: names taken by pods of other owners. `build`: returns the new pod of a missing replica.
@@ -60,6 +58,8 @@ def run_for_all(
     if context.ordered:
         for replica in replicas:
             step = process(context, replica)
+            if step is DONE:
+                continue
             if step.actions:
                 batches.append((tuple(step.actions),))
             if step.stop or step.failed:

@@ -58,6 +58,8 @@ class Memory:
     The other fields are of the last sync, and only save work: the next plan is the same without them.
     """
 
+    __slots__ = ("collisions", "history", "idle_status", "snapshot")
+
     def __init__(
         self, collisions: int, snapshot: Snapshot | None = None, history: History | None = None,
         idle_status: Obj | None = None,
@@ -135,13 +137,14 @@ def _foreign_pods(reader: Reader, stateful_set: Obj, replicas: Sequence[Replica]
 
 def _same_revisions(last: Snapshot, stateful_set: Obj, found: Sequence[Obj]) -> bool:
     """Whether the template had a revision at the last sync, and nothing has changed from which the history follows."""
+    if last.revisions.new_name is not None or last.revisions.found != found:
+        return False
+    if last.stateful_set is stateful_set:
+        return True
     old_status, status = last.stateful_set.get("status") or {}, stateful_set.get("status") or {}
-    return (
-        last.revisions.new_name is None
-        and last.revisions.found == found
-        and old_status.get("currentRevision") == status.get("currentRevision")
-        and old_status.get("collisionCount") == status.get("collisionCount")
-    )
+    return old_status.get("currentRevision") == status.get("currentRevision") and old_status.get(
+        "collisionCount"
+    ) == status.get("collisionCount")
 
 
 def _revisions(reader: Reader, stateful_set: Obj, found: Sequence[Obj]) -> Revisions:
