@@ -57,6 +57,9 @@ class Application(Members):
         self._failing_since: dict[str, Instant] = {}
         """uid of a pod -> since when its readiness probe fails, while it still counts as ready."""
         self._deletion_causes: dict[str, str] = {}
+        self._holds_data = spec.holds_data
+        self._states: dict[str, tuple[Obj, Obj | None, int, MemberState]] = {}
+        """Member -> (pod, node, power cuts, the state that follows from them), until a claim changes."""
         self._update_pending = False
         self._timer: TimerHandle | None = None
 
@@ -85,12 +88,12 @@ class Application(Members):
 
     def all_serving(self) -> bool:
         """Whether the application accepts writes and every member exists, is ready and takes part."""
+        if not self.model.available:
+            return False
         pods = self.member_pods()
-        return (
-            self.model.available
-            and len(pods) == len(self.members)
-            and all(is_ready(p) and not is_terminating(p) and self.serves(name) for name, p in pods.items())
-        )
+        if len(pods) != len(self.members):
+            return False
+        return all(self.serves(name) and is_ready(p) and not is_terminating(p) for name, p in pods.items())
 
     @property
     def members_isolated(self) -> bool:
@@ -156,7 +159,9 @@ class Application(Members):
         elif resource == "nodes":
             if old is not None and old["metadata"].get("annotations") == new["metadata"].get("annotations"):
                 return
-        elif resource not in ("persistentvolumeclaims", "services"):
+        elif resource == "persistentvolumeclaims":
+            self._states.clear()
+        elif resource != "services":
             return
         self._schedule_update()
 
@@ -184,12 +189,13 @@ class Application(Members):
         further = self.further_pods()
         for workload, pod in further:
             self._report_ready(workload, pod, self._is_further_ready(workload, pod))
-        self.shared_data.set(now, any(self._shares_data(p) for p in (*pods.values(), *(p for _, p in further))))
+        all_pods = [*pods.values(), *[pod for _, pod in further]]
+        self.shared_data.set(now, bool(self._deployments) and any(map(self._shares_data, all_pods)))
         self.serving_intervals.set(now, self.all_serving())
         self._record_unavailability(now, pods)
         if self.recorder is not None:
             self.recorder.record(now, self._situations(pods))
-        self._set_timer(now, [*pods.values(), *(p for _, p in further)], [at for at in deadlines if at is not None])
+        self._set_timer(now, all_pods, [at for at in deadlines if at is not None])
 
     def _report_readiness(self, member: Member, pod: Obj) -> Instant | None:
         """Set the readiness of the pod. Return when a probe that has begun to fail makes it unready."""
@@ -249,7 +255,7 @@ class Application(Members):
         self._timer = self.world.loop.call_at(min(instants), self._update) if instants else None
 
     def _record_unavailability(self, now: Instant, pods: dict[str, Obj]) -> None:
-        for name in self.members:
+        for name in tuple(self._deletion_causes):
             if self.serves(name) and not (name in pods and is_terminating(pods[name])):
                 self._deletion_causes.pop(name, None)
         if self.model.available:
@@ -284,14 +290,22 @@ class Application(Members):
                 return MemberState(False, loss=self._losses[name])
             self._losses.pop(name, None)
             self._last_pods[name] = pod["metadata"]["uid"]
-            node = self._node(pod)
-            return MemberState(
-                True, self._volume(pod) if self.spec.holds_data else None, self._process(pod),
-                address=pod["metadata"]["uid"], segment=network_of(node) if node is not None else "", zone=_zone(node),
-            )  # fmt: skip
+            return self._running_state(name, pod)
         if name not in self._losses:
             self._losses[name] = self._loss(name, pod)
         return MemberState(False, loss=self._losses[name])
+
+    def _running_state(self, name: str, pod: Obj) -> MemberState:
+        node, power_cuts = self._node(pod), self._power_cuts.get(pod["metadata"]["name"], 0)
+        last = self._states.get(name)
+        if last is not None and last[0] is pod and last[1] is node and last[2] == power_cuts:
+            return last[3]
+        state = MemberState(
+            True, self._volume(pod) if self._holds_data else None, self._process(pod),
+            address=pod["metadata"]["uid"], segment=network_of(node) if node is not None else "", zone=_zone(node),
+        )  # fmt: skip
+        self._states[name] = pod, node, power_cuts, state
+        return state
 
     def _takes_part(self, pod: Obj) -> bool:
         """Whether its process can work with the others."""

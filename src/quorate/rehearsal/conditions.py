@@ -14,7 +14,8 @@ DISK_FULL = "rehearsal.quorate.dev/disk-full"
 
 
 def has_power(node: Obj) -> bool:
-    return _annotation(node, DOWN) != "true"
+    annotations = node["metadata"].get("annotations")
+    return not annotations or annotations.get(DOWN) != "true"
 
 
 def network_of(node: Obj) -> str:
@@ -23,7 +24,8 @@ def network_of(node: Obj) -> str:
 
 
 def is_hung(pod: Obj) -> bool:
-    return _annotation(pod, HUNG) == "true"
+    annotations = pod["metadata"].get("annotations")
+    return annotations is not None and annotations.get(HUNG) == "true"
 
 
 def is_disk_full(pod: Obj) -> bool:

@@ -91,7 +91,9 @@ def deploy(
 
 def checkpoint_of(world: World, applications: list[Application]) -> Deployed:
     unchanging = [
-        part for a in applications for part in (a.spec, a.spec.rules, *a.spec.workloads, *a.spec.members, *a.unavailabilities)
+        part
+        for a in applications
+        for part in (a.spec, a.spec.rules, *a.spec.workloads, *a.spec.members, *a.unavailabilities)
     ]
     return world.checkpoint((world, applications), *unchanging)
 

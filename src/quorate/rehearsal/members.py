@@ -80,6 +80,8 @@ class Members:
 
     def further_pods(self) -> list[tuple[Workload, Obj]]:
         """The pods of Deployments that are no members yet, since an older one still runs."""
+        if not self._deployments:
+            return []
         members = set(self._pod_names.values())
         return [(w, p) for w in self._deployments for p in self.all_pods(w) if p["metadata"]["name"] not in members]
 
@@ -124,8 +126,8 @@ class Members:
 
     def _started_at(self, pod: Obj) -> Instant | None:
         """When the member's process has started, perhaps in the future; None if it does not start in this state."""
-        started = self._containers_started_at(pod)
-        if started is None or (self._deployments and self.locked_out_by(pod)):
+        started = _last_container_start(pod)
+        if started is None or not self._has_power(pod) or (self._deployments and self.locked_out_by(pod)):
             return None
         return started + self.spec.start
 
@@ -154,7 +156,8 @@ class Members:
         return is_terminating(pod) and parse_time(pod["metadata"]["deletionTimestamp"]) <= self.world.now
 
     def _answers(self, pod: Obj) -> bool:
-        return self.is_running(pod) and not is_hung(pod)
+        started = self._started_at(pod)
+        return started is not None and started <= self.world.now and not is_hung(pod)
 
     def _waits_for_person(self, pod: Obj) -> bool:
         return self._started_by_hand is not None and self._process(pod) not in self._started_by_hand
@@ -190,7 +193,7 @@ class Members:
         return self.world.reader.get("nodes", "", pod["spec"].get("nodeName", ""))
 
     def _has_power(self, pod: Obj) -> bool:
-        node = self._node(pod)
+        node = self.world.reader.get("nodes", "", pod["spec"].get("nodeName", ""))
         return node is not None and has_power(node)
 
     def _loss(self, name: str, pod: Obj | None) -> Loss:

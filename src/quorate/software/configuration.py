@@ -73,7 +73,7 @@ class Configuration:
 def names_server(image: str, name: str) -> bool:
     """Whether an image contains this server: cp-kafka contains kafka, kafka-exporter does not."""
     words, parts = _words(image), _words(name)
-    if NO_SERVERS & (set(words) - set(parts)):
+    if parts[0] not in words or NO_SERVERS & (set(words) - set(parts)):
         return False
     return any(words[i : i + len(parts)] == parts for i in range(len(words) - len(parts) + 1))
 
@@ -81,7 +81,8 @@ def names_server(image: str, name: str) -> bool:
 @lru_cache(maxsize=1024)
 def _words(image: str) -> tuple[str, ...]:
     """Return ("bitnami", "postgres") for "bitnami-postgres17"."""
-    return tuple(re.sub(r"(?<=[a-z]{3})\d+$", "", word) for word in re.split(r"[-_.]", image))
+    words = image.replace("_", "-").replace(".", "-").split("-")
+    return tuple([word if word.isalpha() else re.sub(r"(?<=[a-z]{3})\d+$", "", word) for word in words])
 
 
 def accompanies(image: str) -> bool:

@@ -109,14 +109,19 @@ class Copies:
 
     def _synced(self) -> list[Peer]:
         """The connected members that follow the log, the leader first."""
-        order = sorted(self._peers, key=lambda ordinal: ordinal != self.leader)
-        return [p for p in (self._peers[o] for o in order) if p.connected and p.data == "synced" and not p.arbiter]
+        synced: list[Peer] = []
+        for ordinal, peer in self._peers.items():
+            if peer.connected and peer.data == "synced" and not peer.arbiter:
+                synced.insert(0 if ordinal == self.leader else len(synced), peer)
+        return synced
 
     def _catching_up(self) -> list[Peer]:
-        if not self._has_source():
-            return []
-        left_out = ("synced",) if self.admits_empty else ("synced", "empty")
-        return [p for p in self._peers.values() if p.connected and not p.arbiter and p.data not in left_out]
+        behind = []
+        for peer in self._peers.values():
+            needs_data = peer.data == "behind" or (peer.data == "empty" and self.admits_empty)
+            if needs_data and peer.connected and not peer.arbiter:
+                behind.append(peer)
+        return behind if behind and self._has_source() else []
 
     def _replicate_until(self, end: Instant) -> None:
         """Add the writes up to `end`, replicate them and let members catch up. No event may be due before `end`."""
@@ -124,13 +129,13 @@ class Copies:
         if elapsed <= 0:
             return
         self._at = end
-        if self.available and self._synced():
+        if self.available and (synced := self._synced()):
             self._write_credit += elapsed * self.rules.write_rate
             self.commit += self._write_credit // SECOND
             self._write_credit %= SECOND
             lag = self.rules.write_rate * self.rules.replication_lag // SECOND
             first = (self.rules.acknowledging or self.rules.quorum) if self.rules.synchronous else 1
-            for i, peer in enumerate(self._synced()):
+            for i, peer in enumerate(synced):
                 peer.index = self.commit if i < first else max(peer.index, self.commit - lag)
         for peer in self._catching_up():
             peer.sync_in = max(0, peer.sync_in - elapsed)

@@ -130,12 +130,13 @@ class Group(Copies):
 
     def _next_event(self) -> Instant | None:
         """When the next leader takes over, the interruption ends, or the next member has caught up."""
-        instants = [self._at + peer.sync_in for peer in self._catching_up()]
+        behind = self._catching_up()
+        instants = [self._at + peer.sync_in for peer in behind] if behind else []
         if self._due > self._at and self._able_since is not None:
             instants.append(self._due)
         if (stop := self._stops_at()) is not None and stop > self._at:
             instants.append(stop)
-        return min(instants, default=None)
+        return min(instants) if instants else None
 
     # -- members
 
@@ -175,16 +176,16 @@ class Group(Copies):
 
     # -- who must be there
 
-    def _voters(self) -> list[int]:
-        votes_without_data = self.rules.watched
-        return [
-            o for o, p in self._peers.items()
-            if p.connected and p.has_vote and (p.arbiter or p.data != "empty" or votes_without_data)
-        ]  # fmt: skip
+    def _voters(self) -> int:
+        voters = 0
+        for peer in self._peers.values():
+            if peer.connected and peer.has_vote and (peer.data != "empty" or peer.arbiter or self.rules.watched):
+                voters += 1
+        return voters
 
     def _can_decide(self) -> bool:
         """Whether those are there who decide on a takeover."""
-        return self._store_available and len(self._voters()) >= self.rules.votes
+        return self._store_available and self._voters() >= self.rules.votes
 
     def _stops_at(self) -> Instant | None:
         """When writes stop because nobody can decide on a takeover."""
@@ -217,7 +218,7 @@ class Group(Copies):
             if sum(p.connected for p in self._peers.values()) < max(1, self.rules.votes):
                 return []
             return self._most_complete(connected)
-        if len(self._voters()) < self.rules.votes and not self.rules.shrinks:
+        if self._voters() < self.rules.votes and not self.rules.shrinks:
             return []
         with_data = [o for o in connected if self._peers[o].has_data]
         if not self.rules.synchronous:
@@ -253,7 +254,7 @@ class Group(Copies):
         if self.rules.shrinks:
             lacks_votes = not self._update_view({o for o, p in self._peers.items() if p.connected and p.has_data})
         else:
-            lacks_votes = self.rules.synchronous and len(self._voters()) < self.rules.votes
+            lacks_votes = self.rules.synchronous and self._voters() < self.rules.votes
         if self.leader is not None and (lacks_votes or self._has_stopped()):
             self._lose_leader("stopped")
         if self.leader is None:
