@@ -12,7 +12,9 @@ demo: .venv/quorate
 	$(BIN)/quorate rehearse --fail-on never examples/spoiled/etcd-no-budget.yaml
 	@echo 'To use quorate in this shell: export PATH="$(CURDIR)/$(BIN):$$PATH"'
 
-test: install
+# Where no bytecode is kept, each worker and each program that a test starts compiles everything for itself.
+test: export PYTHONDONTWRITEBYTECODE :=
+test: .venv/collected
 	$(BIN)/pytest -n 3 --dist worksteal # one more than there are cores in CI: many tests wait
 
 lint: install
@@ -36,6 +38,11 @@ install: .venv/installed
 .venv/installed: .venv/quorate
 	@echo 'Installing the development tools into .venv (a few minutes) ...'
 	@$(BIN)/pip install --quiet --disable-pip-version-check -r requirements.lock
+	@touch $@
+
+# Compile the tests once, not in each worker. An error shows again in the tests.
+.venv/collected: .venv/installed
+	@$(BIN)/pytest --collect-only > /dev/null || true
 	@touch $@
 
 # Resolve again: the newest versions that pyproject.toml allows.
