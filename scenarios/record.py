@@ -8,6 +8,7 @@ import io
 import sys
 import tarfile
 from collections.abc import Iterable
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -50,12 +51,12 @@ def main() -> None:
 
 
 def write(path: Path, target: str, objects: Iterable[Obj], logs: dict[LogKey, list[str]], *, managed: bool) -> None:
-    """Write the archive. `target`, the faulty workload as KIND/NAME, is in a file of its own."""
+    """Write the archive, compressed if its name says so. `target`, the faulty workload as KIND/NAME, is in a file of its own."""
     kinds: dict[str, list[Obj]] = {kind: [] for kind in ALWAYS}
     for obj in objects:
         if obj["kind"] not in LEFT_OUT and obj["metadata"].get("namespace", "") in SPACES:
             kinds.setdefault(obj["kind"], []).append(obj if managed else plain(obj))
-    with tarfile.open(path, "w:xz", preset=9) as archive:
+    with tarfile.open(path, "w:xz", preset=9) if path.suffix == ".xz" else tarfile.open(path, "w") as archive:
         _put(archive, ABOUT, target.encode())
         for kind, items in sorted(kinds.items()):
             version = items[0]["apiVersion"] if items else ALWAYS[kind]
@@ -81,9 +82,14 @@ def plain(obj: Obj) -> Obj:
 def recorded(case: Scenario) -> tuple[Path, str]:
     """Return the path of a scenario's dump and its faulty workload, e.g. "statefulset/db"."""
     path = FOLDER / f"{case.id}.tar.xz"
-    with tarfile.open(path) as archive:
-        about = archive.extractfile(ABOUT)
-        return path, about.read().decode() if about is not None else ""
+    return path, _target_in(path)
+
+
+@cache
+def _target_in(path: Path) -> str:
+    with tarfile.open(path, "r:xz") as archive:
+        about = archive.extractfile(next(member for member in archive if member.name == ABOUT))
+        return about.read().decode() if about is not None else ""
 
 
 if __name__ == "__main__":

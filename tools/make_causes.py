@@ -11,6 +11,7 @@ import json
 import sys
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -69,6 +70,7 @@ The confidence in a cause depends on the evidence for it, the evidence against i
 """
 
 
+@cache
 def statements() -> list[tuple[str, dict[str, Any]]]:
     """(document, statement) from the YAML file."""
     data = yaml.safe_load(STATEMENTS.read_text())

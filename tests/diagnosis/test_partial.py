@@ -18,6 +18,7 @@ from scenarios.scenario import Scenario
 from scenarios.views import VIEWS
 
 from quorate.assemble.diagnosing import evidence_of_dump
+from quorate.assemble.dump_evidence import read_all
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.engine import diagnose
 from quorate.diagnosis.evidence import Evidence
@@ -71,7 +72,8 @@ def evidence_from(path: Path, objects: Iterable[Obj], now: Instant) -> Evidence:
 
 @cache
 def _read(path: Path) -> tuple[bytes, Instant]:
-    return orjson.dumps(DumpFiles([path]).read().objects), evidence_of_dump([path]).now
+    files = DumpFiles([path])
+    return orjson.dumps(files.read().objects), read_all(files).now
 
 
 def seen_of(path: Path, view: str) -> tuple[list[Obj], Instant]:

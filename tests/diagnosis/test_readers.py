@@ -108,7 +108,7 @@ def test_all_readers_give_the_same_diagnosis(case: Scenario, tmp_path: Path) -> 
     live = diagnose_live(cluster, request)
     assert summary_of(live) == expected
     assert live.requests <= MAX_REQUESTS and not any(u.message.startswith("left out") for u in live.evidence.unread)
-    dump = tmp_path / "dump.tar.xz"
+    dump = tmp_path / "dump.tar"
     write(dump, target, cluster.objects(), cluster.logs, managed=True)
     assert summary_of(diagnose_dump([dump], request, cluster.world.now)) == expected
 

@@ -268,11 +268,11 @@ class PhraseIndex:
         words = {"", *_WORD.findall(text)}
         if len(self._known) > KNOWN_WORDS:
             self._known.clear()
-        new = words - self._known.keys()
-        together = " ".join(new)
-        parts = [part for part in self._parts if part in together]
-        for word in new:
-            self._known[word] = set().union(*(self._parts[part] for part in parts if part in word))
+        if new := words.difference(self._known):
+            together = " ".join(new)
+            parts = [part for part in self._parts if part in together]
+            for word in new:
+                self._known[word] = set().union(*(self._parts[part] for part in parts if part in word))
         found = set().union(*(self._known[word] for word in words))
         return [phrase for i in sorted(found) if (phrase := self._phrase(i)).may_be_in(text)]
 

@@ -169,7 +169,7 @@ class _Spool:
 
 
 def _open_section(whole: _Spool, start: int, size: int) -> IO[bytes]:
-    return io.BufferedReader(_Section(whole, start, size), 1 << 20)
+    return io.BufferedReader(_Section(whole, start, size), min(size + 1, 1 << 20))
 
 
 class _Section(io.RawIOBase):

@@ -70,6 +70,7 @@ class Configuration:
         return next(((m, t.where) for t in texts if (m := compiled.search(t.text))), None)
 
 
+@lru_cache(maxsize=4096)
 def names_server(image: str, name: str) -> bool:
     """Whether an image contains this server: cp-kafka contains kafka, kafka-exporter does not."""
     words, parts = _words(image), _words(name)

@@ -43,7 +43,7 @@ def test_every_dump(case: Scenario) -> None:
     report = json.loads(render(found, "json", source=str(path)))
     check(report)
     assert report["schemaVersion"] == SCHEMA_VERSION
-    assert yaml.safe_load(render(found, "yaml", source=str(path))) == report
+    assert yaml.load(render(found, "yaml", source=str(path)), yaml.CSafeLoader) == report
 
 
 @pytest.mark.parametrize("name", built_in_names())
