@@ -1,6 +1,7 @@
 """The requests and limits of a pod, and its ports on the node (Kubernetes: component-helpers/resource).
 
-Sums keep the format of their first term, as in the API: "250m", "1Gi".
+Sums keep the format of their first term, as in the API: "250m", "1Gi". `scheduler/requests.py` passes on only the fields
+that are read here.
 """
 
 from collections.abc import Iterable, Mapping

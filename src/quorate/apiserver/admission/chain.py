@@ -7,7 +7,9 @@ from quorate.apiserver.admission.attributes import AdmissionAttributes
 from quorate.contract.ports import Reader
 
 Handler = Callable[[AdmissionAttributes, Reader], Any]
-"""Returns the changed object, a tuple of warnings, or None. Raises StatusError to deny the request."""
+"""A mutating one returns the changed object or None, a validating one a tuple of warnings or None.
+
+Raises StatusError to deny the request."""
 
 Plugin = tuple[str, frozenset[str] | None, frozenset[str], Handler]
 """(name, resources or None for all, operations, function)."""
