@@ -16,10 +16,12 @@ from quorate.apiserver.strategies.registry import strategy_of
 from quorate.contract.plan import Obj
 from quorate.kernel.sized_cache import SizedCache
 from quorate.objects.api_resources import APIResource
+from quorate.objects.json_bytes import trimmed
 
 PART_OBJECTS = 128
 """Objects in a part, on average."""
 CACHE_BYTES = 24 << 20
+"""Of JSON. An entry also keeps its objects alive after they are replaced, and they take several times as much."""
 
 
 class _Part(NamedTuple):
@@ -67,7 +69,7 @@ def metadata_json(metadata: Obj) -> orjson.Fragment:
     """Return the metadata of a stored object as JSON. It is most of a row in a Table, whose cells change with time."""
     known = _METADATA.get(id(metadata))
     if known is None:
-        raw = memoryview(orjson.dumps(metadata)).tobytes()  # what orjson returns holds on to its whole buffer
+        raw = trimmed(orjson.dumps(metadata))
         known = _METADATA.put(id(metadata), (metadata, orjson.Fragment(raw)), len(raw))
     return known[1]
 

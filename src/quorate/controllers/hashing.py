@@ -6,6 +6,7 @@ import orjson
 
 from quorate.contract.plan import Obj
 from quorate.kernel.identity_cache import IdentityCache
+from quorate.objects.json_bytes import trimmed
 
 _SAFE = "bcdfghjklmnpqrstvwxz2456789"
 _START, _PRIME = 2166136261, 16777619
@@ -37,7 +38,7 @@ def template_hash(template: Obj, collisions: int | None) -> str:
     """Return the pod-template-hash. It differs from Kubernetes', which hashes Go's dump of the struct."""
     known = _HASHES.get(template)
     if known is None or known[0] != collisions:
-        raw = bytes(memoryview(orjson.dumps(template, option=orjson.OPT_SORT_KEYS)))  # without orjson's spare room
+        raw = trimmed(orjson.dumps(template, option=orjson.OPT_SORT_KEYS))
         raw += b"" if collisions is None else str(collisions).encode()
         known = _HASHES.put(template, (collisions, _template_hash(raw)))
     return known[1]

@@ -9,6 +9,8 @@ from typing import Any, TypeVar
 
 import orjson
 
+from quorate.objects.json_bytes import trimmed
+
 T = TypeVar("T")
 
 MAX_BYTES = 256 * 1024
@@ -30,8 +32,7 @@ class _Contents:
         if self._bytes > MAX_BYTES:
             self.entries.clear()
             self._bytes = len(text)
-        # orjson leaves spare room behind its text.
-        self.entries[bytes(memoryview(text))] = entry
+        self.entries[trimmed(text)] = entry
 
 
 class ValidContents(_Contents):

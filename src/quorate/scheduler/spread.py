@@ -7,6 +7,7 @@ import orjson
 
 from quorate.contract.ports import Reader
 from quorate.kernel.dataclass import dataclass
+from quorate.objects.json_bytes import trimmed
 from quorate.objects.node_labels import HOSTNAME, ZONE
 from quorate.objects.owners import controller_of
 from quorate.objects.selectors import EVERYTHING, Requirement, selector
@@ -82,7 +83,7 @@ def default_constraints(pod: PodInfo, reader: Reader) -> tuple[Constraint, ...]:
         if found is not None and found["metadata"].get("uid") == owner["uid"]:
             wanted = found["spec"].get("selector")
             wanted = {"matchLabels": wanted} if owner["kind"] == "ReplicationController" else wanted
-            owned = bytes(memoryview(orjson.dumps(wanted)))  # without the spare room that orjson leaves
+            owned = trimmed(orjson.dumps(wanted))
     if not labels and owned is None:
         return ()
     return _defaults(tuple(labels.items()), owned, pod.namespace)

@@ -8,13 +8,9 @@ import orjson
 
 from quorate.contract.errors import Obj, StatusError
 from quorate.objects.indexer import Indexer, key_of
+from quorate.objects.json_bytes import trimmed
 
 ChangeType = Literal["ADDED", "MODIFIED", "DELETED"]
-
-
-def _compact_json(obj: Obj) -> bytes:
-    """Return JSON that is to be kept. What orjson returns holds on to its whole buffer, 4 kB or more."""
-    return memoryview(orjson.dumps(obj)).tobytes()
 
 
 class Change:
@@ -30,7 +26,7 @@ class Change:
     def json(self) -> bytes:
         """Return the object as JSON. The bytes are cached for all lists, gets and watches."""
         if self._json is None:
-            self._json = _compact_json(self.new)
+            self._json = trimmed(orjson.dumps(self.new))
         return self._json
 
     def line(self) -> bytes:
@@ -120,7 +116,7 @@ class Store:
             return encoded[1]
         if self.objects.get(*key) is not obj:
             return orjson.dumps(obj)
-        raw = self._log[-1].json() if self._log and self._log[-1].new is obj else _compact_json(obj)
+        raw = self._log[-1].json() if self._log and self._log[-1].new is obj else trimmed(orjson.dumps(obj))
         self._encoded[key] = obj, raw
         return raw
 
