@@ -1,5 +1,7 @@
 """The kubelet's shortcuts change nothing: steps shared between replicas, and syncs of pods whose status is posted."""
 
+import inspect
+import re
 from copy import deepcopy
 from dataclasses import replace
 from typing import Any
@@ -9,6 +11,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.kernel.clock import HOUR, SECOND
+from quorate.nodes.simulated import calls, probes, pulling, replicas, restarts
+from quorate.nodes.simulated import containers as container_steps
 from quorate.nodes.simulated.decide import decide
 from quorate.nodes.simulated.snapshot import take_snapshot
 from quorate.nodes.simulated.sync import Idle
@@ -118,3 +122,13 @@ def test_replicas_share_the_equal_parts_of_their_statuses_and_settle(cluster: An
     key = ("default", "web-2")
     snapshot = take_snapshot(cluster.objects, key, cluster.manager.runners["kubelet"].memory_of(key))
     assert isinstance(snapshot, Idle)
+
+
+def test_a_shared_step_is_given_all_that_containers_read() -> None:
+    read = {
+        name
+        for module in (calls, container_steps, probes, pulling, restarts)
+        for name in re.findall(r"sync\.snapshot\.(\w+)", inspect.getsource(module))
+    }
+    given = set(re.findall(r"snapshot\.(\w+)", inspect.getsource(replicas.step_once)))
+    assert read - given == {"address"}, "only warnings may tell of what is not in `given`: their steps are not shared"
