@@ -267,13 +267,14 @@ class PhraseIndex:
         """Return the phrases that may be in a text in lower case."""
         words = {"", *_WORD.findall(text)}
         if len(self._known) > KNOWN_WORDS:
-            self._known.clear()
-        if new := words.difference(self._known):
+            self._known = {}  # not cleared: the diagnosis of another thread may be reading it
+        known = self._known
+        if new := words.difference(known):
             together = " ".join(new)
             parts = [part for part in self._parts if part in together]
             for word in new:
-                self._known[word] = set().union(*(self._parts[part] for part in parts if part in word))
-        found = set().union(*(self._known[word] for word in words))
+                known[word] = set().union(*(self._parts[part] for part in parts if part in word))
+        found = set().union(*(known[word] for word in words))
         return [phrase for i in sorted(found) if (phrase := self._phrase(i)).may_be_in(text)]
 
 
