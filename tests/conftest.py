@@ -7,13 +7,12 @@ import shutil
 import signal
 import tempfile
 from collections.abc import Generator
-from itertools import count
 from types import FrameType
 
 import pytest
 from hypothesis import HealthCheck, settings
 
-from quorate.edge.memory import collect_seldom
+from quorate.edge.memory import collect_seldom, loading_modules
 
 # Run in the background of a script, they would inherit that Ctrl-C is ignored, and so would all that they start.
 signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -32,16 +31,17 @@ settings.load_profile("any load")
 LIMIT = 0 if "QUORATE_EXAMPLES" in os.environ else 900
 """Seconds after which a test fails, so that one that hangs ends the run. The longest take half a minute on an idle machine."""
 
-ENDED = count(1)
-"""Numbers the tests that have ended."""
-
 
 def _expire(signum: int, frame: FrameType | None) -> None:
     raise TimeoutError(f"the test did not end within {LIMIT} s")
 
 
-def pytest_collection_finish() -> None:
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    with loading_modules():
+        collected = yield
     gc.freeze()
+    return collected
 
 
 @pytest.hookimpl(wrapper=True)
@@ -52,5 +52,4 @@ def pytest_runtest_protocol() -> Generator[None, object, object]:
         return (yield)
     finally:
         signal.alarm(0)
-        if next(ENDED) % 100 == 0:
-            gc.collect()  # the worlds of these tests
+        gc.collect(1)  # the worlds of this test; a full collection can take a second
