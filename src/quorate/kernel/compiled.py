@@ -8,7 +8,7 @@ import pickle
 from collections.abc import Callable, Iterable
 from functools import cached_property
 from pathlib import Path
-from typing import Generic, TypeVar
+from typing import Any, Generic, TypeVar
 from zlib import crc32
 
 T = TypeVar("T")
@@ -24,16 +24,25 @@ class CompiledFolder(Generic[T]):
 
     parse        (name of the file, its content) -> its value, which can be pickled
     depends_on   the other files on which a value depends, as patterns below PACKAGE: the modules that parse it, above all
+    summary      value -> the little that is needed of all files, in order to find the few whose values are needed
     """
 
-    def __init__(self, folder: Path, parse: Callable[[str, bytes], T], depends_on: Iterable[str]) -> None:
+    def __init__(
+        self, folder: Path, parse: Callable[[str, bytes], T], depends_on: Iterable[str],
+        summary: Callable[[T], Any] = lambda _: None,
+    ) -> None:  # fmt: skip
         self.folder = folder
-        self.parse = parse
+        self.parse, self.summary = parse, summary
         self._depends_on = (*_ALWAYS, *depends_on)
 
     @cached_property
     def names(self) -> list[str]:
         return sorted(name for name in os.listdir(self.folder) if name.endswith(".yaml"))
+
+    @property
+    def is_compiled(self) -> bool:
+        """Whether a build has parsed the files with the present parser, as far as the first file tells."""
+        return any(self._key(name, self.content(name)) in self._compiled for name in self.names[:1])
 
     def content(self, name: str) -> bytes:
         with open(os.path.join(self.folder, name), "rb", buffering=0) as file:
@@ -43,15 +52,22 @@ class CompiledFolder(Generic[T]):
         """Return the value of a file. Raises what `parse` raises."""
         content = self.content(name)
         compiled = self._compiled.get(self._key(name, content))
-        return self.parse(name, content) if compiled is None else pickle.loads(compiled)
+        return self.parse(name, content) if compiled is None else pickle.loads(compiled[0])
 
     def values(self) -> list[T]:
         return [self.value(name) for name in self.names]
 
+    def summary_of(self, name: str) -> Any:
+        """Return the summary of a file's value. Raises what `parse` raises."""
+        content = self.content(name)
+        compiled = self._compiled.get(self._key(name, content))
+        return self.summary(self.parse(name, content)) if compiled is None else compiled[1]
+
     def compile(self) -> bytes:
         """Return the content of the folder's file COMPILED."""
         files = [(name, self.content(name)) for name in self.names]
-        return pickle.dumps({self._key(*file): pickle.dumps(self.parse(*file)) for file in files})
+        values = {self._key(*file): self.parse(*file) for file in files}
+        return pickle.dumps({key: (pickle.dumps(value), self.summary(value)) for key, value in values.items()})
 
     def _key(self, name: str, content: bytes) -> tuple[str, int]:
         return name, crc32(content, self._of_dependencies)
@@ -62,9 +78,9 @@ class CompiledFolder(Generic[T]):
         return crc32(b"".join(file.read_bytes() for files in found for file in files))
 
     @cached_property
-    def _compiled(self) -> dict[tuple[str, int], bytes]:
+    def _compiled(self) -> dict[tuple[str, int], tuple[bytes, Any]]:
         try:
-            compiled: dict[tuple[str, int], bytes] = pickle.loads(self.content(COMPILED))
+            compiled: dict[tuple[str, int], tuple[bytes, Any]] = pickle.loads(self.content(COMPILED))
         except (OSError, EOFError, pickle.UnpicklingError):
             return {}
         return compiled

@@ -125,8 +125,9 @@ def _groups(found: Sequence[SoftwareSet]) -> list[list[SoftwareSet]]:
 def _with_watchers(groups: Sequence[list[SoftwareSet]]) -> list[list[SoftwareSet]]:
     """Join groups with those that watch them and decide on their takeovers, unless these watch several."""
     out = list(groups)
-    for software in (s for s in catalogue().values() if s.watchers):
-        for watchers in [g for g in groups if g[0].recognised.software.id == software.watchers]:
+    for summary in (s for s in catalogue().summaries.values() if s.watchers):
+        for watchers in [g for g in groups if g[0].recognised.software.id == summary.watchers]:
+            software = catalogue()[summary.id]
             watched = [i for i, g in enumerate(out) if any(_is_watched(s, w, software) for s in g for w in watchers)]
             for i in watched:
                 out[i] = [_as_watched(s, software, watchers) for s in out[i]]

@@ -1,10 +1,10 @@
 """The entries of the catalogue, read and checked."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import field
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, Literal, get_args
+from typing import Any, Literal, NamedTuple, get_args
 
 from quorate.kernel.compiled import CompiledFolder
 from quorate.kernel.dataclass import dataclass
@@ -260,10 +260,48 @@ def _entry_of_file(name: str, content: bytes) -> Software:
     return read(name.removesuffix(".yaml"), content)
 
 
-FILES = CompiledFolder(Path(__file__).with_name("catalogue"), _entry_of_file, ("software/entry.py", "software/hooks/*"))
+class Summary(NamedTuple):
+    """What a rehearsal needs to know of all entries."""
+
+    rank: int
+    id: str
+    recognise: tuple[Sign, ...]
+    watchers: str
+
+
+def _summary(entry: Software) -> Summary:
+    return Summary(entry.rank, entry.id, entry.recognise, entry.watchers)
+
+
+FILES = CompiledFolder(
+    Path(__file__).with_name("catalogue"), _entry_of_file, ("software/entry.py", "software/hooks/*"), _summary
+)
+
+
+class Catalogue(Mapping[str, Software]):
+    """Entries by id. Each is loaded when it is first used."""
+
+    def __init__(self, files: CompiledFolder[Software]) -> None:
+        self._files = files
+        self._loaded: dict[str, Software] = {}
+        if not files.is_compiled:  # parse each file once
+            self._loaded = {entry.id: entry for entry in files.values()}
+        found = map(_summary, self._loaded.values()) if self._loaded else map(files.summary_of, files.names)
+        self.summaries: dict[str, Summary] = {summary.id: summary for summary in sorted(found)}
+
+    def __getitem__(self, id: str) -> Software:
+        if id in self._loaded or id not in self.summaries:
+            return self._loaded[id]
+        return self._loaded.setdefault(id, self._files.value(f"{id}.yaml"))
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self.summaries)
+
+    def __len__(self) -> int:
+        return len(self.summaries)
 
 
 @lru_cache(maxsize=1)
-def catalogue() -> Mapping[str, Software]:
+def catalogue() -> Catalogue:
     """Return all entries by id, the most special first: Redis Cluster before Redis."""
-    return {entry.id: entry for entry in sorted(FILES.values(), key=lambda entry: (entry.rank, entry.id))}
+    return Catalogue(FILES)

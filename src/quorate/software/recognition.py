@@ -111,7 +111,7 @@ def recognise(configuration: Configuration) -> Recognised:
     The image of the server counts. Texts and ports alone count only if no image is known: else they may be those of a cache or
     database that accompanies an application. Ports are a guess, which counts only if there is no other sign.
     """
-    entries = catalogue().values()
+    entries = catalogue().summaries.values()
     known = {name for software in entries for sign in software.recognise for name in sign.images}
     images = [image for i, image in enumerate(configuration.images) if i == 0 or not accompanies(image)]
     servers = [image for image in images if any(names_server(image, name) for name in known)]
@@ -121,7 +121,7 @@ def recognise(configuration: Configuration) -> Recognised:
     signs = [(software, sign) for software in entries for sign in software.recognise]
     for software, sign in sorted(signs, key=lambda s: not (s[1].images or s[1].text)):
         if by := _matches(sign, server, configuration):
-            return as_software(software, configuration, by)
+            return as_software(catalogue()[software.id], configuration, by)
     return as_software(catalogue()[UNKNOWN], configuration, "")
 
 
