@@ -15,9 +15,8 @@ class EventTTL:
 
     def __init__(self, store: Store, loop: SimulationLoop) -> None:
         self.store, self.loop = store, loop
-        # For each write, when it expires and the metadata that it committed. Two queues need no object for each entry.
-        self._expiries: deque[Instant] = deque()
-        self._written: deque[Obj] = deque()
+        self._written: deque[tuple[Instant, list[Obj]]] = deque()
+        """For each instant with writes, the metadata that they committed."""
         self._reaper: TimerHandle | None = None
         store.subscribe(self.on_change, ("events",))
 
@@ -27,10 +26,13 @@ class EventTTL:
 
     def remember(self, event: Obj) -> None:
         """Start the TTL of a committed event."""
-        self._expiries.append(self.loop.clock.instant + TTL)
-        self._written.append(event["metadata"])
+        now, written = self.loop.clock.instant, self._written
+        if written and written[-1][0] == now:
+            written[-1][1].append(event["metadata"])
+            return
+        written.append((now, [event["metadata"]]))
         if self._reaper is None:
-            self._reaper = self.loop.call_at(self._expiries[0], self._forget)
+            self._reaper = self.loop.call_at(now + TTL, self._forget)
 
     def adopt(self) -> None:
         """After a restart: start the TTL of every stored event."""
@@ -38,11 +40,10 @@ class EventTTL:
             self.remember(event)
 
     def _forget(self) -> None:
-        now = self.loop.now()
-        while self._expiries and self._expiries[0] <= now:
-            self._expiries.popleft()
-            meta = self._written.popleft()
-            event = self.store.get("events", meta["namespace"], meta["name"])
-            if event is not None and event["metadata"]["resourceVersion"] == meta["resourceVersion"]:
-                self.store.remove("events", meta["namespace"], meta["name"])
-        self._reaper = self.loop.call_at(self._expiries[0], self._forget) if self._expiries else None
+        written = self._written
+        while written and written[0][0] + TTL <= self.loop.now():
+            for meta in written.popleft()[1]:
+                event = self.store.get("events", meta["namespace"], meta["name"])
+                if event is not None and event["metadata"]["resourceVersion"] == meta["resourceVersion"]:
+                    self.store.remove("events", meta["namespace"], meta["name"])
+        self._reaper = self.loop.call_at(written[0][0] + TTL, self._forget) if written else None

@@ -34,7 +34,9 @@ def create(server: ApiServer, event: Obj, options: Options) -> Obj | None:
     created = time_text(server.loop.clock.instant)
     meta = {"name": name, "namespace": namespace, "uid": server.rng.uid(), "creationTimestamp": created}
     event = {**event, "metadata": meta}
-    return server.store.put("events", _tracked(server, event, None, options) if server.managed_fields else event)
+    if server.managed_fields:
+        event = _tracked(server, event, None, options)
+    return server.store.commit("events", "ADDED", None, event)
 
 
 def patch(server: ApiServer, namespace: str, name: str, changes: Obj, options: Options) -> Obj | None:

@@ -42,4 +42,4 @@ def commit(
     for field in COPIED_METADATA + strategy.metadata_kept_by_status:
         if field in meta:
             meta[field] = meta.pop(field)
-    return store.put(resource.group_resource, new)
+    return store.commit(resource.group_resource, "MODIFIED", old, new)

@@ -19,11 +19,13 @@ class Watch:
 
     `old` is None for a created object, `new` is None for a deleted one. The reader already holds the change.
     `only_with`: a resource without whose objects there are no keys, so that `keys` need not be called while there is none.
+    `but`: for "*", which is all resources, one whose changes have no keys.
     """
 
     resource: str
     keys: Keys
     only_with: str = ""
+    but: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -98,12 +98,12 @@ class SimulationLoop:
         Return whether `until` was reached.
         """
         timers, soon = self._timers, self._soon
-        done = 0
+        calls_left = -1 if max_calls is None else max(max_calls, 0)
         while (soon and soon[0][0] <= until) or (timers and timers[0][0] <= until):
-            if max_calls is not None and done >= max_calls:
+            if not calls_left:
                 return False
+            calls_left -= 1
             self._run_first()
-            done += 1
         self.clock.move_to(until)
         return True
 

@@ -4,7 +4,7 @@ An index function returns the values under which an object can be found. An inde
 to date from then on: most worlds and dumps never read most indexes.
 """
 
-from bisect import bisect_left, insort
+from bisect import bisect_left
 from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
 from typing import Any, Protocol
@@ -77,8 +77,12 @@ def check_indexable(resource: str, obj: Obj) -> None:
             set(values(obj))
 
 
-Entry = list[Any]
-"""[resource, namespace, name, object]. Indexes hold the entry, so an update that keeps an object's values does not touch them."""
+Names = dict[str, Obj]
+"""The objects of one resource in one namespace, by name."""
+Entry = tuple[str, str, str, Names]
+"""(resource, namespace, name, where the object is). An update that keeps an object's values does not touch the indexes."""
+
+_NONE: dict[str, Any] = {}
 
 
 class _Index:
@@ -86,12 +90,10 @@ class _Index:
 
     __slots__ = ("entries", "field", "part", "values")
 
-    def __init__(self, values: IndexFunc, reads: tuple[str, ...], present: Iterable[Entry]) -> None:
+    def __init__(self, values: IndexFunc, reads: tuple[str, ...]) -> None:
         self.values = values
         self.part, self.field = (*reads, "", "")[:2]
         self.entries: dict[str, list[Entry]] = {}
-        for entry in present:
-            self.add(entry, values(entry[3]))
 
     def add(self, entry: Entry, values: Iterable[str]) -> None:
         for value in values:
@@ -100,15 +102,17 @@ class _Index:
                 self.entries[value] = [entry]
             elif entries[-1] < entry:
                 entries.append(entry)
-            elif entries[bisect_left(entries, entry)] is not entry:  # a function may give a value twice
-                insort(entries, entry)
+            else:
+                at = bisect_left(entries, entry)
+                if entries[at] != entry:  # a function may give a value twice
+                    entries.insert(at, entry)
 
     def remove(self, entry: Entry, values: Iterable[str]) -> None:
         for value in values:
             entries = self.entries.get(value)
             if entries is not None:
                 at = bisect_left(entries, entry)
-                if at < len(entries) and entries[at] is entry:
+                if at < len(entries) and entries[at] == entry:
                     del entries[at]
                     if not entries:
                         del self.entries[value]
@@ -123,28 +127,25 @@ class _Index:
 class _Table:
     """The objects of one resource.
 
-    spaces    namespace -> name -> entry
+    spaces    namespace -> name -> object
     indexes   those that are built, of this resource and across all
-    order     the sorted entries of a namespace (None: of all), until an object is added or removed
-    lists     their objects, until one changes
+    order     the sorted names of a namespace, until an object is added or removed
+    lists     the sorted objects of a namespace (None: of all), until one changes
     """
 
     __slots__ = ("indexes", "lists", "order", "spaces", "views")
 
     def __init__(self, indexes: list[_Index], views: list[View]) -> None:
-        self.spaces: dict[str, dict[str, Entry]] = {}
+        self.spaces: dict[str, Names] = {}
         self.indexes, self.views = indexes, views
-        self.order: dict[str | None, list[Entry]] = {}
+        self.order: dict[str, list[str]] = {}
         self.lists: dict[str | None, list[Obj]] = {}
 
-    def sorted(self, namespace: str | None) -> list[Entry]:
-        entries = self.order.get(namespace)
-        if entries is None:
-            spaces = [
-                self.spaces.get(name) or {} for name in (sorted(self.spaces) if namespace is None else (namespace,))
-            ]
-            entries = self.order[namespace] = [names[name] for names in spaces for name in sorted(names)]
-        return entries
+    def sorted_names(self, namespace: str) -> list[str]:
+        order = self.order.get(namespace)
+        if order is None:
+            order = self.order[namespace] = sorted(self.spaces[namespace])
+        return order
 
 
 class Indexer:
@@ -154,6 +155,8 @@ class Indexer:
         self.revision = 0
         self.populated = frozenset[str]()
         self._tables: dict[str, _Table] = {}
+        self._spaces: dict[str, dict[str, Names]] = {}
+        """The `spaces` of each table."""
         self._definitions = {("pods", name): definition for name, definition in POD_INDEXES.items()}
         self._indexes: dict[tuple[str, str], _Index] = {}
         self._views: dict[type, Any] = {}
@@ -179,21 +182,14 @@ class Indexer:
         new.revision, new.populated, new._definitions = self.revision, self.populated, dict(self._definitions)
         new._views, new._views_of = deepcopy((self._views, self._views_of))
         for resource, table in self._tables.items():
-            spaces = {space: {name: [*entry] for name, entry in names.items()} for space, names in table.spaces.items()}
-            new._add_table(resource).spaces = spaces
+            new._add_table(resource).spaces.update({space: names.copy() for space, names in table.spaces.items()})
         return new
 
     def view(self, view: type) -> Any:
         return self._views[view]
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
-        table = self._tables.get(resource)
-        if table is not None:
-            names = table.spaces.get(namespace)
-            if names is not None and name in names:
-                obj: Obj = names[name][3]
-                return obj
-        return None
+        return self._spaces.get(resource, _NONE).get(namespace, _NONE).get(name)  # type: ignore[no-any-return]
 
     def list(self, resource: str, namespace: str | None = None) -> Sequence[Obj]:
         """Objects in order of (namespace, name). The list is cached: do not modify it."""
@@ -202,7 +198,9 @@ class Indexer:
             return []
         objects = table.lists.get(namespace)
         if objects is None:
-            objects = table.lists[namespace] = [entry[3] for entry in table.sorted(namespace)]
+            objects = table.lists[namespace] = []
+            for space in sorted(table.spaces) if namespace is None else (namespace,):
+                objects += map(table.spaces[space].__getitem__, table.sorted_names(space))
         return objects
 
     def resources(self) -> Iterable[str]:
@@ -217,23 +215,40 @@ class Indexer:
         entries = built.entries.get(value) if built is not None else None
         if entries is None:
             return ()
-        return (entries[0][3],) if len(entries) == 1 else [entry[3] for entry in entries]
+        if len(entries) == 1:
+            _, _, name, names = entries[0]
+            return (names[name],)
+        return [names[name] for _, _, name, names in entries]
 
     def apply(self, resource: str, old: Obj | None, new: Obj | None, revision: int) -> None:
         """Apply one change. `old` is None for a created object, `new` is None for a deleted one."""
         self.revision = revision
-        either = new if new is not None else old
-        assert either is not None
-        meta = either["metadata"]
+        meta = (new or old or _NONE)["metadata"]
         namespace, name = meta.get("namespace", ""), meta["name"]
         table = self._tables.get(resource) or self._add_table(resource)
-        names = table.spaces.get(namespace)
-        entry = names.get(name) if names is not None else None
+        names = table.spaces.get(namespace, _NONE)
+        last = names.get(name)
         if table.lists:
             table.lists.pop(None, None)
             table.lists.pop(namespace, None)
-        if entry is not None and new is not None:
-            last, entry[3] = entry[3], new
+        if new is None:
+            if last is not None:
+                self._remove(table, (resource, namespace, name, names))
+        elif last is None:
+            if names is _NONE:
+                names = table.spaces[namespace] = {}
+                if resource not in self.populated:
+                    self.populated |= {resource}
+            elif table.order:
+                table.order.pop(namespace, None)
+            names[name] = new
+            entry = resource, namespace, name, names
+            for index in table.indexes:
+                values = index.values(new)
+                if values:
+                    index.add(entry, values)
+        else:
+            names[name] = new
             for index in table.indexes:
                 if index.part:
                     before, after = last.get(index.part), new.get(index.part)
@@ -241,30 +256,15 @@ class Indexer:
                         continue
                     if index.field and before and after and before.get(index.field) is after.get(index.field):
                         continue
-                index.update(entry, last, new)
-        else:
-            if table.order:
-                table.order.pop(None, None)
-                table.order.pop(namespace, None)
-            if new is not None:
-                if names is None:
-                    names = table.spaces[namespace] = {}
-                    if resource not in self.populated:
-                        self.populated |= {resource}
-                entry = names[name] = [resource, namespace, name, new]
-                for index in table.indexes:
-                    values = index.values(new)
-                    if values:
-                        index.add(entry, values)
-            elif entry is not None:
-                self._remove(table, entry)
+                index.update((resource, namespace, name, names), last, new)
         for view in table.views:
             view.apply(resource, old, new)
 
     def _remove(self, table: _Table, entry: Entry) -> None:
-        resource, namespace, name, obj = entry
-        del table.spaces[namespace][name]
-        if not table.spaces[namespace]:
+        resource, namespace, name, names = entry
+        obj = names.pop(name)
+        table.order.pop(namespace, None)
+        if not names:
             del table.spaces[namespace]
             if not table.spaces:
                 self.populated -= {resource}
@@ -274,6 +274,7 @@ class Indexer:
     def _add_table(self, resource: str) -> _Table:
         indexes = [index for (of, _), index in self._indexes.items() if of in (resource, "*")]
         table = self._tables[resource] = _Table(indexes, self._views_of.setdefault(resource, []))
+        self._spaces[resource] = table.spaces
         return table
 
     def _build(self, resource: str, name: str) -> _Index | None:
@@ -281,8 +282,13 @@ class Indexer:
         definition = COMMON_INDEXES.get(name) or self._definitions.get((resource, name))
         if definition is None:
             return None
-        tables = [self._tables[of] for of in sorted(self._tables) if resource in (of, "*")]
-        index = self._indexes[resource, name] = _Index(*definition, (e for table in tables for e in table.sorted(None)))
-        for table in tables:
+        index = _Index(*definition)
+        tables = {of: self._tables[of] for of in sorted(self._tables) if resource in (of, "*")}
+        for of, table in tables.items():
+            for space, names in sorted(table.spaces.items()):
+                for key in table.sorted_names(space):
+                    index.add((of, space, key, names), index.values(names[key]))
+        for table in tables.values():
             table.indexes.append(index)
+        self._indexes[resource, name] = index
         return index

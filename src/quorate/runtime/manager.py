@@ -64,7 +64,9 @@ class Manager:
     def _watches_of(self, resource: str) -> list[tuple[Runner, Keys]]:
         present = self.informer.cache.populated | {"", resource}  # the last object of a resource still has keys
         watches = (*self._watches.get(resource, ()), *self._watches.get("*", ()))
-        return [(runner, watch.keys) for runner, watch in watches if watch.only_with in present]
+        return [
+            (runner, watch.keys) for runner, watch in watches if watch.only_with in present and watch.but != resource
+        ]
 
     @property
     def is_idle(self) -> bool:

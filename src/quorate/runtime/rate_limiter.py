@@ -11,29 +11,31 @@ for the next window. Otherwise two controllers that undo each other's work at on
 
 
 class RateLimiter:
+    """`failures`: how often each failing key has failed in a row."""
+
     def __init__(self, backoff: Backoff) -> None:
         self._backoff = backoff
-        self._failures: dict[Key, int] = {}
-        self._window = 0
+        self.failures: dict[Key, int] = {}
+        self._window_end: Instant = 0
         self._syncs: dict[Key, int] = {}
 
     def count_sync(self, key: Key, now: Instant) -> Instant | None:
         """Count one more sync of the key. Return None, or until when it has to wait because there were too many."""
-        if now // RATE_WINDOW != self._window:
-            self._window = now // RATE_WINDOW
+        if now >= self._window_end:
+            self._window_end = (now // RATE_WINDOW + 1) * RATE_WINDOW
             self._syncs.clear()
         syncs = self._syncs[key] = self._syncs.get(key, 0) + 1
-        return (self._window + 1) * RATE_WINDOW if syncs > MAX_SYNCS else None
+        return self._window_end if syncs > MAX_SYNCS else None
 
     def next_retry(self, key: Key, now: Instant) -> Instant:
         """Return when to retry a key that has just failed."""
-        failures = self._failures.get(key, 0)
-        self._failures[key] = failures + 1
+        failures = self.failures.get(key, 0)
+        self.failures[key] = failures + 1
         return now + self._backoff.delay(failures)
 
     def forget(self, key: Key) -> None:
         """The key no longer fails: its next failure is a first one."""
-        self._failures.pop(key, None)
+        self.failures.pop(key, None)
 
     def forget_all(self) -> None:
-        self._failures.clear()
+        self.failures.clear()

@@ -113,7 +113,7 @@ class EventRecorder:
                 if error.reason != "NotFound":
                     raise
         writer.create_event({
-            "apiVersion": "v1", "kind": "Event", "metadata": {"name": recorded.name, "namespace": namespace},
+            "kind": "Event", "apiVersion": "v1", "metadata": {"name": recorded.name, "namespace": namespace},
             "involvedObject": self._involved(event), "reason": event.reason, "message": message, "type": event.type,
             "source": _source(component, event.host), "firstTimestamp": time_text(recorded.first), "lastTimestamp": last,
             "count": recorded.count, "eventTime": None, "reportingComponent": component, "reportingInstance": event.host,
@@ -184,7 +184,7 @@ class EventRecorder:
             return
         name = f"{meta['name']}.{self._next_stamp(now):x}"
         writer.create_event({
-            "apiVersion": "v1", "kind": "Event", "metadata": {"name": name, "namespace": namespace},
+            "kind": "Event", "apiVersion": "v1", "metadata": {"name": name, "namespace": namespace},
             "involvedObject": self._involved(event), "reason": event.reason, "message": message, "type": event.type,
             "action": event.action, "eventTime": micro_time_text(now), "reportingComponent": component,
             "reportingInstance": _instance(component), "source": _NO_SOURCE, "firstTimestamp": None, "lastTimestamp": None,

@@ -122,7 +122,7 @@ class Runner:
                 self.informer.call_when_synced(expected, self.process_next, key)
                 return
         queue.remove(key)
-        now = self.loop.now()
+        now = self.loop.clock.instant
         wait_until = self._limiter.count_sync(key, now)
         if wait_until is not None:
             self.loop.call_at(wait_until, self.enqueue, key)
@@ -143,13 +143,14 @@ class Runner:
         controller, informer = self.controller, self.informer
         snapshot = controller.take_snapshot(informer.cache, key, self._memory.get(key))
         plan = NOTHING if snapshot is None else controller.decide(snapshot, now)
-        written, error = self.executor.execute(plan, now) if plan.actions or plan.status or plan.batches else (0, None)
-        if written > informer.cache.revision:
-            self._expected_revisions[key] = self._expected_revision = written
-        elif self._expected_revisions:
+        if self._expected_revisions:
             self._expected_revisions.pop(key, None)
-        requeue_at = plan.requeue_at
-        if isinstance(error, WebhookPending):
+        error, requeue_at = None, plan.requeue_at
+        if plan.actions or plan.status or plan.batches:
+            written, error = self.executor.execute(plan, now)
+            if written > informer.cache.revision:
+                self._expected_revisions[key] = self._expected_revision = written
+        if error is not None and isinstance(error, WebhookPending):
             # The plan was not executed to its end: its memory does not apply.
             error.on_answer(partial(self.enqueue, key))
             self.queue.add_at(key, requeue_at)
@@ -161,9 +162,10 @@ class Runner:
         if error is not None or plan.retry:
             retry_at = self._limiter.next_retry(key, now)
             requeue_at = retry_at if requeue_at is None else min(retry_at, requeue_at)
-        else:
+        elif self._limiter.failures:
             self._limiter.forget(key)
-        self.queue.add_at(key, requeue_at)
+        if requeue_at is not None or self.queue.timers:
+            self.queue.add_at(key, requeue_at)
 
 
 def _name(key: Key) -> str:

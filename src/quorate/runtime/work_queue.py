@@ -18,6 +18,7 @@ class WorkQueue:
 
     keys          those that are queued
     by_priority   a heap of (sort key, arrival, key). When any key is due, its first one is processed.
+    timers        of the keys that are to be queued later
     """
 
     def __init__(
@@ -28,7 +29,7 @@ class WorkQueue:
         self.keys: set[Key] = set()
         self.by_priority: list[tuple[Any, int, Key]] = []
         self._arrivals = 0
-        self._timers: dict[Key, TimerHandle] = {}
+        self.timers: dict[Key, TimerHandle] = {}
 
     def add(self, key: Key) -> None:
         """Queue a key, unless it is queued already."""
@@ -49,13 +50,13 @@ class WorkQueue:
 
     def add_at(self, key: Key, instant: Instant | None) -> None:
         """Queue a key at this instant, instead of at the one set before. None: never."""
-        if key in self._timers:
-            self._timers.pop(key).cancel()
+        if key in self.timers:
+            self.timers.pop(key).cancel()
         if instant is not None:
-            self._timers[key] = self._loop.call_at(instant, self._add_due, key)
+            self.timers[key] = self._loop.call_at(instant, self._add_due, key)
 
     def _add_due(self, key: Key) -> None:
-        self._timers.pop(key, None)
+        self.timers.pop(key, None)
         self.add_all((key,))
 
     def remove(self, key: Key) -> None:
@@ -70,6 +71,6 @@ class WorkQueue:
             self._loop.call_soon(self._process, key)
 
     def cancel_timers(self) -> None:
-        for timer in self._timers.values():
+        for timer in self.timers.values():
             timer.cancel()
-        self._timers.clear()
+        self.timers.clear()

@@ -124,33 +124,32 @@ class Store:
         """Commit an object and return it with its resourceVersion."""
         meta = obj["metadata"]
         old = self.objects.get(resource, meta.get("namespace", ""), meta["name"])
-        revision = self.revision + 1
         # In this order, so that lists can leave out the first two, as Kubernetes' typed lists do.
         new = {"kind": "", "apiVersion": "", "metadata": None, **obj}
-        new["metadata"] = meta = meta.copy()
-        meta["resourceVersion"] = str(revision)
-        self._commit(Change(revision, resource, "ADDED" if old is None else "MODIFIED", old, new), new)
-        return new
+        new["metadata"] = meta.copy()
+        return self.commit(resource, "ADDED" if old is None else "MODIFIED", old, new)
 
     def remove(self, resource: str, namespace: str, name: str) -> Obj:
         """Commit a removal and return the last state, with the revision of the removal."""
         old = self.objects.get(resource, namespace, name)
         if old is None:
             raise KeyError((resource, namespace, name))
-        revision = self.revision + 1
-        last = {**old, "metadata": {**old["metadata"], "resourceVersion": str(revision)}}
-        self._commit(Change(revision, resource, "DELETED", old, last), None)
-        return last
+        return self.commit(resource, "DELETED", old, {**old, "metadata": old["metadata"].copy()})
 
-    def _commit(self, change: Change, new: Obj | None) -> None:
-        resource = change.resource
-        self.revision = change.revision
-        self.objects.apply(resource, change.old, new, change.revision)
-        if self._encoded and change.old is not None:
-            self._encoded.pop((resource, *key_of(change.old)), None)
-        self._log.append(change)
-        if len(self._log) > self.watch_cache_size:
-            self.compacted = self._log.popleft().revision
+    def commit(self, resource: str, type: ChangeType, old: Obj | None, new: Obj) -> Obj:
+        """Like `put`, for a caller that has the committed object (`old`) at hand and has made the copies.
+
+        The store takes over `new` and its metadata. `new` begins with kind, apiVersion and metadata.
+        """
+        self.revision = revision = self.revision + 1
+        new["metadata"]["resourceVersion"] = str(revision)
+        self.objects.apply(resource, old, None if type == "DELETED" else new, revision)
+        if self._encoded and old is not None:
+            self._encoded.pop((resource, *key_of(old)), None)
+        change, log = Change(revision, resource, type, old, new), self._log
+        log.append(change)
+        if len(log) > self.watch_cache_size:
+            self.compacted = log.popleft().revision
         subscribers = self._subscribers_of.get(resource)
         if subscribers is None:
             subscribers = tuple(call for call, only in self._subscribers if only is None or resource in only)
@@ -159,6 +158,7 @@ class Store:
             on_change(change)
         if resource in self._watchers:
             change.notify(tuple(self._watchers[resource]))
+        return new
 
     def since(self, revision: int, resource: str) -> list[Change]:
         """Return the changes of a resource after `revision`. Raises StatusError (410) if the log does not reach back that far."""

@@ -7,7 +7,7 @@ from quorate.controllers.garbagecollector.snapshot import object_changed, take_s
 CONTROLLERS: tuple[Controller, ...] = (
     Controller(
         name="garbage-collector-controller",
-        watches=(Watch("*", object_changed),),
+        watches=(Watch("*", object_changed, but="events"),),
         take_snapshot=take_snapshot,
         decide=decide,
         user="system:serviceaccount:kube-system:generic-garbage-collector",

@@ -109,18 +109,31 @@ def _object_deleted(reader: Reader, old: Obj) -> Iterable[Key]:
     meta = old["metadata"]
     keys: list[Key] = [("", dependent["metadata"]["uid"]) for dependent in reader.indexed("*", "owners", meta["uid"])]
     for ref in meta.get("ownerReferences") or ():
-        owner = reader.indexed("*", "uid", ref["uid"])
-        if owner and is_deleting_with(owner[0], FOREGROUND):
+        if is_deleting_with(_with_uid(reader, old, ref), FOREGROUND):
             keys.append(("", ref["uid"]))
     return keys
 
 
+def _with_uid(reader: Reader, obj: Obj, ref: Obj) -> Obj | None:
+    """Return the object with the uid of an owner reference.
+
+    Mostly it is the one that the reference names. Then the world needs no index of the uids of all its objects.
+    """
+    resource = resource_of(reader, ref["apiVersion"], ref["kind"])
+    if resource is not None:
+        namespace = obj["metadata"].get("namespace", "") if resource.namespaced else ""
+        named = reader.get(resource.name, namespace, ref["name"])
+        if named is not None and named["metadata"].get("uid") == ref["uid"]:
+            return named
+    holders = reader.indexed("*", "uid", ref["uid"])
+    return holders[0] if holders else None
+
+
 def _needs_lookup(reader: Reader, obj: Obj, ref: Obj) -> bool:
     """Whether an owner reference needs a sync: the owner does not match it or is in foreground deletion."""
-    owners = reader.indexed("*", "uid", ref["uid"])
-    if not owners:
+    owner = _with_uid(reader, obj, ref)
+    if owner is None:
         return True
-    owner = owners[0]
     meta = owner["metadata"]
     is_same = owner["kind"] == ref["kind"] and owner["apiVersion"] == ref["apiVersion"] and meta["name"] == ref["name"]
     is_reachable = meta.get("namespace", "") in ("", obj["metadata"].get("namespace", ""))
