@@ -4,6 +4,7 @@ import asyncio
 import random
 import socket
 import ssl
+import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, suppress
 from typing import Any
@@ -57,9 +58,11 @@ def contexts(request: pytest.FixtureRequest) -> Iterator[Contexts]:
         yield _tls(files), client
 
 
-def converse(contexts: Contexts, client: Callable[[Any], None], secure: bool = True) -> list[str]:
+def converse(
+    contexts: Contexts, client: Callable[[Any], None], secure: bool = True, calls: list[str] | None = None
+) -> list[str]:
     """Run a client in a thread. Return the calls of the protocol, when the server has closed the connection."""
-    calls: list[str] = []
+    calls = [] if calls is None else calls
 
     def connect(address: tuple[str, int]) -> None:
         with socket.create_connection(address, PATIENCE) as plain:
@@ -90,15 +93,20 @@ def read_to_end(connection: socket.socket) -> None:
 
 
 def test_a_client_that_reads_late_pauses_the_protocol_and_gets_everything(contexts: Contexts) -> None:
+    calls: list[str] = []
+
     def client(connection: ssl.SSLSocket) -> None:
         connection.sendall(LARGE)
+        deadline = time.monotonic() + PATIENCE
+        while "pause" not in calls and time.monotonic() < deadline:  # the server's socket may hold most of it
+            time.sleep(0.001)
         with connection.makefile("rb") as file:
             assert file.read(len(LARGE)) == LARGE
         connection.sendall(b"more")
         assert connection.recv(4) == b"more"
         connection.unwrap()
 
-    calls = converse(contexts, client)
+    converse(contexts, client, calls=calls)
     assert calls == ["made", *["pause", "resume"] * max(1, calls.count("pause")), "lost"]
 
 

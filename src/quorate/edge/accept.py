@@ -8,14 +8,13 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from quorate.edge.tls import TlsLayer
+from quorate.edge.tls import Batch, TlsLayer
 
 Protocol = Callable[[], asyncio.Protocol]
 BACKLOG = 2048
 """Connections that may wait to be accepted."""
 RETRY_DELAY = 0.1
 """Seconds until the next attempt if the process has too many open files."""
-READ_BYTES = 1 << 18
 
 
 def accept_connections(listening: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None) -> asyncio.Task[None]:
@@ -26,7 +25,7 @@ def accept_connections(listening: socket.socket, protocol: Protocol, tls: ssl.SS
 
 
 async def _accept(listening: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None) -> None:
-    loop, buffer = asyncio.get_running_loop(), memoryview(bytearray(READ_BYTES))
+    loop, batch = asyncio.get_running_loop(), Batch()
     with contextlib.closing(listening):
         async with asyncio.TaskGroup() as handshakes:
             while True:
@@ -40,7 +39,7 @@ async def _accept(listening: socket.socket, protocol: Protocol, tls: ssl.SSLCont
                 except asyncio.CancelledError:
                     await _stop_accepting(listening, accepting)
                     raise
-                task = handshakes.create_task(_shake_hands(connection, protocol, tls, buffer))
+                task = handshakes.create_task(_shake_hands(connection, protocol, tls, batch))
                 task.add_done_callback(partial(_close_if_cancelled, connection))
 
 
@@ -55,9 +54,7 @@ async def _stop_accepting(listening: socket.socket, accepting: "asyncio.Task[tup
     accepting.cancel()
 
 
-async def _shake_hands(
-    connection: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None, buffer: memoryview
-) -> None:
+async def _shake_hands(connection: socket.socket, protocol: Protocol, tls: ssl.SSLContext | None, batch: Batch) -> None:
     loop = asyncio.get_running_loop()
     with contextlib.suppress(OSError):  # the connection is then closed by its transport
         # asyncio leaves this out for a socket of the default protocol. A second write would wait 40 ms for a delayed ACK.
@@ -66,7 +63,7 @@ async def _shake_hands(
         if tls is None:
             await loop.connect_accepted_socket(protocol, connection)
             return
-        _, layer = await loop.connect_accepted_socket(lambda: TlsLayer(tls, protocol(), buffer), connection)
+        _, layer = await loop.connect_accepted_socket(lambda: TlsLayer(tls, protocol(), batch), connection)
         try:
             await layer.settled.wait()
         except asyncio.CancelledError:

@@ -18,23 +18,59 @@ RECORD_BYTES = 1 << 14
 PIECE_BYTES = 1 << 18
 TURN_BYTES = 1 << 22
 """Bytes that are encrypted at once, and in one turn of the event loop (as much as a socket's buffer takes)."""
+READ_BYTES = 1 << 18
+BATCH_SIZE = 32
+"""Connections in a batch, at most. A response waits for the other requests of its batch."""
+
+
+class Batch:
+    """The connections that have received data in one turn of the event loop. All decrypt, then all deliver, then all send.
+
+    The kernel, OpenSSL and the protocol push each other out of the processor's caches, so each gets many connections in a row.
+
+    buffer     is emptied at once after each read, so the connections of one event loop can share it
+    """
+
+    def __init__(self) -> None:
+        self.buffer = memoryview(bytearray(READ_BYTES))
+        self._loop = asyncio.get_running_loop()
+        self._layers: dict[TlsLayer, None] = {}
+        self._last_id = 0
+
+    def add(self, layer: "TlsLayer") -> None:
+        layers, previous_id, self._last_id = self._layers, self._last_id, id(layer)
+        if not layers:
+            if previous_id == self._last_id:  # a client that is alone need not wait for the end of the turn
+                layer.receive()
+                return
+            self._loop.call_soon(self._run)
+        layers[layer] = None
+        if len(layers) >= BATCH_SIZE:
+            self._run()
+
+    def _run(self) -> None:
+        layers, self._layers = self._layers, {}
+        records = [layer.decrypt() for layer in layers]
+        for layer, record in zip(layers, records, strict=True):
+            layer.deliver(record)
+        for layer in layers:
+            layer.flush()
 
 
 class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
     """The protocol of the socket, and the transport of `protocol`, which is connected after the handshake.
 
-    buffer     is emptied at once after each read, so the connections of one event loop can share it
     settled    is set when the handshake has succeeded or failed
     """
 
-    def __init__(self, context: ssl.SSLContext, protocol: asyncio.Protocol, buffer: memoryview) -> None:
-        self._protocol, self._buffer = protocol, buffer
+    def __init__(self, context: ssl.SSLContext, protocol: asyncio.Protocol, batch: Batch) -> None:
+        self._protocol, self._batch = protocol, batch
         self._loop = asyncio.get_running_loop()
         self._incoming, self._outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
         self._tls = context.wrap_bio(self._incoming, self._outgoing, server_side=True)
-        self._backlog: deque[memoryview] = deque()
+        self._backlog: deque[bytes | memoryview] = deque()
         self._timer: asyncio.TimerHandle | None = None
-        self._is_established = self._is_closing = self._is_socket_full = self._is_paused = False
+        self._is_established = self._is_closing = self._is_socket_full = self._is_paused = self._is_holding = False
         self.settled = asyncio.Event()
 
     # -- the protocol of the socket
@@ -53,33 +89,20 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
         del self._protocol  # which refers to this layer: the garbage collector runs seldom
 
     def get_buffer(self, sizehint: int) -> memoryview:
-        return self._buffer
+        return self._batch.buffer
 
     def buffer_updated(self, nbytes: int) -> None:
         if self._is_closing:
             return
-        incoming = self._incoming
-        incoming.write(self._buffer[:nbytes])
-        try:
-            if not self._is_established:
-                self._shake_hands()
-            while incoming.pending and not self._is_closing:
-                data = self._tls.read(RECORD_BYTES)
-                if data:
-                    self._protocol.data_received(data)
-                else:
-                    self.close()
-        except ssl.SSLWantReadError:
-            pass
-        except ssl.SSLZeroReturnError:
-            self.close()
-        except ssl.SSLError:
-            self._socket.write(self._outgoing.read())  # the alert tells the client why
-            self.abort()
-        if self._outgoing.pending:
-            self._socket.write(self._outgoing.read())
+        self._incoming.write(self._batch.buffer[:nbytes])
+        if self._is_established:
+            self._batch.add(self)
+        else:
+            self.receive()
 
     def eof_received(self) -> bool:
+        if self._incoming.pending:
+            self.receive()
         self.close()
         return True
 
@@ -91,6 +114,52 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
         self._is_socket_full = False
         # Not from within the socket's own writing: before Python 3.12, it would end twice if it is closed there.
         self._loop.call_soon(self._drain)
+
+    # -- the steps of a batch
+
+    def receive(self) -> None:
+        """Take all three steps, without other connections."""
+        self.deliver(self.decrypt())
+        self.flush()
+
+    def decrypt(self) -> bytes:
+        """Return the data of the next record; b"" if there is none."""
+        if self._is_closing:
+            return b""
+        try:
+            if not self._is_established:
+                self._shake_hands()
+            if self._incoming.pending and not self._is_closing:
+                data = self._tls.read(RECORD_BYTES)
+                if data:
+                    return data
+                self.close()
+        except ssl.SSLWantReadError:
+            pass
+        except ssl.SSLZeroReturnError:
+            self.close()
+        except ssl.SSLError:
+            self._socket.write(self._outgoing.read())  # the alert tells the client why
+            self.abort()
+        return b""
+
+    def deliver(self, data: bytes) -> None:
+        """Hand this and all further records to the protocol. One write in response to the last may be held until `flush`."""
+        try:
+            while data and not self._is_closing:
+                self._is_holding = not self._incoming.pending
+                self._protocol.data_received(data)
+                data = b"" if self._is_holding else self.decrypt()
+        except Exception as error:  # must not reach the other connections of the batch
+            self._loop.call_exception_handler({"message": "protocol.data_received() failed", "exception": error})
+            self.abort()
+
+    def flush(self) -> None:
+        self._is_holding = False
+        if self._backlog and not self._is_paused:
+            self._send(self._backlog.popleft())
+        elif self._outgoing.pending:
+            self._socket.write(self._outgoing.read())
 
     # -- the transport of the protocol
 
@@ -104,9 +173,13 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
         self._socket.resume_reading()
 
     def write(self, data: Any) -> None:
-        if self._is_paused or len(data) > PIECE_BYTES:
+        if self._is_closing:
+            return
+        if self._is_paused or self._backlog or len(data) > PIECE_BYTES:
             self.writelines((data,))
-        elif not self._is_closing:
+        elif self._is_holding:
+            self._backlog.append(data)
+        else:
             self._send(data)
 
     def writelines(self, list_of_data: Iterable[Any]) -> None:
