@@ -5,7 +5,8 @@ from unittest.mock import patch
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.apiserver import list_items, respond
+from quorate.apiserver import list_items, respond, table_rows
+from quorate.kernel.clock import SECOND
 from quorate.kernel.sized_cache import SizedCache
 
 from .conftest import CONFIG_MAPS, TABLE, ApiClient, config_map
@@ -34,9 +35,16 @@ def test_a_list_does_not_depend_on_earlier_ones(steps: list[tuple[int, str | Non
         for accept in ("", TABLE, METADATA):
             request = "GET", CONFIG_MAPS, None, query, {"accept": accept}
             short = api.raw(*request)
-            with patch.object(respond, "PART_OBJECTS", 0), patch.object(list_items, "PART_OBJECTS", 3):
+            with (
+                patch.object(respond, "PART_OBJECTS", 0),
+                patch.object(list_items, "PART_OBJECTS", 3),
+                patch.object(table_rows, "PART_ROWS", 3),
+            ):
                 long = api.raw(*request)
-                with patch.object(list_items, "_PARTS", SizedCache(0)):
+                with (
+                    patch.object(list_items, "_PARTS", SizedCache(0)),
+                    patch.object(table_rows, "_PARTS", SizedCache(0)),
+                ):
                     assert long.content == api.raw(*request).content
             assert long.body == short.body
 
@@ -47,3 +55,12 @@ def test_only_the_part_with_a_change_is_made_again(api: ApiClient) -> None:
     api.patch(f"{CONFIG_MAPS}/c-7", {"data": {"k": "v"}})
     after = api.raw("GET", CONFIG_MAPS).content[1:-1]
     assert len(after) > 1 and sum(old is not new for old, new in zip(before, after, strict=True)) == 1
+
+
+def test_rows_are_made_again_when_their_ages_change(api: ApiClient) -> None:
+    fill(api, 200)
+    request = "GET", CONFIG_MAPS, None, {}, {"accept": TABLE}
+    before, again = api.raw(*request), api.raw(*request)
+    assert all(old is new for old, new in zip(before.content[1:-1], again.content[1:-1], strict=True))
+    api.server.loop.run(api.server.loop.now() + 7 * SECOND)
+    assert api.raw(*request).body == before.body.replace(b'"0s"]', b'"7s"]') != before.body

@@ -42,7 +42,8 @@ def items_json(store: Store, resource: APIResource, objects: Sequence[Obj]) -> b
         raws = [orjson.dumps(to_served(resource, obj)) for obj in objects]
     else:
         json, name, from_storage = store.json, resource.group_resource, strategy_of(resource).from_storage
-        raws = [json(name, from_storage(resource, obj)) for obj in objects]
+        served = objects if resource.custom is None else [from_storage(resource, obj) for obj in objects]
+        raws = [json(name, obj) for obj in served]
     if resource.type:
         typed = orjson.dumps({"kind": resource.kind, "apiVersion": resource.api_version})[:-1] + b","
         skip = len(typed)
@@ -57,7 +58,7 @@ def items_parts(store: Store, resource: APIResource, objects: Sequence[Obj]) -> 
         key = id(resource), id(objects[start]), start == 0
         part = _PARTS.get(key)
         if part is None or not _is_at(part, objects, start):
-            members = objects[start : _end_of_part(objects, start)]
+            members = objects[start : end_of_part(objects, start, PART_OBJECTS)]
             json = (b"," if start else b"") + items_json(store, resource, members)
             part = _PARTS.put(key, _Part(resource, members, json), len(json))
         parts.append(part.json)
@@ -66,7 +67,7 @@ def items_parts(store: Store, resource: APIResource, objects: Sequence[Obj]) -> 
 
 
 def metadata_json(metadata: Obj) -> orjson.Fragment:
-    """Return the metadata of a stored object as JSON. It is most of a row in a Table, whose cells change with time."""
+    """Return the metadata of a stored object as JSON."""
     known = _METADATA.get(id(metadata))
     if known is None:
         raw = trimmed(orjson.dumps(metadata))
@@ -79,11 +80,12 @@ def _is_at(part: _Part, objects: Sequence[Obj], start: int) -> bool:
     end = start + len(part.objects)
     if end > len(objects) or not all(map(is_, part.objects, objects[start:end])):
         return False
-    return _end_of_part(objects, end - 1) == end
+    return end_of_part(objects, end - 1, PART_OBJECTS) == end
 
 
-def _end_of_part(objects: Sequence[Obj], start: int) -> int:
+def end_of_part(objects: Sequence[Obj], start: int, average: int) -> int:
+    """Return the index behind the part that begins at `start`, for parts of `average` objects."""
     for at in range(start, len(objects)):
-        if not crc32(objects[at]["metadata"]["name"].encode()) % PART_OBJECTS:
+        if not crc32(objects[at]["metadata"]["name"].encode()) % average:
             return at + 1
     return len(objects)

@@ -15,7 +15,8 @@ from quorate.apiserver.listing import ListResult
 from quorate.apiserver.negotiate import JSON, YAML, MediaTypeOptions, negotiate_error_media_type
 from quorate.apiserver.server import ApiServer
 from quorate.apiserver.strategies.registry import strategy_of
-from quorate.apiserver.table import check_include, table
+from quorate.apiserver.table import check_include, printer_of, table
+from quorate.apiserver.table_rows import rows_parts
 from quorate.apiserver.watching import encode_event
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
@@ -53,7 +54,9 @@ def object_json(server: ApiServer, resource: APIResource, obj: Obj) -> bytes:
     """Return the JSON of a stored object at the version of this kind."""
     if is_converted(resource):
         return orjson.dumps(to_served(resource, obj))
-    return server.store.json(resource.group_resource, strategy_of(resource).from_storage(resource, obj))
+    if resource.custom is not None:
+        obj = strategy_of(resource).from_storage(resource, obj)
+    return server.store.json(resource.group_resource, obj)
 
 
 def write_other(code: int, obj: Any, media_type: MediaTypeOptions, warnings: tuple[str, ...] = ()) -> HttpResponse:
@@ -84,9 +87,9 @@ def write_list(
         return _write_items(server, resource, result.objects, meta, media_type)
     api = f"meta.k8s.io/{media_type.version}"
     if media_type.shape == "Table":
+        if _is_in_parts(result.objects, media_type) and query.get("includeObject", "") in ("", "Metadata"):
+            return _write_rows(server, resource, result.objects, meta, media_type)
         body = {**_table(server, resource, result.objects, media_type, query), "metadata": meta}
-        if query.get("includeObject", "") in ("", "Metadata"):
-            _encode_metadata([row["object"] for row in body["rows"]])
     elif media_type.shape == "PartialObjectMetadataList":
         items = [_metadata(o, api) for o in result.objects]
         _encode_metadata(items)
@@ -111,9 +114,26 @@ def _write_items(
         {"kind": resource.list_name, "apiVersion": resource.api_version, "metadata": meta, "items": []}
     )
     head, tail = empty[:-2], empty[-2:]
-    if len(objects) < PART_OBJECTS or media_type.media == YAML or media_type.pretty:
+    if not _is_in_parts(objects, media_type):
         return encode(200, b"".join((head, items_json(server.store, resource, objects), tail)), media_type)
     return HttpResponse(200, (head, *items_parts(server.store, resource, objects), tail))
+
+
+def _write_rows(
+    server: ApiServer, resource: APIResource, objects: Sequence[Obj], meta: Obj, media_type: MediaTypeOptions
+) -> HttpResponse:
+    columns, objects = _columns_and_objects(resource, objects)
+    now = server.loop.now()
+    frame = {**table(resource, (), now, version=media_type.version, columns=columns), "metadata": meta}
+    empty, parts = (
+        orjson.dumps(frame),
+        rows_parts(resource, printer_of(resource, columns), objects, now, frame["apiVersion"]),
+    )
+    return HttpResponse(200, (empty[:-2], *parts, empty[-2:]))
+
+
+def _is_in_parts(objects: Sequence[Obj], media_type: MediaTypeOptions) -> bool:
+    return len(objects) >= PART_OBJECTS and media_type.media != YAML and not media_type.pretty
 
 
 def _shaped_one(
@@ -137,10 +157,15 @@ def _table(
         response = table(resource, objects, server.loop.now(), "None", version=media_type.version)
         rows = [{**row, "object": to_served(resource, o)} for row, o in zip(response["rows"], objects, strict=True)]
         return {**response, "rows": rows}
-    columns = None
-    if resource.custom is not None:
-        columns, objects = resource.custom.columns, [strategy_of(resource).from_storage(resource, o) for o in objects]
+    columns, objects = _columns_and_objects(resource, objects)
     return table(resource, objects, server.loop.now(), include, version=media_type.version, columns=columns)
+
+
+def _columns_and_objects(resource: APIResource, objects: Sequence[Obj]) -> tuple[Sequence[Obj] | None, Sequence[Obj]]:
+    """Return the columns of a custom resource, and the objects that a Table shows."""
+    if resource.custom is None:
+        return None, objects
+    return resource.custom.columns, [strategy_of(resource).from_storage(resource, obj) for obj in objects]
 
 
 def _metadata(obj: Obj, api: str) -> Obj:

@@ -37,7 +37,7 @@ def table(
     return {
         "kind": "Table", "apiVersion": api, "metadata": {},
         "columnDefinitions": [_definition(column) for column in printer.columns],
-        "rows": [_row(printer, obj, now, include, api) for obj in objects],
+        "rows": [row(printer, obj, printer.cells(obj, now), include, api) for obj in objects],
     }  # fmt: skip
 
 
@@ -55,19 +55,20 @@ def printer_of(resource: APIResource, columns: Sequence[Obj] | None = None) -> P
     return _printers().get(resource.group_resource, DEFAULT_PRINTER)
 
 
-def _row(printer: Printer, obj: Obj, now: Instant, include: str, api: str) -> Obj:
-    row: Obj = {"cells": printer.cells(obj, now)}
+def row(printer: Printer, obj: Obj, cells: Cells, include: str, api: str) -> Obj:
+    """Return the row of an object with these cells. `api` is the Table's apiVersion."""
+    found: Obj = {"cells": cells}
     conditions = printer.conditions(obj) if printer.conditions else None
     if conditions:
-        row["conditions"] = conditions
+        found["conditions"] = conditions
     match include:
         case "Object":
-            row["object"] = obj
+            found["object"] = obj
         case "None":
-            row["object"] = None
+            found["object"] = None
         case _:
-            row["object"] = {"kind": "PartialObjectMetadata", "apiVersion": api, "metadata": obj["metadata"]}
-    return row
+            found["object"] = {"kind": "PartialObjectMetadata", "apiVersion": api, "metadata": obj["metadata"]}
+    return found
 
 
 def _definition(column: Column) -> Obj:
