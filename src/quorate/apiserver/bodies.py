@@ -35,7 +35,7 @@ class Body:
 
 def object_body(raw: bytes, content_type: str, resource: APIResource, validation: FieldValidation) -> Body:
     """Parse the body of a create or update of this kind. Raises StatusError (400, 415)."""
-    media = media_type(content_type)
+    media = JSON if content_type == JSON else media_type(content_type)
     if media == JSON:
         try:
             tree = parse_json(raw)

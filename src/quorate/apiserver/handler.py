@@ -49,24 +49,29 @@ class RequestHandler:
         except StatusError as status:
             response = respond.write_error(status, request.headers, request.query)
             route = parse_route(self.server.rest_mapper, request.path)
-        if route is not None and route.resource.group_resource in DEPRECATION_WARNINGS:
-            return _with_warning(response, DEPRECATION_WARNINGS[route.resource.group_resource])
-        if route is not None and route.resource.custom is not None and route.resource.custom.deprecation_warning:
-            return _with_warning(response, route.resource.custom.deprecation_warning)
+        if route is None:
+            return response
+        resource = route.resource
+        if resource.group_resource in DEPRECATION_WARNINGS:
+            return _with_warning(response, DEPRECATION_WARNINGS[resource.group_resource])
+        if resource.custom is not None and resource.custom.deprecation_warning:
+            return _with_warning(response, resource.custom.deprecation_warning)
         return response
 
     def _resource(self, request: HttpRequest, route: Route) -> Response:
-        check_version(route.resource)
-        if route.subresource and route.subresource not in route.resource.subresources:
-            raise not_found(route.resource.plural, route.resource.group, route.name)
+        resource = route.resource
+        if resource.custom is not None:
+            check_version(resource)
         if route.subresource:
+            if route.subresource not in resource.subresources:
+                raise not_found(resource.plural, resource.group, route.name)
             return serve.serve_subresource(self.server, self.logs, self.pages, request, route)
         if route.watch and request.method == "GET":
             return reading.read_many(self.server, request, route)
         verb, handle = (_OBJECT_VERBS if route.name else _COLLECTION_VERBS).get(request.method, ("", None))
-        if handle is None or verb not in route.resource.verbs or route.watch:
+        if handle is None or verb not in resource.verbs or route.watch:
             raise not_allowed()
-        if not route.resource.stored:
+        if not resource.stored:
             return reviews.create(self.server, request, route)
         return handle(self.server, request, route)
 

@@ -36,10 +36,15 @@ DEFAULT = MediaTypeOptions()
 
 def negotiate_media_type(headers: dict[str, str], query: dict[str, str]) -> MediaTypeOptions:
     """Return the form of the response. Raises StatusError (406)."""
-    options = _negotiate(headers.get("accept", ""))
+    return _media_type(headers.get("accept", ""), headers.get("user-agent", ""), query.get("pretty"))
+
+
+@lru_cache(maxsize=128)
+def _media_type(accept: str, user_agent: str, pretty: str | None) -> MediaTypeOptions:
+    options = _negotiate(accept)
     if options is None:
         raise not_acceptable()
-    if is_pretty(headers, query):
+    if _is_pretty(user_agent, pretty):
         return MediaTypeOptions(options.media, options.shape, options.version, True)
     return options
 
@@ -52,10 +57,13 @@ def negotiate_error_media_type(headers: dict[str, str], query: dict[str, str]) -
 
 def is_pretty(headers: dict[str, str], query: dict[str, str]) -> bool:
     """Whether to indent: as the query says, by default for curl, wget and browsers."""
-    pretty = query.get("pretty")
+    return _is_pretty(headers.get("user-agent", ""), query.get("pretty"))
+
+
+def _is_pretty(user_agent: str, pretty: str | None) -> bool:
     if pretty:
         return pretty in ("1", "t", "T", "true", "TRUE", "True")
-    return headers.get("user-agent", "").startswith(("curl", "Wget", "Mozilla/5.0"))
+    return user_agent.startswith(("curl", "Wget", "Mozilla/5.0"))
 
 
 @lru_cache(maxsize=512)

@@ -63,6 +63,7 @@ def write_options(request: HttpRequest, options_kind: str, patch_type: str = "")
     )  # fmt: skip
 
 
+@lru_cache(maxsize=32)
 def _plain_options(user: User, user_agent: str, patch_type: str) -> Options:
     if patch_type == "apply":
         raise invalid_options("PatchOptions", [required("fieldManager", "is required for apply patch")])

@@ -22,11 +22,11 @@ def get(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
         respond.check_single_object(resource, media_type, request.query)
     check_path_segment(route.name)
     version = request.query.get("resourceVersion")
-    if version:
+    if version and version != "0":
         requested = parse_version(version, watch=True)
         if requested > store.revision:
             raise too_large_version(requested, store.revision)
-    obj = store.get(resource.stored_resource, route.namespace or "", route.name)
+    obj = store.objects.get(resource.stored_resource, route.namespace or "", route.name)
     if obj is None:
         raise not_found(resource.plural, resource.group, route.name)
     return respond.write_object(server, resource, obj, media_type, 200, request.query)

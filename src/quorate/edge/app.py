@@ -139,12 +139,12 @@ class App:
         self.driver.catch_up()
         if path.startswith("/quorate/") or path == "/metrics":
             return self._answer_control(request, user, connection)
-        arguments = request.method, path, _query(request.query), headers, request.body, user
-        responses = WebhookResponses()
+        method, query, body = request.method, _query(request.query) if request.query else {}, request.body
+        responses = WebhookResponses({})
         try:
-            response = self.api.handle(*arguments, responses)
+            response = self.api.handle(method, path, query, headers, body, user, responses)
         except WebhookPending as pending:
-            handle = partial(self.api.handle, *arguments)
+            handle = partial(self.api.handle, method, path, query, headers, body, user)
             return self._handle_with_webhooks(handle, responses, pending.calls, headers, connection)
         return self._respond(response, headers, connection)
 
@@ -155,9 +155,7 @@ class App:
         if self.api.is_stream(response):
             self._stream(response, connection)
             return None
-        accepted = headers.get("accept-encoding", "")
-        compress = bool(accepted) and compression.should_compress(response.content, accepted)
-        if compress:
+        if "accept-encoding" in headers and compression.should_compress(response.content, headers["accept-encoding"]):
             return self._respond_compressed(response, connection)
         if self.persistence is not None and self.persistence.has_unsynced:
             self.persistence.when_synced().add_done_callback(partial(self._reply_when_synced, response, connection))
@@ -179,7 +177,7 @@ class App:
 
     def _date(self) -> Headers:
         """Return the header with the world's time. Clients compare it with the times in objects."""
-        return _date_header(self.driver.simulation_loop.now() // SECOND)
+        return _date_header(self.driver.simulation_loop.clock.instant // SECOND)
 
     async def _respond_compressed(self, response: Any, connection: Connection) -> None:
         if await self._wait_until_synced(connection):
@@ -267,18 +265,18 @@ def _authenticate_by_path(request: Request) -> None:
     """Move the token from the path to the Authorization header, if there is none."""
     token, _, path = request.path.removeprefix(TOKEN_PATH).partition("/")
     request.path = f"/{path}"
-    request.headers.setdefault("authorization", f"Bearer {unquote(token)}")
+    request.headers = {"authorization": f"Bearer {unquote(token)}", **request.headers}
 
 
 def _query(raw: bytes) -> dict[str, str]:
     """Decode a query string. The first value of a repeated parameter counts, as in Go."""
-    if not raw:
-        return {}
     found = {}
     for parameter in reversed(raw.decode("latin-1").replace("+", " ").split("&")):
         if parameter:
             name, _, value = parameter.partition("=")
-            found[unquote(name)] = unquote(value)
+            if "%" in parameter:
+                name, value = unquote(name), unquote(value)
+            found[name] = value
     return found
 
 

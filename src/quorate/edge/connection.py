@@ -16,6 +16,7 @@ from urllib.parse import unquote
 import httptools
 
 from quorate.apiserver.access.authenticate import Certificate
+from quorate.edge.simple_request import add_header, parse_simple
 from quorate.kernel.dataclass import dataclass
 
 MAX_BODY_BYTES = 3 * 1024 * 1024
@@ -25,10 +26,6 @@ MAX_HEADER_BYTES = 1 << 20
 MAX_PIPELINED = 16
 """Requests that may wait behind the current one. Beyond that the connection stops reading."""
 Headers = tuple[tuple[str, str], ...]
-_COMMON_HEADERS = {
-    name.encode(): name.lower()
-    for name in ("Host", "User-Agent", "Authorization", "Accept", "Accept-Encoding", "Content-Type", "Content-Length")
-}
 
 
 @dataclass(slots=True)
@@ -37,8 +34,7 @@ class Request:
 
     path        decoded
     query       not decoded
-    headers     by lower-case name; the first of repeated headers counts (as in Go), but impersonation headers have a line
-                for each value
+    headers     by lower-case name (see `add_header`); requests may share them
     too_large   the body exceeds MAX_BODY_BYTES and was dropped
     """
 
@@ -79,9 +75,9 @@ class Connection(asyncio.Protocol):
     """`on_close` is called if the client disconnects during a response, `on_writable` when it reads again."""
 
     __slots__ = (
-        "_body", "_certificate", "_closing", "_header_bytes", "_headers", "_is_head", "_is_reading", "_listener", "_loop",
-        "_parser", "_parsing", "_request", "_target", "_transport", "_waiting", "active", "busy", "on_close", "on_writable",
-        "paused",
+        "_body", "_certificate", "_closing", "_header_bytes", "_headers", "_is_between", "_is_head", "_is_reading", "_listener",
+        "_loop", "_parser", "_parsing", "_request", "_target", "_transport", "_waiting", "active", "busy",
+        "on_close", "on_writable", "paused",
     )  # fmt: skip
 
     def __init__(self, listener: Listener) -> None:
@@ -92,6 +88,7 @@ class Connection(asyncio.Protocol):
         self._headers: dict[str, str] = {}
         self._parsing: Request | None = None  # the request whose body is being read
         self._header_bytes, self._is_head, self._is_reading, self._closing = 0, False, True, False
+        self._is_between = True  # whether the parser expects a new request
         self._request: Request | None = None
         self._certificate: Certificate | None = None
         self._waiting: deque[Request] = deque()
@@ -127,6 +124,15 @@ class Connection(asyncio.Protocol):
             self.on_writable()
 
     def data_received(self, data: bytes) -> None:
+        simple = parse_simple(data) if self._is_between else None
+        if simple is None:
+            self._parse(data)
+            return
+        method, path, query, headers, body = simple
+        self._waiting.append(Request(method, path, query, headers, self._certificate, True, body))
+        self._handle_next()
+
+    def _parse(self, data: bytes) -> None:
         self.active = self._loop.time()
         self._header_bytes += len(data)
         try:
@@ -136,8 +142,9 @@ class Connection(asyncio.Protocol):
             rest = data[upgrade.args[0] :] if upgrade.args else b""
             self._parser = _parser(self)
             if rest:
-                self.data_received(rest)
+                self._parse(rest)
         except httptools.HttpParserError:
+            self._is_between = False
             self._handle_next()
             if self.busy:
                 self.finish()  # the request before the malformed data still gets its response
@@ -151,17 +158,13 @@ class Connection(asyncio.Protocol):
     # -- callbacks of the parser
 
     def on_message_begin(self) -> None:
-        self._target, self._headers, self._header_bytes = b"", {}, 0
+        self._target, self._headers, self._header_bytes, self._is_between = b"", {}, 0, False
 
     def on_url(self, url: bytes) -> None:
         self._target += url
 
     def on_header(self, raw: bytes, value: bytes) -> None:
-        headers, name = self._headers, _COMMON_HEADERS.get(raw) or raw.decode("latin-1").lower()
-        if name not in headers:
-            headers[name] = value.decode("latin-1")
-        elif name.startswith("impersonate-"):
-            headers[name] = f"{headers[name]}\n{value.decode('latin-1')}"
+        add_header(self._headers, raw, value)
 
     def on_headers_complete(self) -> None:
         parser, headers = self._parser, self._headers
@@ -189,6 +192,7 @@ class Connection(asyncio.Protocol):
 
     def on_message_complete(self) -> None:
         request, self._parsing, self._header_bytes = self._parsing, None, 0
+        self._is_between = request is not None and request.keep_alive
         if request is None or request.too_large:
             return
         if self._body:

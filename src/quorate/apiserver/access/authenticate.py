@@ -5,6 +5,7 @@
 
 import hmac
 from base64 import b64encode
+from functools import lru_cache
 from typing import Any, NoReturn, Protocol
 
 from quorate.apiserver.access.user import (
@@ -66,15 +67,13 @@ class Authenticator:
 
     def __init__(self, reader: Reader, loop: SimulationLoop, token: str, keys: Keys) -> None:
         self._reader, self._loop, self._token, self.keys = reader, loop, token, keys
+        self._admin_header = f"Bearer {token}".encode()
 
     def authenticate(self, authorization: str, certificate: Certificate | None) -> User | None:
         """Return the user; None without credentials. `authorization` is the header's value. Raises InvalidTokenError."""
         if certificate is not None and certificate.common_name:
-            return with_authenticated_group(User(
-                certificate.common_name, certificate.organizations,
-                extra=sorted_extra([(CREDENTIAL, [f"X509SHA256={certificate.fingerprint}"])]),
-            ))  # fmt: skip
-        if not self._token:
+            return _certified_user(certificate)
+        if not self._token or hmac.compare_digest(authorization.encode("utf-8", "replace"), self._admin_header):
             return ADMIN
         scheme, _, token = authorization.partition(" ")
         if scheme.lower() != "bearer" or not token.strip():
@@ -149,6 +148,12 @@ class Authenticator:
         found = self._reader.get(resource, namespace, ref["name"])
         if found is None or found["metadata"]["uid"] != ref.get("uid"):
             raise InvalidTokenError(f"[{INVALID}, {message}]")
+
+
+@lru_cache(maxsize=64)
+def _certified_user(certificate: Certificate) -> User:
+    extra = sorted_extra([(CREDENTIAL, [f"X509SHA256={certificate.fingerprint}"])])
+    return with_authenticated_group(User(certificate.common_name, certificate.organizations, extra=extra))
 
 
 def _format_audiences(audiences: Any) -> str:
