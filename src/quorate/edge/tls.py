@@ -48,6 +48,11 @@ class Batch:
         if len(layers) >= BATCH_SIZE:
             self._run()
 
+    def finish(self, layer: "TlsLayer") -> None:
+        """Take the steps now if this connection still waits for them."""
+        if layer in self._layers:
+            self._run()
+
     def _run(self) -> None:
         layers, self._layers = self._layers, {}
         records = [layer.decrypt() for layer in layers]
@@ -101,8 +106,7 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
             self.receive()
 
     def eof_received(self) -> bool:
-        if self._incoming.pending:
-            self.receive()
+        self._batch.finish(self)
         self.close()
         return True
 
