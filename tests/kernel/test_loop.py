@@ -101,3 +101,16 @@ def test_time_never_goes_back(waits: list[int]) -> None:
     loop.run(EPOCH + 100)
     times = [at for at, _ in diary.lines]
     assert times == sorted(waits)
+
+
+@given(st.lists(st.tuples(st.integers(0, 9), st.booleans()), max_size=30))
+def test_a_copy_without_the_cancelled_timers_keeps_the_order(timers: list[tuple[int, bool]]) -> None:
+    loop, diary = make()
+    for number, (wait, is_cancelled) in enumerate(timers):
+        timer = loop.call_later(wait, diary.note, str(number))
+        if is_cancelled:
+            timer.cancel()
+    other_loop, other_diary = pickle.loads(pickle.dumps((loop, diary)))
+    loop.run(EPOCH + 10)
+    other_loop.run(EPOCH + 10)
+    assert other_diary.lines == diary.lines

@@ -6,7 +6,7 @@ A rehearsal forks its world that way.
 
 from collections import deque
 from collections.abc import Callable
-from heapq import heappop, heappush
+from heapq import heapify, heappop, heappush
 from typing import Any
 
 from quorate.kernel.clock import Clock, Duration, Instant
@@ -45,6 +45,12 @@ class SimulationLoop:
         self._soon: deque[tuple[Any, ...]] = deque()
         """(due, sequence, call, arguments)."""
         self._sequence = 0
+
+    def __getstate__(self) -> dict[str, Any]:
+        """A copy needs no cancelled timers."""
+        timers = [entry for entry in self._timers if not entry[2].cancelled]
+        heapify(timers)
+        return {**vars(self), "_timers": timers}
 
     def now(self) -> Instant:
         return self.clock.instant

@@ -41,8 +41,8 @@ def totals(spec: Obj, field: Literal["requests", "limits"], defaults: ResourceLi
         add_to(total, _of_container(container, field, defaults))
     if spec.get("initContainers"):
         _raise_to(total, _init_peak(spec["initContainers"], field, total, defaults))
-    whole = (spec.get("resources") or {}).get(field) or {}
-    total.update((n, a) for n, a in whole.items() if n in ("cpu", "memory") or n.startswith("hugepages-"))
+    if whole := (spec.get("resources") or {}).get(field):
+        total.update((n, a) for n, a in whole.items() if n in ("cpu", "memory") or n.startswith("hugepages-"))
     for name, amount in (spec.get("overhead") or {}).items():
         if field == "requests" or name in total:
             add_to(total, {name: amount})

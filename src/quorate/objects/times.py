@@ -11,9 +11,14 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _UNITS = {"us": 1, "µs": 1, "ms": MILLISECOND, "s": SECOND, "m": MINUTE, "h": HOUR, "d": 24 * HOUR}
 
 
+@lru_cache(maxsize=256)
+def _whole_hours(hours: int) -> str:
+    return (_EPOCH + timedelta(hours=hours)).strftime("%Y-%m-%dT%H")
+
+
 @lru_cache(maxsize=4096)
 def _whole_seconds(seconds: int) -> str:
-    return (_EPOCH + timedelta(seconds=seconds)).strftime("%Y-%m-%dT%H:%M:%S")
+    return f"{_whole_hours(seconds // 3600)}:{seconds // 60 % 60:02d}:{seconds % 60:02d}"
 
 
 @lru_cache(maxsize=4096)

@@ -49,6 +49,16 @@ class PodInfo:
         if affinity:
             self._read_affinity(affinity)
 
+    def take_binding(self, pod: Obj) -> bool:
+        """Take the next version of the pod if it only has a node, or labels that no term reads. Return whether it did."""
+        meta, spec = pod["metadata"], pod["spec"]
+        if spec.get("affinity") or self.terminating or is_terminating(pod) or meta.get("uid", "") != self.uid:
+            return False
+        if {**self.pod["spec"], "nodeName": spec.get("nodeName")} != spec:
+            return False
+        self.pod, self.labels, self._signature = pod, meta.get("labels") or {}, b""
+        return True
+
     def signature(self) -> bytes:
         """Return a text that only pods with the same tolerations and node selectors have."""
         if not self._signature:
@@ -117,7 +127,10 @@ def is_ours(pod: Obj) -> bool:
 
 def is_pending(pod: Obj) -> bool:
     """Whether a pod waits for this scheduler, if only behind a gate."""
-    return not pod["spec"].get("nodeName") and is_ours(pod) and not is_terminating(pod) and not is_finished(pod)
+    spec = pod["spec"]
+    if spec.get("nodeName") or (spec.get("schedulerName") or SCHEDULER) != SCHEDULER:
+        return False
+    return not pod["metadata"].get("deletionTimestamp") and not is_finished(pod)
 
 
 def is_gated(pod: Obj) -> bool:

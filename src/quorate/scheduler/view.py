@@ -166,7 +166,7 @@ class ClusterView:
         if known is not None:
             only_terminating = "deletionTimestamp" in meta and only_deletion_requested(known.pod, new)
             self._forget(known)
-        pod = PodInfo(new)
+        pod = known if known is not None and known.take_binding(new) else PodInfo(new)
         self.pods[pod.key] = pod
         self._update_assignment(pod)
         if only_terminating:

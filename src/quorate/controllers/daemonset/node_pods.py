@@ -157,6 +157,8 @@ class DaemonSetIndex:
 
     def _apply_pod(self, old: Obj | None, new: Obj | None) -> None:
         # The old pod can only have a place if there are pods of DaemonSets.
+        if not self._pods and old is not None and (new is None or _same_owners(old, new)):
+            return
         old_place = _owner_and_node(old) if old is not None and self._pods else None
         new_place = _owner_and_node(new) if new is not None else None
         if old_place is not None and old_place != new_place:
@@ -180,6 +182,10 @@ class DaemonSetIndex:
         nodes = self._daemon_sets.get(uid)
         if nodes is not None:
             nodes.update_node(node, (self._pods.get(uid) or {}).get(node))
+
+
+def _same_owners(old: Obj, new: Obj) -> bool:
+    return old["metadata"].get("ownerReferences") is new["metadata"].get("ownerReferences")
 
 
 def _owner_and_node(pod: Obj) -> tuple[str, str] | None:
