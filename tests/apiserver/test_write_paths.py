@@ -93,6 +93,12 @@ def test_a_policy_that_admits_everything_changes_no_write(
                 found += [
                     outcome(server.replace, resource, namespace, "it", Body({**old, "status": status}), options, "status"),
                     outcome(server.patch, resource, namespace, "it", Body({"status": statuses[0]}), "merge", options, "status"),
+                    outcome(server.patch, resource, namespace, "it", Body({"status": status}), "strategic", options, "status"),
+                    *(
+                        outcome(server.replace, resource, namespace, "it", Body({**current, **other}), options, "status")
+                        for other in ({}, {"spec": 1}, {"kind": "Other"}, {"unknown": 1})
+                        if (current := server.store.get(name, namespace, "it"))
+                    ),
                 ]  # fmt: skip
         return found
 

@@ -1,4 +1,4 @@
-"""What controllers declare to save work is true: `Watch.only_with` and `Index.reads`."""
+"""What controllers declare to save work is true: `Watch.only_with`, `Watch.but` and `Index.reads`."""
 
 import pytest
 from trace_scenario import BUSY
@@ -68,6 +68,15 @@ def test_a_watch_has_no_keys_without_the_objects_that_it_needs(history: History)
                     if watch.resource in (change.resource, "*") and list(watch.keys(cache, change.old, new)):
                         wrong.add((controller.name, watch.resource))
     assert not wrong
+
+
+def test_a_watch_has_no_keys_for_the_resource_that_it_leaves_out(history: History) -> None:
+    controllers, changes = history
+    for watch in (watch for controller in controllers for watch in controller.watches if watch.but):
+        left_out = [change.new for change in changes if change.resource == watch.but]
+        assert left_out
+        for obj in left_out:
+            assert not [*watch.keys(Indexer(), None, obj), *watch.keys(Indexer(), obj, None)]
 
 
 def only(obj: Obj, path: tuple[str, ...]) -> Obj:

@@ -19,7 +19,7 @@ _SUMMARY = 30
 """Bytes of an invalid body that the error quotes."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Body:
     """A parsed body.
 

@@ -4,13 +4,13 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.apiserver.bodies import Body
 from quorate.apiserver.conversion import is_converted, to_served
-from quorate.apiserver.decoding import decode_patched, duplicate_warnings
+from quorate.apiserver.decoding import duplicate_warnings
 from quorate.apiserver.naming import check_name, check_namespace
 from quorate.apiserver.request import Options, WriteResult
 from quorate.apiserver.strategies.registry import strategy_of
 from quorate.contract.errors import StatusError, bad_request, conflict, not_found
 from quorate.contract.plan import Obj
-from quorate.objects.api_resources import APIResource, RESTMapper
+from quorate.objects.api_resources import APIResource
 from quorate.objects.decode import DecodeError
 from quorate.objects.patch import PatchError, apply_patch
 from quorate.objects.patch.apply import apply
@@ -20,16 +20,12 @@ if TYPE_CHECKING:
     from quorate.apiserver.server import ApiServer
 
 
-def patch_object(
-    mapper: RESTMapper, resource: APIResource, old: Obj, body: Body, type: str, options: Options
-) -> tuple[Obj, tuple[str, ...]]:
-    """Return (patched object of the served kind, warnings). Raises StatusError."""
-    current = to_served(resource, old) if is_converted(resource) else old
+def patch_object(resource: APIResource, current: Obj, body: Body, type: str) -> Any:
+    """Return what a patch makes of an object of the served kind, not yet decoded. Raises StatusError."""
     try:
-        changed = apply_patch(resource, current, body.tree, type)
+        return apply_patch(resource, current, body.tree, type)
     except PatchError as error:
         raise patch_status_error(error) from None
-    return decode_patched(mapper, resource, current, changed, body, type, options.field_validation)
 
 
 def server_side_apply(

@@ -19,7 +19,7 @@ from quorate.apiserver.bodies import Body
 from quorate.apiserver.compaction import Compaction
 from quorate.apiserver.conversion import is_converted, stored_kind, to_served
 from quorate.apiserver.custom.registry import CustomResources, Registry
-from quorate.apiserver.decoding import convert_to_stored, decode_body
+from quorate.apiserver.decoding import convert_to_stored, decode_body, decode_patched
 from quorate.apiserver.event_ttl import EventTTL
 from quorate.apiserver.naming import (
     check_name,
@@ -95,6 +95,10 @@ class ApiServer:
         self, resource: APIResource, namespace: str, name: str, body: Body, options: Options, subresource: str = ""
     ) -> WriteResult:
         old = self.store.objects.get(resource.stored_resource, namespace, name)
+        if subresource == "status" and old is not None and not body.duplicates:
+            committed = status_writes.commit(self, resource, body.tree, old, options)
+            if committed is not None:
+                return WriteResult(200, committed)
         obj, warnings = decode_body(self.rest_mapper, resource, body, options.field_validation, old)
         if old is None or obj.get("metadata") is not old["metadata"]:
             _check_identity(resource, namespace, name, subresource, obj, old)
@@ -114,7 +118,15 @@ class ApiServer:
             return patching.server_side_apply(self, resource, namespace, name, body, options, subresource, old)
         if old is None:
             raise not_found(resource.plural, resource.group, name)
-        obj, warnings = patching.patch_object(self.rest_mapper, resource, old, body, type, options)
+        current = to_served(resource, old) if is_converted(resource) else old
+        changed = patching.patch_object(resource, current, body, type)
+        if subresource == "status" and not body.duplicates:
+            committed = status_writes.commit(self, resource, changed, old, options)
+            if committed is not None:
+                return WriteResult(200, committed)
+        obj, warnings = decode_patched(
+            self.rest_mapper, resource, current, changed, body, type, options.field_validation
+        )
         if obj.get("metadata") is not old["metadata"]:
             check_namespace(resource, namespace, obj)
             check_name(name, obj)
@@ -131,10 +143,6 @@ class ApiServer:
         path = self.paths.get(resource, subresource, old is None, self.dynamic_admission.configurations.has_any)
         if path.stored_kind is not None:
             obj = convert_to_stored(self.rest_mapper, resource, obj)
-        elif path.is_plain_status and old is not None and obj.get("metadata") is old["metadata"] and not applied:
-            committed = status_writes.commit(self, path, resource, obj, old, options)
-            if committed is not None:
-                return WriteResult(200, committed, warnings)
         request = write_steps.WriteRequest(
             self, path, resource, namespace, subresource, old, options, applied, warnings
         )

@@ -15,6 +15,8 @@ from quorate.apiserver.defaults import DEFAULTS
 from quorate.apiserver.strategies.registry import strategy_of
 from quorate.contract.webhook_rules import WebhookRule
 from quorate.objects.api_resources import APIResource, by_resource
+from quorate.objects.decode_steps import object_step
+from quorate.objects.schema import type_named
 
 MAX_PATHS = 4096
 """Custom resources come and go."""
@@ -27,11 +29,11 @@ class WritePath:
     is_dynamic             whether the cluster has policies or webhooks
     mutating, validating   the plugins that run if it has none
     warns                  whether the strategy may have warnings
-    is_plain_status        whether `status_writes` can stand in for the steps
+    decode_status          decodes a status, if `status_writes` can stand in for the steps; else None
     steps                  those of `write_steps.STEPS` that can have an effect
     """
 
-    __slots__ = ("is_dynamic", "is_plain_status", "mutating", "steps", "stored_kind", "strategy", "validating", "warns")
+    __slots__ = ("decode_status", "is_dynamic", "mutating", "steps", "stored_kind", "strategy", "validating", "warns")
 
     def __init__(
         self, paths: "WritePaths", resource: APIResource, subresource: str, creates: bool, is_dynamic: bool
@@ -44,10 +46,12 @@ class WritePath:
         self.validating = _handlers(paths.validating, stored, creates, is_status)
         self.warns = not subresource and (strategy.warn is not None or strategy.overrides("warnings"))
         completes = strategy.completes_status if is_status else strategy.overrides("complete")
-        self.is_plain_status = (
+        is_plain_status = (
             is_status and resource.custom is None and self.stored_kind is None and not (completes or is_dynamic)
-            and {*self.mutating, *self.validating} <= {namespace_lifecycle.admit}
+            and {*self.mutating, *self.validating} <= {namespace_lifecycle.admit} and not strategy.overrides("decode")
         )  # fmt: skip
+        status = type_named(resource.type).field("status") if is_plain_status else None
+        self.decode_status = None if status is None else object_step(status.type)
         has_initial_fields = strategy.initial_status is not None or strategy.overrides("prepare_for_create")
         applies: dict[write_steps.Step, bool] = {
             write_steps.set_identity: creates,

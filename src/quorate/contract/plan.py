@@ -4,6 +4,8 @@
     Action = Create | Update | Patch | Delete | Evict | Bind | IssueToken | SignCertificate | RecordEvent
 
 `resource` is always resource and group as kubectl writes them: "pods", "statefulsets.apps", "poddisruptionbudgets.policy".
+
+Nobody changes these values. Those that nearly every sync builds are not declared frozen, which would double their cost.
 """
 
 from collections.abc import Hashable
@@ -34,7 +36,7 @@ class Ref:
         return cls(resource, meta.get("namespace", ""), meta["name"])
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class RecordEvent:
     """Record an Event about `regarding`: an object, or at least its apiVersion, kind and metadata.
 
@@ -76,14 +78,14 @@ IGNORE_EXISTING = ActionEvents(ignore=frozenset({"AlreadyExists"}))
 IGNORE_MISSING_OR_CHANGED = ActionEvents(ignore=frozenset({"NotFound", "Conflict"}))
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Create:
     resource: str
     obj: Obj
     events: ActionEvents = NO_EVENTS
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Update:
     """Replace the whole object (its resourceVersion is checked when it carries one)."""
 
@@ -93,7 +95,7 @@ class Update:
     events: ActionEvents = NO_EVENTS
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Patch:
     ref: Ref
     body: Any
@@ -156,7 +158,7 @@ Batch = tuple[Chain, ...]
 """Chains that do not depend on each other: each is tried, even if another fails."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Plan:
     """What to do for one key: `batches` in order, then `actions` in order, then the `status` write.
 

@@ -44,7 +44,7 @@ def _with_slots(cls: type, frozen: bool) -> type:
     for name, write in (FROZEN_METHODS if frozen else METHODS).items():
         if name not in cls.__dict__ or (name == "__hash__" and cls.__dict__[name] is None):  # None: it has an __eq__
             setattr(made, name, _compiled_later(made, name, write))
-    if frozen and "__init__" not in cls.__dict__:
+    if "__init__" not in cls.__dict__:
         _generated_init.add(made)
     if frozen:
         made.__setattr__ = made.__delattr__ = _refuse

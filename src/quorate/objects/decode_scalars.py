@@ -14,9 +14,11 @@ _FRACTION = lazy_regex(r"\.[0-9]{6}Z")
 _BASE64 = lazy_regex(r"(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?")
 
 MAX_INT32 = 0x7FFFFFFF
-MAX_TIMES = 2048
+MAX_TEXTS = 2048
 CANONICAL_TIMES: set[str] = set()
 """Recent texts of a metav1.Time that need no change."""
+CANONICAL_QUANTITIES: set[str] = set()
+"""Recent texts of a Quantity that need no change."""
 
 
 class FastPathError(Exception):
@@ -48,7 +50,10 @@ def _quantity(value: Any) -> Any:
         new = quantity.canonical(value)
     except ValueError:
         raise FastPathError from None
-    return value if new == value else new
+    if new != value:
+        return new
+    _remember(CANONICAL_QUANTITIES, new)
+    return value
 
 
 def _int_or_string(value: Any) -> Any:
@@ -66,7 +71,7 @@ def _time(text: str) -> str:
     new = _rewritten(text, _TIME, time_text)
     if new != text:
         return new
-    _remember(text)
+    _remember(CANONICAL_TIMES, text)
     return text
 
 
@@ -77,14 +82,14 @@ def _micro_time(text: str) -> str:
     new = _rewritten(text, _MICRO_TIME, micro_time_text)
     if new != text:
         return new
-    _remember(f"{text[:19]}Z")
+    _remember(CANONICAL_TIMES, f"{text[:19]}Z")
     return text
 
 
-def _remember(time: str) -> None:
-    if len(CANONICAL_TIMES) >= MAX_TIMES:
-        CANONICAL_TIMES.clear()
-    CANONICAL_TIMES.add(time)
+def _remember(texts: set[str], text: str) -> None:
+    if len(texts) >= MAX_TEXTS:
+        texts.clear()
+    texts.add(text)
 
 
 def _rewritten(text: str, layout: re.Pattern[str], write: Callable[[int], str]) -> str:

@@ -10,7 +10,7 @@ from operator import is_
 from typing import Any
 
 from quorate.objects.contents import skipping_unchanged
-from quorate.objects.decode_scalars import CANONICAL_TIMES, MAX_INT32, SCALARS, FastPathError
+from quorate.objects.decode_scalars import CANONICAL_QUANTITIES, CANONICAL_TIMES, MAX_INT32, SCALARS, FastPathError
 from quorate.objects.schema import Field, Type
 
 Obj = dict[str, Any]
@@ -244,6 +244,12 @@ def _map_step(entries: Type) -> Step:
                 return run(value)
         return value
 
+    def run_quantities(value: Obj) -> Obj:
+        for item in value.values():
+            if type(item) is not str or item not in CANONICAL_QUANTITIES:
+                return run(value)
+        return value
+
     def run(value: Obj) -> Obj:
         out = value
         for name, item in value.items():
@@ -263,4 +269,4 @@ def _map_step(entries: Type) -> Step:
                 out[name] = new
         return out
 
-    return run_texts if element.scalar == "string" else run
+    return run_texts if element.scalar == "string" else run_quantities if element.scalar == "quantity" else run

@@ -133,7 +133,7 @@ class EventRecorder:
             messages.append(message)
         if len(messages) < MAX_SIMILAR:
             return False
-        messages.remove(min(other for other in messages if other != message))
+        messages.remove(min({*messages} - {message}))
         return True
 
     def _take_token(self, subject: tuple[str, ...], now: Instant) -> bool:

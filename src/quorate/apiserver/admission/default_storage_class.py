@@ -3,16 +3,20 @@
 from quorate.apiserver.admission.attributes import AdmissionAttributes
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
+from quorate.kernel.identity_cache import by_identity
 from quorate.objects.claims import default_class, has_class
 
 CLASSES = "storageclasses.storage.k8s.io"
+
+# The store returns the same list until a class changes.
+_default_class = by_identity(default_class, size=16)
 
 
 def admit(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:
     claim = attributes.obj
     if claim is None or attributes.subresource or not claim.get("spec") or has_class(claim):
         return claim
-    storage_class = default_class(reader.list(CLASSES))
+    storage_class = _default_class(reader.list(CLASSES))
     if storage_class is None:
         return claim
     return {**claim, "spec": {**claim["spec"], "storageClassName": storage_class["metadata"]["name"]}}
