@@ -189,7 +189,7 @@ class Indexer:
         return self._views[view]
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
-        return self._spaces.get(resource, _NONE).get(namespace, _NONE).get(name)  # type: ignore[no-any-return]
+        return self._spaces.get(resource, _NONE).get(namespace, _NONE).get(name)
 
     def list(self, resource: str, namespace: str | None = None) -> Sequence[Obj]:
         """Objects in order of (namespace, name). The list is cached: do not modify it."""

@@ -29,11 +29,11 @@ class _Recorded:
         self.name, self.count, self.first, self.last = name, 1, now, now
 
 
-Recent = OrderedDict[tuple[str, ...], Any]
-"""At most MAX_ENTRIES; the first one is dropped."""
+Recent = OrderedDict[str, Any]
+"""At most MAX_ENTRIES; the first one is dropped. A key is a text of fields, as in client-go: unlike a tuple it is hashed once."""
 
 
-def _add(recent: Recent, key: tuple[str, ...], value: Any) -> None:
+def _add(recent: Recent, key: str, value: Any) -> None:
     """Add an entry with a new key."""
     recent[key] = value
     if len(recent) > MAX_ENTRIES:
@@ -51,9 +51,9 @@ class EventRecorder:
         self._normal = normal
         self._recorded: Recent = OrderedDict()
         self._similar: Recent = OrderedDict()
-        """[messages, time of the last one] of the events that differ only in their message."""
+        """(time of the last one, *messages) of the events that differ only in their message."""
         self._tokens: Recent = OrderedDict()
-        """[tokens left, when] of a source and an object."""
+        """(tokens left, when) of a source and an object."""
         self._last_stamp = 0
         self._last_involved: tuple[Obj | None, str, Obj] = (None, "", {})
 
@@ -75,26 +75,20 @@ class EventRecorder:
 
     def _record_legacy(self, event: RecordEvent, component: str, message: str, writer: Writer, now: Instant) -> None:
         meta = event.regarding["metadata"]
-        subject = (
-            component,
-            event.host,
-            event.regarding["kind"],
-            meta.get("namespace", ""),
-            meta["name"],
-            meta.get("uid", ""),
-        )
+        kind, namespace, name = event.regarding["kind"], meta.get("namespace", ""), meta["name"]
+        subject = f"{component}\0{event.host}\0{kind}\0{namespace}\0{name}\0{meta.get('uid', '')}"
         if not self._normal and event.type == "Normal":
             self._take_token(subject, now)
             return
-        group: tuple[str, ...] = (*subject, event.type, event.reason)
+        group = f"{subject}\0{event.type}\0{event.reason}"
         if self._too_many_similar(group, message, now):
             key, message = group, f"(combined from similar events): {message}"
         else:
-            key = (*group, event.field_path, message)
+            key = f"{group}\0{event.field_path}\0{message}"
         stamp = self._next_stamp(now)
         recorded = self._recorded.get(key)
         if recorded is None:
-            recorded = _Recorded(f"{meta['name']}.{stamp:x}", now)
+            recorded = _Recorded(f"{name}.{stamp:x}", now)
             _add(self._recorded, key, recorded)
         else:
             recorded.count += 1
@@ -102,7 +96,7 @@ class EventRecorder:
         # An event that the rate limit drops still counts, and shows in the count of the next one.
         if not self._take_token(subject, now):
             return
-        namespace, last = meta.get("namespace") or "default", time_text(now)
+        namespace, last = namespace or "default", time_text(now)
         if recorded.count > 1:
             try:
                 writer.patch_event(
@@ -119,34 +113,31 @@ class EventRecorder:
             "count": recorded.count, "eventTime": None, "reportingComponent": component, "reportingInstance": event.host,
         })  # fmt: skip
 
-    def _too_many_similar(self, group: tuple[str, ...], message: str, now: Instant) -> bool:
+    def _too_many_similar(self, group: str, message: str, now: Instant) -> bool:
         """Whether this is the tenth or later event that differs only in its message, without a long pause between them."""
         similar = self._similar.get(group)
         if similar is None:
-            _add(self._similar, group, [[message], now])
+            _add(self._similar, group, (now, message))
             return False
         self._similar.move_to_end(group)
-        if now - similar[1] > SIMILAR_WINDOW:
-            similar[0] = []
-        messages, similar[1] = similar[0], now
-        if message not in messages:
-            messages.append(message)
-        if len(messages) < MAX_SIMILAR:
-            return False
-        messages.remove(min({*messages} - {message}))
-        return True
+        messages = {message} if now - similar[0] > SIMILAR_WINDOW else {*similar[1:], message}
+        too_many = len(messages) >= MAX_SIMILAR
+        if too_many:
+            messages.remove(min(messages - {message}))
+        self._similar[group] = (now, *sorted(messages))
+        return too_many
 
-    def _take_token(self, subject: tuple[str, ...], now: Instant) -> bool:
-        tokens = self._tokens.get(subject)
-        if tokens is None:
-            _add(self._tokens, subject, [BURST - 1, now])
+    def _take_token(self, subject: str, now: Instant) -> bool:
+        known = self._tokens.get(subject)
+        if known is None:
+            _add(self._tokens, subject, (BURST - 1, now))
             return True
-        if now != tokens[1]:
-            tokens[:] = min(BURST, tokens[0] + (now - tokens[1]) / REFILL), now
-        if tokens[0] < 1:
-            return False
-        tokens[0] -= 1
-        return True
+        tokens, when = known
+        if now != when:
+            tokens = min(BURST, tokens + (now - when) / REFILL)
+        is_left: bool = tokens >= 1
+        self._tokens[subject] = (tokens - 1 if is_left else tokens), now
+        return is_left
 
     def _next_stamp(self, now: Instant) -> int:
         """Return the end of the next name, in nanoseconds: two events at the same instant need different names."""
@@ -172,9 +163,9 @@ class EventRecorder:
     def _record_series(self, event: RecordEvent, component: str, message: str, writer: Writer, now: Instant) -> None:
         meta = event.regarding["metadata"]
         key = (
-            "series", event.type, event.action, event.reason, component,
-            event.regarding["kind"], meta.get("namespace", ""), meta["name"], meta.get("uid", ""), meta.get("resourceVersion", ""),
-        )  # fmt: skip
+            f"\0series\0{event.type}\0{event.action}\0{event.reason}\0{component}\0{event.regarding['kind']}\0"
+            f"{meta.get('namespace', '')}\0{meta['name']}\0{meta.get('uid', '')}\0{meta.get('resourceVersion', '')}"
+        )
         namespace, recorded = meta.get("namespace") or "default", self._recorded.get(key)
         if recorded is not None and now - recorded.last <= SERIES_WINDOW:
             recorded.count += 1
