@@ -21,6 +21,10 @@ signal.signal(signal.SIGINT, signal.default_int_handler)
 os.environ["XDG_STATE_HOME"] = tempfile.mkdtemp(prefix="quorate-state-")
 atexit.register(shutil.rmtree, os.environ["XDG_STATE_HOME"], ignore_errors=True)
 
+# Kubectl and promtool then take a quarter less time.
+os.environ.setdefault("GOGC", "400")
+os.environ.setdefault("GOMAXPROCS", "1")
+
 # As in the program. Otherwise to visit all that the tests have imported takes a tenth of the time.
 collect_seldom()
 

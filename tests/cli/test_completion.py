@@ -1,14 +1,15 @@
 """Completion in a real shell, of what is in a real cluster."""
 
 import os
+import shlex
 import shutil
 import subprocess
-import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 from scenarios.record import FOLDER
+from tests.forks import forked_quorate
 
 from quorate.cli.completion import SCRIPTS
 from quorate.cli.main import main
@@ -52,7 +53,7 @@ def complete(tmp_path_factory: pytest.TempPathFactory) -> Complete:
     if shutil.which("bash") is None:
         pytest.skip("no bash here")
     program = tmp_path_factory.mktemp("bin") / "quorate"
-    program.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m quorate.cli.main "$@"\n')
+    program.write_text(f'#!/bin/sh\nexec {shlex.join(forked_quorate())} "$@"\n')
     program.chmod(0o755)
     script_of_shell = subprocess.run([program, "completion", "bash"], capture_output=True, text=True, check=True).stdout
 

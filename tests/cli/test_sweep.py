@@ -11,6 +11,7 @@ import time
 from pathlib import Path
 
 import pytest
+from tests.forks import forked_quorate
 
 from quorate.cli.main import main
 
@@ -21,7 +22,7 @@ QUORATE = [sys.executable, "-m", "quorate"]
 
 def run(*arguments: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
     return subprocess.run(
-        [*QUORATE, *arguments], capture_output=True, text=True, cwd=ROOT, input=stdin, timeout=300, check=False
+        [*forked_quorate(), *arguments], capture_output=True, text=True, cwd=ROOT, input=stdin, timeout=300, check=False
     )
 
 

@@ -9,13 +9,15 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from tests.forks import forked_quorate
 
 pytest.importorskip("distributed")
 
 ROOT = Path(__file__).parents[2]
-SWEEP = [
-    sys.executable, "-m", "quorate", "sweep", "examples/etcd.yaml", "--drill", "leader-killed", "--seeds", "12", "-o", "json",
-]  # fmt: skip
+OPTIONS = ["sweep", "examples/etcd.yaml", "--drill", "leader-killed", "--seeds", "12", "-o", "json"]
+SWEEP = [sys.executable, "-m", "quorate", *OPTIONS]
+QUIET = {"DASK_DISTRIBUTED__WORKER__PROFILE__ENABLED": "False", "DASK_DISTRIBUTED__ADMIN__TICK__INTERVAL": "1s"}
+"""Otherwise Dask's processes sample themselves a hundred times a second."""
 
 
 class DaskProcesses:
@@ -38,7 +40,8 @@ class DaskProcesses:
     def _start(self, *arguments: str, **env: str) -> subprocess.Popen[bytes]:
         command = [sys.executable, "-m", "dask", *arguments, "--no-dashboard"]
         with (self._folder / f"{len(self.processes)}.log").open("wb") as log:
-            process = subprocess.Popen(command, cwd=self._folder, stdout=log, stderr=log, env={**os.environ, **env})
+            environment = {**os.environ, **QUIET, **env}
+            process = subprocess.Popen(command, cwd=self._folder, stdout=log, stderr=log, env=environment)
         self.processes.append(process)
         return process
 
@@ -65,7 +68,7 @@ def test_a_worker_is_lost_and_the_report_is_the_same(dask: DaskProcesses, tmp_pa
         played = journal.read_bytes().count(b"\n") - 1
         output, _ = sweep.communicate(timeout=300)
     assert sweep.returncode == 0 and played < 12, "the worker was lost in the middle"
-    here = subprocess.run([*SWEEP, "--jobs", "1"], cwd=ROOT, capture_output=True, check=True)
+    here = subprocess.run([*forked_quorate(), *OPTIONS, "--jobs", "1"], cwd=ROOT, capture_output=True, check=True)
     assert output == here.stdout
 
 

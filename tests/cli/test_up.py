@@ -18,6 +18,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from tests.forks import forked_quorate
 
 UP = (sys.executable, "-m", "quorate.cli.main", "up")
 
@@ -53,7 +54,7 @@ def up(tmp_path: Path) -> Iterator[Up]:
 
 def refused(*options: str, folder: Path) -> str:
     """Return the error message of a start that fails."""
-    done = subprocess.run([*UP, *options], capture_output=True, text=True, cwd=folder, timeout=300)
+    done = subprocess.run([*forked_quorate(), "up", *options], capture_output=True, text=True, cwd=folder, timeout=300)
     assert done.returncode == 2, done.stdout
     assert not done.stdout and "Traceback" not in done.stderr
     return done.stderr

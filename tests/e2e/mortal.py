@@ -10,10 +10,10 @@ import signal
 import sys
 import tempfile
 import time
-from importlib import import_module
 from typing import Any
 
-from quorate.cli.main import main
+from tests.forks.server import exit_code, warm_up
+
 from quorate.edge.api_writer import ClusterTransport, WallClock
 from quorate.kernel.clock import SECOND
 
@@ -35,18 +35,9 @@ def die_after(writes: int) -> None:
     ClusterTransport.request = counted  # type: ignore[method-assign]
 
 
-def run(words: list[str]) -> int:
-    try:
-        main(words)
-    except SystemExit as ended:
-        return int(ended.code or 0)
-    return 0
-
-
 def serve() -> None:
     WallClock.wait = lambda _, by: time.sleep(by / SECOND / SPEED)  # type: ignore[method-assign,assignment]
-    for name in ("resize", "rollout", "claims", "claims_change", "drill", "restore_drill"):
-        import_module(f"quorate.cli.{name}")
+    warm_up()
     gc.disable()
     for line in sys.stdin:
         writes, words = json.loads(line)
@@ -55,7 +46,7 @@ def serve() -> None:
                 os.dup2(output.fileno(), 1)
                 os.dup2(output.fileno(), 2)
                 die_after(writes)
-                code = run(words)
+                code = exit_code(words)
                 sys.stdout.flush()
                 os._exit(code)
             code = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])

@@ -22,14 +22,15 @@ from quorate.testing import Cluster
 
 pytestmark = pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")
 Killed = Callable[..., bool]
+ROOT = Path(__file__).parents[2]
 NEVER = 10**6
 EVERYWHERE = bool(os.environ.get("QUORATE_KILL_EVERYWHERE"))
 
 
 @pytest.fixture(scope="module")
 def mortal() -> Iterator["subprocess.Popen[str]"]:
-    command = [sys.executable, str(Path(__file__).with_name("mortal.py"))]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
+    command = [sys.executable, "-m", "tests.e2e.mortal"]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, cwd=ROOT) as process:
         yield process
 
 

@@ -2,6 +2,7 @@
 
 import json
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -38,6 +39,7 @@ spec:
 """
 
 
+@cache
 def namespace_of(kubectl: Kubectl) -> str:
     return kubectl("config", "view", "--minify", "-o", "jsonpath={..namespace}") or kubectl(
         "get", "serviceaccount", "default", "-o", "jsonpath={.metadata.namespace}"

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -9,6 +10,7 @@ from typing import Any
 
 import pytest
 import yaml
+from tests.forks import forked_quorate
 
 ROOT = Path(__file__).parents[2]
 ACTION = yaml.safe_load((ROOT / "action.yml").read_text())
@@ -68,7 +70,7 @@ def test_wrong_inputs_run_nothing(tmp_path: Path, step: dict[str, Any], inputs: 
 def run(step: dict[str, Any], inputs: dict[str, str], temporary: Path) -> subprocess.CompletedProcess[str]:
     program = temporary / "quorate/bin/quorate"
     program.parent.mkdir(parents=True)
-    program.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m quorate "$@"\n')
+    program.write_text(f'#!/bin/sh\nexec {shlex.join(forked_quorate())} "$@"\n')
     program.chmod(0o755)
     program.with_name("python").symlink_to(sys.executable)
     values = {

@@ -7,16 +7,19 @@ that a test cannot run is named in a comment on its page, which readers do not s
 import os
 import pty
 import re
+import shlex
 import shutil
 import signal
 import subprocess
 import sys
 import time
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.forks import forked_quorate
 from tests.programs import program
 
 from quorate.testing import Cluster
@@ -32,6 +35,7 @@ ENDLESS = re.compile(r"^quorate up\b(?!.* (--detach|--wait|--) )|^quorate metric
 """Commands that run until Ctrl-C."""
 READING = re.compile(r"^(kubectl get|curl -sk|dig) ")
 """Commands that can be repeated until the cluster has reacted to the one before."""
+SUBCOMMAND = re.compile(r"\bquorate ([a-z]+)")
 
 
 def commands_of(page: Path) -> Iterator[tuple[str, list[str]]]:
@@ -40,6 +44,18 @@ def commands_of(page: Path) -> Iterator[tuple[str, list[str]]]:
         for text in re.split(r"^\$ ", block.replace("\\\n", " "), flags=re.M)[1:]:
             command, *shown = text.splitlines()
             yield command, shown
+
+
+@cache
+def started_anew() -> set[str]:
+    """The commands that start the real program; the others run in forks of one that has started.
+
+    They are those of the README, the first use of each subcommand, and all that serve a world.
+    """
+    commands = [command for page in PAGES for command, _ in commands_of(page)]
+    first = {name: command for command in reversed(commands) for name in SUBCOMMAND.findall(command)}
+    serving = (command for command in commands if "up" in SUBCOMMAND.findall(command))
+    return {*(command for command, _ in commands_of(ROOT / "README.md")), *first.values(), *serving}
 
 
 def matches(shown: list[str], output: str) -> bool:
@@ -88,9 +104,12 @@ class Terminal:
 
     def run(self, command: str, shown: list[str]) -> None:
         """Run a command to its end and check what it prints."""
+        script = command
+        if SUBCOMMAND.search(command) and command not in started_anew():
+            script = f'quorate() {{ {shlex.join(forked_quorate())} "$@"; }}; export -nf quorate\n{command}'
         deadline = time.monotonic() + PATIENCE
         while True:
-            process, file = self.start(command, f"code=$?; export -p > {self.variables}; exit $code")
+            process, file = self.start(script, f"code=$?; export -p > {self.variables}; exit $code")
             try:
                 code, output = process.wait(PATIENCE), file.read_text()
             except subprocess.TimeoutExpired:
@@ -123,7 +142,7 @@ class Terminal:
             process.send_signal(signal.SIGINT)
             process.wait(PATIENCE)
             assert "Traceback" not in file.read_text(), f"$ {command}\n{file.read_text()}"
-        subprocess.run([sys.executable, "-m", "quorate", "down", "--all"], env=self.env, check=True, timeout=PATIENCE)
+        subprocess.run([*forked_quorate(), "down", "--all"], env=self.env, check=True, timeout=PATIENCE)
         for keyboard in self.keyboards:
             os.close(keyboard)
 

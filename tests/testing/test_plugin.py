@@ -12,7 +12,8 @@ DOCS = Path(__file__).parents[2] / "docs" / "testing.md"
 
 @pytest.fixture(autouse=True)
 def strict(pytester: pytest.Pytester) -> None:
-    pytester.makeini("[pytest]\nfilterwarnings = error\naddopts = -p no:cacheprovider --strict-markers\n")
+    unneeded = "-p no:cacheprovider -p no:hypothesispytest -p no:anyio"  # they would take half of the time
+    pytester.makeini(f"[pytest]\nfilterwarnings = error\naddopts = {unneeded} --strict-markers\n")
 
 
 def test_the_examples_of_the_docs_pass(pytester: pytest.Pytester) -> None:

@@ -1,6 +1,5 @@
 """Play tasks on a Dask cluster. Tasks of a worker that is lost are played by another one."""
 
-from asyncio import CancelledError
 from collections.abc import Callable, Iterator, Sequence
 from pkgutil import resolve_name
 from types import TracebackType
@@ -60,6 +59,8 @@ class DaskCluster:
 
     def as_completed(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[tuple[int, R]]:
         """Yield (position of the task, its result) as soon as each is done. Raises WorkerError."""
+        from asyncio import CancelledError
+
         from distributed import as_completed
 
         waiting, positions = iter(enumerate(tasks)), dict[Any, int]()
