@@ -127,7 +127,12 @@ class App:
         if request.path.startswith(TOKEN_PATH):
             _authenticate_by_path(request)
         headers, path = request.headers, request.path
-        user = self._user(headers, path, request.certificate)
+        try:
+            user = self.api.authenticate(headers.get("authorization", ""), request.certificate)
+            if user is None and path in PUBLIC_PATHS:
+                user = ANONYMOUS
+        except InvalidTokenError:  # on public paths, too
+            user = None
         if user is None:
             _respond_with_status(connection, 401, "Unauthorized", "Unauthorized")
             return None
@@ -225,14 +230,6 @@ class App:
                     return handle(responses)
                 except WebhookPending as pending:
                     calls = pending.calls
-
-    def _user(self, headers: dict[str, str], path: str, certificate: Certificate | None) -> User | None:
-        """Return the user; None if the request must be rejected. Invalid credentials are rejected on public paths, too."""
-        try:
-            found = self.api.authenticate(headers.get("authorization", ""), certificate)
-        except InvalidTokenError:
-            return None
-        return ANONYMOUS if found is None and path in PUBLIC_PATHS else found
 
     async def _answer_control(self, request: Request, user: User, connection: Connection) -> None:
         """Respond to requests outside the Kubernetes API: metrics and `ControlApi`."""

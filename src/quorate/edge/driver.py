@@ -22,7 +22,7 @@ class Driver:
 
     def catch_up(self) -> None:
         """Run what is due before a request is handled, at most one slice for all requests of one turn of the event loop."""
-        if not self._is_behind:
+        if not self._is_behind and not self.simulation_loop.run(self.wall.target(), 0):
             self._is_behind = not self._run_slice()
 
     def _run_slice(self) -> bool:

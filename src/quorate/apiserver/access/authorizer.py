@@ -36,7 +36,8 @@ class Authorizer:
 
     def authorize(self, request: HttpRequest) -> HttpRequest:
         """Return the request with its effective user, after impersonation. Raises StatusError (403, 500)."""
-        impersonated = impersonate.requested_user(request.headers) if _impersonates(request.headers) else None
+        may_impersonate = "impersonate-" in " ".join(request.headers)
+        impersonated = impersonate.requested_user(request.headers) if may_impersonate else None
         if impersonated is not None:
             for attributes in impersonate.required_permissions(impersonated):
                 self._require(request.user, attributes)
@@ -74,8 +75,3 @@ def _unsigned(claims: dict[str, Any]) -> str:
 
 def _encode(value: dict[str, Any]) -> str:
     return urlsafe_b64encode(orjson.dumps(value)).decode().rstrip("=")
-
-
-def _impersonates(headers: dict[str, str]) -> bool:
-    """Whether a name may begin so. `impersonate.requested_user` looks closer."""
-    return "impersonate-" in " ".join(headers)

@@ -72,10 +72,12 @@ class AdmissionConfigurations:
 
     @property
     def has_webhooks(self) -> bool:
-        return bool(self.mutating_webhooks or self.validating_webhooks)
+        return self.has_any and bool(self.mutating_webhooks or self.validating_webhooks)
 
     def _any(self) -> bool:
-        return bool(self.has_webhooks or self.validating_policies or self.mutating_policies)
+        return bool(
+            self.mutating_webhooks or self.validating_webhooks or self.validating_policies or self.mutating_policies
+        )
 
     @property
     def validating_policies(self) -> "tuple[ValidatingPolicy, ...]":
