@@ -226,3 +226,13 @@ def test_a_body_can_omit_its_kind(api: ApiClient) -> None:
     made = api.post(CONFIG_MAPS, {"metadata": {"name": "a"}})
     assert (made["kind"], made["apiVersion"]) == ("ConfigMap", "v1")
     assert orjson.loads(api.raw("GET", f"{CONFIG_MAPS}/a").body)["kind"] == "ConfigMap"
+
+
+def test_a_get_returns_the_newest_version_whether_its_json_is_kept_or_not(api: ApiClient) -> None:
+    path = f"{CONFIG_MAPS}/kept"
+    api.post(CONFIG_MAPS, config_map("kept"))
+    before = api.raw("GET", path).body
+    api.server.store.put("configmaps", {**api.server.store.get("configmaps", "default", "kept"), "data": {"k": "new"}})
+    assert api.raw("GET", path).body == api.raw("GET", path).body != before
+    api.raw("DELETE", path)
+    assert api.raw("GET", path).code == 404

@@ -9,7 +9,8 @@ from functools import lru_cache
 import httptools
 
 MAX_HEAD_BYTES = 8192
-"""Bytes of the request line with its headers. This bounds the cache."""
+MAX_HEADERS = 32
+"""Bytes of the request line with its headers, and their number. These bound the cache."""
 _LINE = re.compile(rb"(GET|POST|PUT|PATCH|DELETE) (/[-\w/.:]*)(?:\?([-\w/.:%&=+,]*))? HTTP/1\.1\r\n")
 _UNUSUAL = frozenset({"expect", "transfer-encoding", "upgrade"})
 _COMMON_HEADERS = {
@@ -66,8 +67,11 @@ def _parse_head(method: bytes, block: bytes) -> _Head | None:
         return None
     length = head.headers.get("content-length", "0")
     # With a bare line feed, the headers might end elsewhere. "close" may be in Connection or Proxy-Connection.
-    is_regular = block.count(b"\n") == block.count(b"\r") == block.count(b"\r\n") and b"close" not in block.lower()
-    if not (is_regular and length.isdecimal() and len(length) < 7 and _UNUSUAL.isdisjoint(head.headers)):
+    if not block.count(b"\n") == block.count(b"\r") == block.count(b"\r\n") or b"close" in block.lower():
+        return None
+    if len(head.headers) > MAX_HEADERS or not _UNUSUAL.isdisjoint(head.headers):
+        return None
+    if not length.isdecimal() or len(length) > 6:  # the connection enforces its limit for bodies
         return None
     head.body_bytes = int(length)
     return head
