@@ -20,12 +20,12 @@ CACHE_BYTES = 12 << 20
 
 
 class _Part(NamedTuple):
-    """Each version of an object has its own metadata. `is_whole`: the part does not end just because its page does."""
+    """Each version of an object has its own metadata. `is_complete`: the part does not end just because its page does."""
 
     resource: APIResource
     metadata: list[Obj]
     cells: list[Cells]
-    is_whole: bool
+    is_complete: bool
     json: bytes
 
 
@@ -53,5 +53,5 @@ def rows_parts(resource: APIResource, printer: Printer, objects: Sequence[Obj], 
 
 def _is_at(part: _Part, metadata: list[Obj], cells: list[Cells], start: int) -> bool:
     """Whether the part that begins at `start` has exactly the rows of this one."""
-    end = start + len(part.cells) if part.is_whole else len(cells)
+    end = start + len(part.cells) if part.is_complete else len(cells)
     return part.cells == cells[start:end] and all(map(is_, part.metadata, metadata[start:end]))
