@@ -119,6 +119,32 @@ def test_closing_sends_everything_and_then_close_notify(contexts: Contexts) -> N
     assert converse(contexts, client)[-1] == "lost"
 
 
+def test_input_after_closing_does_not_cut_the_response(contexts: Contexts) -> None:
+    def client(connection: ssl.SSLSocket) -> None:
+        connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 16)
+        connection.sendall(b"large")
+        received = bytearray()
+        while part := connection.recv(1 << 14):
+            received += part
+            connection.sendall(b"\r\n")
+        assert received == LARGE
+
+    assert converse(contexts, client)[-1] == "lost"
+
+
+def test_a_client_that_never_closes_is_disconnected(contexts: Contexts, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(tls, "CLOSE_TIMEOUT", 0.01)
+
+    def client(connection: ssl.SSLSocket) -> None:
+        connection.sendall(b"large")
+        read_to_end(connection)
+        with pytest.raises(OSError):
+            while True:
+                socket.socket.sendall(connection, b"more")
+
+    assert converse(contexts, client)[-1] == "lost"
+
+
 def test_a_client_may_leave_during_a_response(contexts: Contexts) -> None:
     def client(connection: ssl.SSLSocket) -> None:
         connection.sendall(b"large")

@@ -253,6 +253,11 @@ class Connection(asyncio.Protocol):
         self._closing = True
         self._transport.close()
 
+    @property
+    def is_done(self) -> bool:
+        """Whether it is closed and everything is sent. With TLS it then still waits for the client to close."""
+        return self._closing and not self._transport.get_write_buffer_size()
+
     def finish(self) -> None:
         """Take no more requests: close after the current response."""
         if not self.busy:

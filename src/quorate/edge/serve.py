@@ -197,7 +197,7 @@ async def _finish_requests(listener: Listener) -> None:
     for connection in tuple(listener.connections):
         connection.finish()
     end = asyncio.get_running_loop().time() + SHUTDOWN_GRACE
-    while listener.connections and asyncio.get_running_loop().time() < end:
+    while not all(c.is_done for c in listener.connections) and asyncio.get_running_loop().time() < end:
         await asyncio.sleep(0.01)
 
 

@@ -76,6 +76,7 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
         self._backlog: deque[bytes | memoryview] = deque()
         self._timer: asyncio.TimerHandle | None = None
         self._is_established = self._is_closing = self._is_socket_full = self._is_paused = self._is_holding = False
+        self._has_client_ended = self._has_ended = False
         self.settled = asyncio.Event()
 
     # -- the protocol of the socket
@@ -107,7 +108,7 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
 
     def eof_received(self) -> bool:
         self._batch.finish(self)
-        self.close()
+        self._on_client_end()
         return True
 
     def pause_writing(self) -> None:
@@ -137,11 +138,11 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
                 data = self._tls.read(RECORD_BYTES)
                 if data:
                     return data
-                self.close()
+                self._on_client_end()
         except ssl.SSLWantReadError:
             pass
         except ssl.SSLZeroReturnError:
-            self.close()
+            self._on_client_end()
         except ssl.SSLError:
             self._socket.write(self._outgoing.read())  # the alert tells the client why
             self.abort()
@@ -169,6 +170,9 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
 
     def get_extra_info(self, name: str, default: Any = None) -> Any:
         return self._tls if name == "ssl_object" else self._socket.get_extra_info(name, default)
+
+    def get_write_buffer_size(self) -> int:
+        return sum(map(len, self._backlog)) + self._socket.get_write_buffer_size()
 
     def pause_reading(self) -> None:
         self._socket.pause_reading()
@@ -243,13 +247,36 @@ class TlsLayer(asyncio.BufferedProtocol, asyncio.Transport):
             if not self._is_socket_full:
                 self._loop.call_soon(self._drain)
         elif self._is_closing:
-            with contextlib.suppress(ssl.SSLError):  # it would wait for the client's close_notify
-                self._tls.unwrap()
-            socket.write(self._outgoing.read())
-            socket.close()
+            self._end()
         elif self._is_paused and not self._is_socket_full:
             self._is_paused = False
             self._protocol.resume_writing()
+
+    def _on_client_end(self) -> None:
+        self._has_client_ended = True
+        if self._is_closing:
+            self._drain()
+        else:
+            self.close()
+
+    def _end(self) -> None:
+        """Send close_notify, and close when the client has ended too.
+
+        A closed socket answers further input with a reset, which drops all that the client has not received yet.
+        """
+        socket = self._socket
+        if not self._has_ended:
+            self._has_ended = True
+            with contextlib.suppress(ssl.SSLError):  # it would wait for the client's close_notify
+                self._tls.unwrap()
+            socket.write(self._outgoing.read())
+            socket.resume_reading()
+            try:
+                socket.write_eof()
+            except OSError:  # the client has gone
+                self.abort()
+        if self._has_client_ended:
+            socket.close()
 
     def _pause(self) -> None:
         if self._is_established and not self._is_paused:
