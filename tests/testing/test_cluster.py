@@ -284,3 +284,26 @@ def test_an_applied_object_may_be_changed_for_another_world() -> None:
         apply(world, pod)
         world.run_for(5 * SECOND)
         assert world.reader.list("pods")[0]["status"]["containerStatuses"][0]["ready"] is ready
+
+
+def test_an_object_given_to_the_client_may_be_changed_for_another_world() -> None:
+    annotations: dict[str, str] = {}
+    pod = {**POD, "metadata": {"name": "web", "namespace": "default", "annotations": annotations}}
+    for ready in (True, False):
+        annotations["sim.quorate.dev/ready"] = str(ready).lower()
+        world = in_memory_world(nodes=1)
+        world.client().create("pods", pod)
+        world.run_for(SECOND)
+        assert world.client().get("pods", "default", "web")["status"]["containerStatuses"][0]["ready"] is ready
+
+
+def test_returned_objects_may_be_changed() -> None:
+    with Cluster(nodes=1) as cluster:
+        client = cluster.world.client()
+        returned = [*cluster.apply(POD), cluster.get("pod/web"), cluster.wait_for("pod/web")]
+        returned += [client.get("pods", "default", "web"), *client.list("pods")]
+        returned += [client.patch("pods", "default", "web", {}), client.delete("pods", "default", "web")]
+        for pod in returned:
+            assert pod is not None
+            pod["spec"]["tolerations"].clear()
+    assert apply(in_memory_world(nodes=1), POD)[0]["spec"]["tolerations"]

@@ -45,6 +45,9 @@ T = TypeVar("T")
 class World:
     """A simulated cluster with its clock and random streams. Create it with `create_world()`."""
 
+    client_type: type[LocalClient] = LocalClient
+    """What `client` returns."""
+
     def __init__(self, seed: int, config: WorldConfig, store: Store | None = None) -> None:
         self.seed, self.config = seed, config
         self.rng = RandomStreams(seed)
@@ -94,7 +97,7 @@ class World:
         return self.store.objects
 
     def client(self, user: str = "system:admin", manager: str = "quorate") -> LocalClient:
-        return LocalClient(self.server, user, manager)
+        return self.client_type(self.server, user, manager)
 
     def read_log(self, pod: Obj, container: str, query: dict[str, str], now: Instant) -> Iterable[str]:
         """Return the lines of a container's log, as the API server asks a kubelet for them. Raises StatusError (400)."""

@@ -20,7 +20,7 @@ MANAGER = "quorate-testing"
 
 
 def apply(world: World, manifests: Manifests, namespace: str = "default") -> list[Obj]:
-    """Apply manifests and return the committed objects. Raises StatusError, ManifestError."""
+    """Apply manifests and return copies of the committed objects. Raises StatusError, ManifestError."""
     client = world.client(manager=MANAGER)
     options = replace(client.options, force=True, field_validation="Strict", internal=False)
     out = []
@@ -35,7 +35,7 @@ def apply(world: World, manifests: Manifests, namespace: str = "default") -> lis
             out.append(world.server.create(kind, object_namespace, Body(obj), options).obj)
         else:
             out.append(world.server.patch(kind, object_namespace, meta["name"], Body(obj), "apply", options).obj)
-    return out
+    return [deepcopy(obj) for obj in out]
 
 
 def _objects(manifests: Manifests) -> Iterable[tuple[str, Obj]]:

@@ -5,6 +5,7 @@ import subprocess
 import tempfile
 from collections.abc import Callable
 from contextlib import ExitStack
+from copy import deepcopy
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
@@ -29,6 +30,7 @@ from quorate.kernel.clock import EPOCH, SECOND, Instant, WallClock, wall_microse
 from quorate.objects.times import parse_duration, parse_time
 from quorate.testing import clients, conditions
 from quorate.testing.applying import Manifests, apply
+from quorate.testing.copying_client import CopyingClient
 from quorate.testing.faults import Faults
 from quorate.testing.thread_proxy import ThreadProxy
 
@@ -42,7 +44,9 @@ def in_memory_world(
     authorization: AuthorizationMode = "always",
 ) -> World:  # fmt: skip
     """Create a world in the caller's thread, on virtual time from `start` (RFC 3339; by default 2026-01-01)."""
-    return create_world(seed, _config(nodes, zones, parse_time(start) if start else EPOCH, node_grace, authorization))
+    world = create_world(seed, _config(nodes, zones, parse_time(start) if start else EPOCH, node_grace, authorization))
+    world.client_type = CopyingClient
+    return world
 
 
 def _config(nodes: int, zones: int, start: Instant, node_grace: str, authorization: AuthorizationMode) -> WorldConfig:
@@ -73,6 +77,7 @@ class Cluster:
         at = parse_time(start) if start else wall_microseconds()
         config = _config(nodes, zones, at, node_grace, authorization)
         self._world = create_world(seed, config) if snapshot is None else restore_world(read_snapshot(snapshot), config)
+        self._world.client_type = CopyingClient
         self.token = new_token()
         """The bearer token of the kubeconfig."""
         with ExitStack() as cleanup:
@@ -189,7 +194,7 @@ class Cluster:
 
     def get(self, what: str, namespace: str = "default") -> Obj | None:
         """Return the current object, e.g. get("statefulset/web"); None if it does not exist."""
-        return self._server.do(lambda: conditions.find(self._world, what, namespace))
+        return deepcopy(self._server.do(lambda: conditions.find(self._world, what, namespace)))
 
     def wait_for(
         self, what: str, until: str | Callable[[Obj], Any] = "create", *, namespace: str = "default",
@@ -206,4 +211,4 @@ class Cluster:
         """
         condition = conditions.WaitCondition(self._world, what, until, namespace)
         duration = None if within is None else parse_duration(within)
-        return self._server.run(conditions.wait(condition, self._server.driver, timeout, duration))
+        return deepcopy(self._server.run(conditions.wait(condition, self._server.driver, timeout, duration)))
