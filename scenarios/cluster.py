@@ -3,12 +3,14 @@
 import contextlib
 import copy
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any
 
 from quorate.assemble.world import World, WorldConfig, create_world
 from quorate.contract.errors import StatusError
 from quorate.diagnosis.evidence import Evidence, LogKey
 from quorate.faults.injection.catalogue import fault_named
+from quorate.kernel.checkpoint import Checkpoint
 from quorate.kernel.clock import MINUTE, SECOND, Duration
 from scenarios.style import PLAIN, Style
 
@@ -196,6 +198,17 @@ class ScenarioCluster:
 
     def settle(self) -> None:
         self.run(3 * MINUTE)
+
+
+def new_cluster(seed: int, leases: bool = False) -> ScenarioCluster:
+    """Return the same as `ScenarioCluster(seed, leases=leases)`. For many clusters of one seed this is much faster."""
+    return _started(seed, leases).load()
+
+
+@lru_cache(maxsize=8)
+def _started(seed: int, leases: bool) -> Checkpoint[ScenarioCluster]:
+    cluster = ScenarioCluster(seed, leases=leases)
+    return cluster.world.checkpoint(cluster, cluster.style)
 
 
 def _template(name: str, annotations: dict[str, str], container: Obj, pod: Obj) -> Obj:

@@ -89,7 +89,7 @@ class Door:
 
 def play(name: str, grace: Duration = 40 * SECOND) -> list[str]:
     """The lines in which a scenario's run departs from what real Kubernetes did; empty when it conforms."""
-    scenario = yaml.safe_load((SCENARIOS / f"{name}.yaml").read_text())
+    scenario = yaml.load((SCENARIOS / f"{name}.yaml").read_text(), yaml.CSafeLoader)
     golden = json.loads((SCENARIOS / f"{name}.golden.json").read_text())
     shape = WorldConfig(
         node_monitor_grace_period=grace,

@@ -7,12 +7,14 @@ import json
 import re
 import shlex
 import tarfile
+from collections.abc import Callable
+from functools import cache
 from itertools import pairwise
 from pathlib import Path
 
 import pytest
 from scenarios.catalogue import SCENARIOS, VARIANTS
-from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.cluster import NAMESPACE, ScenarioCluster, new_cluster
 from scenarios.record import FOLDER, recorded
 from scenarios.scenario import Scenario
 
@@ -72,7 +74,7 @@ played = pytest.mark.parametrize("case", (*SCENARIOS, *VARIANTS), ids=lambda c: 
 
 @played
 def test_the_cause_is_found_in_the_world(case: Scenario) -> None:
-    cluster = ScenarioCluster(2, leases=case.leases)
+    cluster = new_cluster(2, case.leases)
     target = case.faulty_variant(cluster)
     diagnosis = answer(cluster.evidence(), target)
     assert diagnosis.findings and diagnosis.findings[0].cause in (case.cause, *case.also_correct), diagnosis.headline
@@ -82,11 +84,17 @@ def test_the_cause_is_found_in_the_world(case: Scenario) -> None:
         check_command(command)
 
 
+@cache
+def diagnosis_of(variant: Callable[[ScenarioCluster], str], leases: bool) -> Diagnosis:
+    """Many cases have the same healthy variant."""
+    cluster = new_cluster(2, leases)
+    target = variant(cluster)
+    return answer(cluster.evidence(), target)
+
+
 @played
 def test_the_healthy_variant_has_no_finding(case: Scenario) -> None:
-    cluster = ScenarioCluster(2, leases=case.leases)
-    target = case.healthy_variant(cluster)
-    diagnosis = answer(cluster.evidence(), target)
+    diagnosis = diagnosis_of(case.healthy_variant, case.leases)
     assert diagnosis.exit_code == 0, diagnosis.headline
     assert not diagnosis.unexamined
 

@@ -4,15 +4,16 @@ The result is the right cause, a less specific one that is also true, or "unknow
 and it says what is missing.
 """
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import orjson
 import pytest
 from scenarios.catalogue import SCENARIOS
-from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.cluster import NAMESPACE, ScenarioCluster, new_cluster
 from scenarios.record import recorded
 from scenarios.scenario import Scenario
 from scenarios.views import VIEWS
@@ -64,10 +65,12 @@ MIN_CORRECT = {
 """How many of the 99 dumps must still give the right cause."""
 
 
-def evidence_from(path: Path, objects: Iterable[Obj], now: Instant) -> Evidence:
+def evidence_from(objects: Iterable[Obj], now: Instant) -> Evidence:
     """Read the objects from a file as `kubectl get KINDS -o json` writes it."""
-    path.write_bytes(orjson.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)}))
-    return evidence_of_dump([path], now)
+    with TemporaryDirectory() as folder:
+        path = Path(folder, "seen.json")
+        path.write_bytes(orjson.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)}))
+        return evidence_of_dump([path], now)
 
 
 @cache
@@ -82,18 +85,44 @@ def seen_of(path: Path, view: str) -> tuple[list[Obj], Instant]:
     return VIEWS[view](orjson.loads(objects)), now
 
 
-def answer(evidence: Evidence, target: str) -> Diagnosis:
+def named(evidence: Evidence, target: str) -> Obj:
     parsed = parse_target([target], NAMESPACE)
     assert parsed is not None
-    return diagnose(evidence, resolve(evidence, parsed)[0])
+    return resolve(evidence, parsed)[0]
+
+
+def answer(evidence: Evidence, target: str) -> Diagnosis:
+    return diagnose(evidence, named(evidence, target))
+
+
+@cache
+def diagnoses_in(view: str, case: Scenario) -> list[Diagnosis]:
+    """Diagnose all workloads of a recording in a view: the faulty one first, unless the view has only pods."""
+    path, target = recorded(case)
+    kept, now = seen_of(path, view)
+    if not kept:
+        return []
+    evidence = evidence_from(kept, now)
+    first = [] if view == "pods" else [named(evidence, target)]
+    return [diagnose(evidence, obj) for obj in (*first, *(w for w in workloads(evidence) if w not in first))]
+
+
+@cache
+def healthy_diagnoses(variant: Callable[[ScenarioCluster], str], leases: bool) -> dict[str, Diagnosis]:
+    """Diagnose a healthy variant, which many cases may have, in each view that has workloads."""
+    cluster = new_cluster(3, leases)
+    target = variant(cluster)
+    views = {name: view for name, view in VIEWS.items() if name != "pods"}
+    return {
+        name: answer(evidence_from(view(cluster.objects()), cluster.world.now), target) for name, view in views.items()
+    }
 
 
 @pytest.mark.parametrize("view", [v for v in VIEWS if v != "pods"])
-def test_finds_the_cause_or_a_less_specific_one(view: str, tmp_path: Path) -> None:
+def test_finds_the_cause_or_a_less_specific_one(view: str) -> None:
     right, wrong = 0, []
     for case in SCENARIOS:
-        path, target = recorded(case)
-        found = answer(evidence_from(tmp_path / "seen.json", *seen_of(path, view)), target)
+        found = diagnoses_in(view, case)[0]
         assert not found.unexamined, f"{case.id}: {found.unexamined}"
         first = found.findings[0].cause if found.findings else ""
         if first in (case.cause, *case.also_correct):
@@ -108,62 +137,51 @@ def test_finds_the_cause_or_a_less_specific_one(view: str, tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize("case", SCENARIOS, ids=lambda c: c.id)
-def test_healthy_workloads_have_no_finding(case: Scenario, tmp_path: Path) -> None:
-    cluster = ScenarioCluster(3, leases=case.leases)
-    target = case.healthy_variant(cluster)
-    for name, view in VIEWS.items():
-        if name == "pods":
-            continue
-        found = answer(evidence_from(tmp_path / "seen.json", view(cluster.objects()), cluster.world.now), target)
+def test_healthy_workloads_have_no_finding(case: Scenario) -> None:
+    for name, found in healthy_diagnoses(case.healthy_variant, case.leases).items():
         assert found.exit_code == 0, f"{name}: {found.headline}"
 
 
 @pytest.mark.parametrize("view", VIEWS)
-def test_every_workload_can_be_diagnosed(view: str, tmp_path: Path) -> None:
+def test_every_workload_can_be_diagnosed(view: str) -> None:
     for case in SCENARIOS:
-        path, _ = recorded(case)
-        kept, now = seen_of(path, view)
-        if not kept:
-            continue
-        evidence = evidence_from(tmp_path / "seen.json", kept, now)
-        for obj in workloads(evidence):
-            found = diagnose(evidence, obj)
+        for found in diagnoses_in(view, case):
             assert not found.unexamined, f"{case.id}: {found.unexamined}"
 
 
-def test_says_what_is_missing(tmp_path: Path) -> None:
+def test_says_what_is_missing() -> None:
     case = next(c for c in SCENARIOS if c.id == "quota-exceeded.quota_exceeded")
     path, target = recorded(case)
     objects = VIEWS["get all"](DumpFiles([path]).read().objects)
-    found = answer(evidence_from(tmp_path / "seen.json", objects, evidence_of_dump([path]).now), target)
+    found = answer(evidence_from(objects, evidence_of_dump([path]).now), target)
     assert found.verdict == "unknown" and found.exit_code == 2
     assert {"events: not among the data that was read", "resourcequotas: not among the data that was read"} <= set(
         found.unread
     )
 
 
-def test_pods_that_were_not_read_are_not_missing(tmp_path: Path) -> None:
+def test_pods_that_were_not_read_are_not_missing() -> None:
     """A dump without pods has only the counts in the status of the workloads."""
     case = next(c for c in SCENARIOS if c.id == "image-not-found.image_missing")
     path, target = recorded(case)
     objects = [o for o in DumpFiles([path]).read().objects if o["kind"] in ("StatefulSet", "Deployment")]
-    found = answer(evidence_from(tmp_path / "seen.json", objects, evidence_of_dump([path]).now), target)
+    found = answer(evidence_from(objects, evidence_of_dump([path]).now), target)
     assert found.verdict == "unknown"
     assert "2 of 3 are ready, and its pods were not read" in found.headline
     assert found.next_steps[0] == f"kubectl get pods -n {NAMESPACE} -o wide"
 
 
-def test_a_healthy_workload_is_only_called_so_if_its_pods_events_and_logs_were_read(tmp_path: Path) -> None:
+def test_a_healthy_workload_is_only_called_so_if_its_pods_events_and_logs_were_read() -> None:
     cluster = ScenarioCluster(3)
     name = cluster.deployment()
     only_workloads = [o for o in cluster.objects() if o["kind"] == "Deployment"]
-    found = answer(evidence_from(tmp_path / "seen.json", only_workloads, cluster.world.now), f"deployment/{name}")
+    found = answer(evidence_from(only_workloads, cluster.world.now), f"deployment/{name}")
     assert found.exit_code == 0
     assert found.headline.endswith("ready as far as was seen; not read: pods, events, logs")
     assert "is healthy: " in answer(cluster.evidence(), f"deployment/{name}").headline
 
 
-def test_a_name_that_is_not_there(tmp_path: Path) -> None:
+def test_a_name_that_is_not_there() -> None:
     path, _ = recorded(SCENARIOS[0])
     with pytest.raises(TargetError, match="did you mean db"):
         answer(evidence_of_dump([path]), "statefulset/dbb")

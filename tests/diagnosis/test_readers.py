@@ -10,7 +10,7 @@ from urllib.parse import parse_qsl, unquote, urlsplit
 
 import pytest
 from scenarios.catalogue import SCENARIOS
-from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.cluster import NAMESPACE, ScenarioCluster, new_cluster
 from scenarios.record import write
 from scenarios.scenario import Scenario
 
@@ -58,7 +58,7 @@ class WorldConnection:
 
 def create_scenario(case: Scenario) -> tuple[ScenarioCluster, DiagnosisRequest, str]:
     """Create the fault, and workloads of another namespace that get a new revision after it."""
-    cluster = ScenarioCluster(3, leases=case.leases)
+    cluster = new_cluster(3, case.leases)
     kinds = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps"}
     labels = {"app": "calm"}
     template: Obj = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "calm:1"}]}}

@@ -102,6 +102,7 @@ class Evidence:
         self._indexed = False
         self._by_uid: dict[str, Objs] = {}
         self._by_name: dict[About, Objs] = {}
+        self._parsed: dict[tuple[str, About, tuple[str, ...]], Tolds] = {}
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
         return self.objects.get(resource, namespace, name)
@@ -134,14 +135,20 @@ class Evidence:
 
         Events match by uid: a re-created pod has the same name, but is another pod.
         """
-        self._index_events()
         meta = obj["metadata"]
-        events = [*self._by_uid.get(meta["uid"], ())]
+        key = meta["uid"], (obj.get("kind", ""), meta.get("namespace", ""), meta["name"]), reasons
+        events = self._parsed.get(key)
+        if events is None:
+            events = self._parsed[key] = self._events_of(*key)
+        return list(events)
+
+    def _events_of(self, uid: str, about: About, reasons: tuple[str, ...]) -> Tolds:
+        self._index_events()
+        events = [*self._by_uid.get(uid, ())]
         # Some controllers omit the uid: these events match by name.
-        about = (obj.get("kind", ""), meta.get("namespace", ""), meta["name"])
         events += [e for e in self._by_name.get(about, ()) if not about_of(e).get("uid")]
         if self.more_events is not None:
-            events += self.more_events.of(meta["uid"], reasons)
+            events += self.more_events.of(uid, reasons)
             events += self.more_events.named(about, uidless=True, reasons=reasons)
         return _in_order(e for e in events if not reasons or e.get("reason") in reasons)
 
