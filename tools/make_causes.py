@@ -78,7 +78,8 @@ def statements() -> list[tuple[str, dict[str, Any]]]:
 
 
 def page() -> str:
-    examples = _recorded_examples() | {case.cause: _example(case.id) for case in reversed(SCENARIOS)}
+    first = {case.cause: case for case in reversed(SCENARIOS)}
+    examples = _recorded_examples() | {cause: _example(case.id) for cause, case in first.items()}
     books = tuple(built_in(name) for name in built_in_names())
     return HEAD + "".join([*(_cause(c, examples[c.id], books) for c in load()), *_rules(books), *_statements()])
 
@@ -148,12 +149,17 @@ def sources(cause: str, books: tuple[Playbook, ...]) -> list[str]:
 
 def texts_of(cause: str, method: str) -> list[str]:
     """The texts that a cause's file passes to `method` of Assessment, with "..." for inserted values."""
+    return list(dict.fromkeys(t for call in _calls_in(cause) if (t := _text(call, method))))
+
+
+@cache
+def _calls_in(cause: str) -> list[ast.Call]:
     tree = ast.parse((CAUSES / f"{cause.replace('-', '_')}.py").read_text())
-    return list(dict.fromkeys(t for call in ast.walk(tree) if (t := _text(call, method))))
+    return [node for node in ast.walk(tree) if isinstance(node, ast.Call)]
 
 
-def _text(call: ast.AST, method: str) -> str:
-    if not isinstance(call, ast.Call) or not isinstance(call.func, ast.Attribute) or call.func.attr != method:
+def _text(call: ast.Call, method: str) -> str:
+    if not isinstance(call.func, ast.Attribute) or call.func.attr != method:
         return ""
     texts = [t for a in call.args[:2] if (t := "".join(_parts(a)))]
     return texts[0].strip() if texts and any(c.isalpha() for c in texts[0]) else ""

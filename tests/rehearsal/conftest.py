@@ -70,7 +70,7 @@ def etcd() -> Etcd:
 Rehearse = Callable[..., Report]
 
 
-@pytest.fixture
+@pytest.fixture(scope="session")
 def rehearse() -> Rehearse:
     """rehearse(etcd or documents, "node-drain", ..., seed=0) returns a report, by default without fixes."""
 

@@ -6,6 +6,7 @@ import re
 import pytest
 import yaml
 from rich.console import Console
+from tests.rehearsal.conftest import Etcd
 
 from quorate.kernel.clock import MILLISECOND, MINUTE, SECOND
 from quorate.rehearsal.report.terminal import _duration, print_report
@@ -22,9 +23,9 @@ def shown(report, width: int, colour: bool = False) -> str:
     return out.getvalue()
 
 
-@pytest.fixture
-def ill(etcd, rehearse):
-    return rehearse(etcd.without_budget(), "node-drain", "pod-delete", prove=True)
+@pytest.fixture(scope="module")
+def ill(rehearse):
+    return rehearse(Etcd().without_budget(), "node-drain", "pod-delete", prove=True)
 
 
 @pytest.mark.parametrize("width", [60, 80, 100, 120, 200])
