@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from quorate.edge.dump_events import RawEvents
 from quorate.edge.dump_files import Logs, Member, members
 from quorate.edge.dump_objects import unfold
+from quorate.edge.dump_paths import kind_from_path
 from quorate.edge.dump_scope import EVERYTHING, NamespaceFormat, Scope
 from quorate.edge.dump_slices import INDENTED_ITEMS, Form, Piece, SplitError, kind_of, kind_of_single, pieces
 from quorate.edge.dump_text import ParseError, parse_json, parse_yaml
@@ -27,11 +28,6 @@ if TYPE_CHECKING:
     from quorate.edge.pasted.content import Pasted  # most dumps do not need it
 
 Obj = dict[str, Any]
-
-RESOURCE_ALIASES = {
-    "pvcs": "persistentvolumeclaims", "pvs": "persistentvolumes", "resourcequota": "resourcequotas", "limitrange": "limitranges",
-    "poddisruptionbudget": "poddisruptionbudgets", "storageclass": "storageclasses", "auth-cani-list": "",
-}  # fmt: skip
 
 
 NO_OBJECTS = (
@@ -250,8 +246,8 @@ class _FileReader:
 
     def __init__(self, member: Member, scope: Scope, dump: Dump) -> None:
         self.member, self.scope, self.dump = member, scope, dump
-        self.hint = _kind_from_path(member.path)
-        self.in_folder = _kind_from_path(member.path.rpartition("/")[0]) is not None
+        self.hint = kind_from_path(member.path)
+        self.in_folder = kind_from_path(member.path.rpartition("/")[0]) is not None
         """Whether its folder is that of a kind. Then each of its files holds an object, and all exist."""
         self.objects: list[Obj] = []
         self.listed: set[str] = set()
@@ -387,18 +383,3 @@ def _item_kind_of_list(start: bytes, form: Form) -> api_resources.APIResource | 
     """Return the kind of a list's items if the beginning of the file names it."""
     found = kind_of(Piece(form, start.lstrip(b"{ \n\t") if form == "json" else start.removeprefix(b"---\n")))
     return _kind_named(found[0], found[1].removesuffix(b"List")) if found[1] not in (b"", b"List") else None
-
-
-def _kind_from_path(path: str) -> api_resources.APIResource | None:
-    """Return the kind that a file or its folder is named after: "cluster-resources/pods/prod.json" -> pods."""
-    for part in reversed(path.removesuffix(".json").removesuffix(".yaml").removesuffix(".yml").split("/")[-2:]):
-        word = part.lower()
-        if found := _kind_called(RESOURCE_ALIASES.get(word, word).replace("-", "")):
-            return found
-    return None
-
-
-@lru_cache(maxsize=512)
-def _kind_called(word: str) -> api_resources.APIResource | None:
-    stored = (found for found in api_resources.built_in_resources() if found.stored)
-    return next((found for found in stored if word and word in (found.plural, found.singular)), None)
