@@ -5,7 +5,10 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-NEVER = {"asyncio", "cryptography", "httptools", "jwt", "pydantic", "regex", "ssl", "urllib3", "zoneinfo"}
+NEVER = {
+    "asyncio", "cryptography", "httptools", "jwt", "pydantic", "regex", "rich", "ssl", "subprocess", "typer", "urllib3",
+    "zoneinfo",
+}  # fmt: skip
 
 
 def imported_by(*arguments: str) -> set[str]:
@@ -16,7 +19,8 @@ def imported_by(*arguments: str) -> set[str]:
 
 
 def test_a_diagnosis_of_a_dump_loads_nothing_for_live_clusters_or_pasted_text() -> None:
-    unused = {"quorate.apiserver", "quorate.assemble.live_evidence", "quorate.edge.pasted", "rich.table", "statistics"}
+    unused = {"quorate.apiserver", "quorate.assemble.live_evidence", "quorate.edge.pasted", "statistics"}
+    unused |= {"dataclasses", "inspect", "orjson", "tempfile", "zipfile"}
     assert not (NEVER | unused) & imported_by("diagnose", "--dump", "examples/broken-rollback.tar.xz")
 
 

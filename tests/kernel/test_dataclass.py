@@ -2,12 +2,15 @@
 
 import dataclasses
 import pickle
+from contextlib import suppress
 from dataclasses import FrozenInstanceError, field
-from typing import Any
+from typing import Any, ClassVar
 
+import orjson
 import pytest
 
 from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import field as our_field
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,3 +145,34 @@ def test_one_that_is_not_frozen_can_be_changed_and_has_no_hash() -> None:
     assert repr(value) == "Mutable(a=2, b=[])"
     with pytest.raises(TypeError, match="unhashable"):
         hash(value)
+
+
+@pytest.mark.parametrize(
+    "options", [{}, {"frozen": True}, {"slots": True}, {"frozen": True, "slots": True}, {"order": True}]
+)
+def test_with_our_fields_a_class_is_as_the_standard_one(options: dict[str, bool]) -> None:
+    def described(decorator: Any, field: Any, replace: Any) -> Any:
+        @decorator(**options)
+        class Sample:
+            a: int
+            b: list[int] = field(default_factory=list)
+            c: int = field(default=3, repr=False, kw_only=True)
+            d: ClassVar[int] = 4
+
+        class Child(Sample):
+            pass
+
+        def can_set(value: object, name: str) -> bool:
+            with suppress(AttributeError, TypeError):
+                setattr(value, name, 0)
+                return True
+            return False
+
+        fields = [(f.name, f.type, f.default, f.default_factory, f.repr, f.kw_only) for f in dataclasses.fields(Sample)]
+        names = [name for name in vars(Sample) if not name.startswith("_")]
+        changed = replace(Sample(1), c=5)
+        writable = [can_set(Sample(1), "a"), can_set(Sample(1), "z"), can_set(Child(1), "a")]
+        writable += [] if "slots" in options else [can_set(Child(1), "z")]
+        return fields, names, Sample.__match_args__, repr(changed), orjson.dumps(changed), writable, not Sample.__hash__
+
+    assert described(dataclass, our_field, replace) == described(dataclasses.dataclass, field, dataclasses.replace)

@@ -1,7 +1,6 @@
 """Watches: the existing objects, then each matching change."""
 
 from collections.abc import Callable
-from dataclasses import field
 
 import orjson
 
@@ -17,7 +16,7 @@ from quorate.apiserver.store.store import Change, Store
 from quorate.apiserver.watch_index import watch_index
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.api_resources import APIResource
 from quorate.objects.decode import zero_value
 

@@ -5,7 +5,6 @@ import signal
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager
-from dataclasses import field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -25,7 +24,7 @@ from quorate.edge.running import RunningWorld, registered
 from quorate.edge.serve import SecureServing, ServingOptions, serve
 from quorate.edge.snapshot import read_snapshot
 from quorate.kernel.clock import MILLISECOND, Duration, WallClock, wall_microseconds
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.objects.pod import is_ready
 
 if TYPE_CHECKING:

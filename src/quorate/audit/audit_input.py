@@ -1,7 +1,6 @@
 """What an audit looks at. It has the same form for manifests, a live cluster and a dump."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
 from typing import Literal
 
 from quorate.audit.changes import ObjectRef
@@ -9,7 +8,7 @@ from quorate.audit.monitoring import NO_MONITORING, Monitoring
 from quorate.audit.resources import AUTOSCALERS, DEPLOYMENTS, SETS, is_namespaced
 from quorate.audit.volume_stats import ClaimKey, VolumeStats
 from quorate.diagnosis.evidence import Evidence, resource_of
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.indexer import Indexer
 from quorate.objects.well_formed import well_formed
 from quorate.rehearsal.common_namespace import in_common_namespace

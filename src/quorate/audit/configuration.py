@@ -1,7 +1,6 @@
 """The file .quorate.yaml: what the audit ignores, and the severities of its checks. docs/audit-ci.md describes it."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import field
 from fnmatch import fnmatchcase
 from typing import Any
 
@@ -9,7 +8,7 @@ from quorate.audit.changes import ObjectRef
 from quorate.audit.checks import load, no_such_check
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.diagnosis.suggestions import nearest
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects import go_yaml, yaml_documents
 from quorate.rehearsal.drill_file import Path, line_of
 

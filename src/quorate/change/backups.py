@@ -1,7 +1,6 @@
 """The newest backup from which one member of a StatefulSet can be restored: VolumeSnapshots, or a Backup of Velero."""
 
 from collections.abc import Sequence
-from dataclasses import field
 from typing import Any
 
 from quorate.change.restored_pod import template_names
@@ -12,7 +11,7 @@ from quorate.diagnosis.events import instant
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Ref
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, bound_content, is_ready, source_claim, status_of
 
 Obj = dict[str, Any]

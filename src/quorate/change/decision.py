@@ -1,12 +1,11 @@
 """What a state machine decides: write something, wait, stop, or be done."""
 
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import field
 from typing import Any
 
 from quorate.diagnosis.fixing.steps import Create, Delete, Patch
 from quorate.kernel.clock import MINUTE, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 
 
 class RefusedError(Exception):

@@ -5,7 +5,6 @@ written. restore_cleanup.py removes everything again, also after a drill that wa
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
 from typing import Any
 
 from quorate.change.backups import Backup, content_ref, read_contents
@@ -29,7 +28,7 @@ from quorate.controllers.statefulset.names import CLAIMS, PODS, claim_name
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter
 from quorate.diagnosis.fixing.steps import Create, Ref
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.objects.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.objects.config_references import config_references

@@ -3,16 +3,15 @@
 import sys
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.assemble.silencing import Silencer
 
 AlertmanagerOption = Annotated[
     str,
-    typer.Option(
+    Option(
         "--alertmanager",
         envvar="ALERTMANAGER_URL",
         help="The Alertmanager in which alerts are silenced meanwhile; a lost quorum never is.",
@@ -21,7 +20,7 @@ AlertmanagerOption = Annotated[
 ]
 ClusterLabelOption = Annotated[
     str | None,
-    typer.Option(
+    Option(
         "--cluster-label",
         envvar="QUORATE_CLUSTER_LABEL",
         help="The label `cluster` of these alerts, if several clusters share the Alertmanager.",

@@ -5,12 +5,11 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate.cli import audit_accepted, audit_checks, audit_fix, audit_input, audit_policies, cluster_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Option
 
 EPILOG = """\
 "Played" means tried in a simulated cluster, without and with the fix; your cluster is only read. A finding is an error
@@ -38,13 +37,11 @@ or the input cannot be used.
 
 Changed = Annotated[
     bool,
-    typer.Option(
-        "--changed", help="The paths are changed files, as a pre-commit hook gets them: audit what they belong to."
-    ),
+    Option("--changed", help="The paths are changed files, as a pre-commit hook gets them: audit what they belong to."),
 ]
 Output = Annotated[
     str,
-    typer.Option(
+    Option(
         "--output",
         "-o",
         help="table, json, yaml, sarif, junit, markdown or html.",
@@ -53,7 +50,7 @@ Output = Annotated[
 ]
 Reports = Annotated[
     list[Path] | None,
-    typer.Option(
+    Option(
         "--report",
         help="Also write the report to this .html, .md, .sarif, .xml or .json file (repeatable).",
         metavar="FILE",
@@ -61,13 +58,13 @@ Reports = Annotated[
 ]
 FailOn = Annotated[
     str,
-    typer.Option(
+    Option(
         help="Exit with 1 from this severity on: error, warning or note; or never.",
         metavar="SEVERITY",
         autocompletion=one_of("error", "warning", "note", "never"),
     ),
 ]
-Verbose = Annotated[bool, typer.Option("--verbose", "-v", help="Show the evidence, and every fix.")]
+Verbose = Annotated[bool, Option("--verbose", "-v", help="Show the evidence, and every fix.")]
 
 
 def audit(

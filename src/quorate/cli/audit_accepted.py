@@ -5,10 +5,9 @@ from pathlib import Path
 from shlex import quote
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
 from quorate.cli.output_file import OutputFile
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.audit.baseline import Baseline
@@ -17,18 +16,16 @@ if TYPE_CHECKING:
 
 ConfigFile = Annotated[
     Path | None,
-    typer.Option(
-        "--config", help="What to ignore, and severities; by default .quorate.yaml, here or above.", metavar="FILE"
-    ),
+    Option("--config", help="What to ignore, and severities; by default .quorate.yaml, here or above.", metavar="FILE"),
 ]
 BaselineFile = Annotated[
     Path | None,
-    typer.Option("--baseline", help="Count only findings that this baseline does not have.", metavar="FILE"),
+    Option("--baseline", help="Count only findings that this baseline does not have.", metavar="FILE"),
 ]
 WriteBaseline = Annotated[
-    Path | None, typer.Option(help="Accept the present findings: write them to this baseline.", metavar="FILE")
+    Path | None, Option(help="Accept the present findings: write them to this baseline.", metavar="FILE")
 ]
-ShowIgnored = Annotated[bool, typer.Option("--show-ignored", help="List what is ignored or in the baseline, too.")]
+ShowIgnored = Annotated[bool, Option("--show-ignored", help="List what is ignored or in the baseline, too.")]
 
 
 def read_configuration(file: Path | None) -> "Configuration":

@@ -3,9 +3,8 @@
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.audit.checks import Check
@@ -20,18 +19,16 @@ def complete_check(incomplete: str) -> list[str]:
 
 Only = Annotated[
     list[str] | None,
-    typer.Option("--check", help="Only this check (repeatable).", metavar="ID", autocompletion=complete_check),
+    Option("--check", help="Only this check (repeatable).", metavar="ID", autocompletion=complete_check),
 ]
 Skip = Annotated[
     list[str] | None,
-    typer.Option("--skip", help="Not this check (repeatable).", metavar="ID", autocompletion=complete_check),
+    Option("--skip", help="Not this check (repeatable).", metavar="ID", autocompletion=complete_check),
 ]
-ListChecks = Annotated[bool, typer.Option("--list", help="List the checks and exit.")]
+ListChecks = Annotated[bool, Option("--list", help="List the checks and exit.")]
 Explain = Annotated[
     str | None,
-    typer.Option(
-        help="Say what a check finds and how it proves it, and exit.", metavar="ID", autocompletion=complete_check
-    ),
+    Option(help="Say what a check finds and how it proves it, and exit.", metavar="ID", autocompletion=complete_check),
 ]
 
 

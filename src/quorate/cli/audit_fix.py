@@ -6,9 +6,8 @@ import sys
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.audit.audit_input import AuditInput
@@ -17,8 +16,8 @@ if TYPE_CHECKING:
     from quorate.audit.fixing.combination import Combination, Selection
     from quorate.audit.result import AuditResult
 
-Fix = Annotated[bool, typer.Option("--fix", help="Write the fixes that were played into the files, and show the diff.")]
-DryRun = Annotated[bool, typer.Option("--dry-run", help="With --fix: show the diff, and write nothing.")]
+Fix = Annotated[bool, Option("--fix", help="Write the fixes that were played into the files, and show the diff.")]
+DryRun = Annotated[bool, Option("--dry-run", help="With --fix: show the diff, and write nothing.")]
 
 
 def check_options(fix: bool, dry_run: bool, has_other_mode: bool) -> None:

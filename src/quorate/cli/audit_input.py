@@ -8,10 +8,9 @@ from pathlib import Path
 from shlex import join
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli import diagnose_complete, rehearse_input
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 from quorate.kernel.dataclass import dataclass, replace
 from quorate.objects.names import dns1123_label_errors
 
@@ -25,27 +24,27 @@ ChartPath = rehearse_input.ChartPath
 Values = rehearse_input.Values
 SetValues = Annotated[
     list[str] | None,
-    typer.Option("--set-values", "--set", help="With --chart: a value, as helm's --set.", metavar="KEY=VALUE"),
+    Option("--set-values", "--set", help="With --chart: a value, as helm's --set.", metavar="KEY=VALUE"),
 ]
 Release = rehearse_input.Release
 Namespace = Annotated[
     str | None,
-    typer.Option(
+    Option(
         "--namespace", "-n", autocompletion=diagnose_complete.namespace,
         help="This namespace of the cluster or the dump. For manifests: that of the objects that name none.",
     ),
 ]  # fmt: skip
-Everywhere = Annotated[bool, typer.Option("--all-namespaces", "-A", help="All namespaces of the cluster.")]
+Everywhere = Annotated[bool, Option("--all-namespaces", "-A", help="All namespaces of the cluster.")]
 Dump = Annotated[
     list[Path] | None,
-    typer.Option(help="Read this folder, archive or file instead of a cluster (repeatable); - is standard input."),
+    Option(help="Read this folder, archive or file instead of a cluster (repeatable); - is standard input."),
 ]
 KubernetesVersion = Annotated[
-    str, typer.Option(help="The version of Kubernetes to judge by, e.g. 1.36; by default the cluster's.", metavar="X.Y")
+    str, Option(help="The version of Kubernetes to judge by, e.g. 1.36; by default the cluster's.", metavar="X.Y")
 ]
 Prometheus = Annotated[
     str | None,
-    typer.Option(
+    Option(
         help="Address of a Prometheus, for its alerting rules (by default those of the PrometheusRules) and the growth of volumes. "
         "For a login set PROMETHEUS_TOKEN, or PROMETHEUS_USER and PROMETHEUS_PASSWORD.",
         metavar="URL",
@@ -53,7 +52,7 @@ Prometheus = Annotated[
 ]
 Alertmanager = Annotated[
     str | None,
-    typer.Option(
+    Option(
         help="Address of an Alertmanager, for its routes. Its login is ALERTMANAGER_TOKEN, likewise.", metavar="URL"
     ),
 ]

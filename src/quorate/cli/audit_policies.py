@@ -5,19 +5,18 @@ import sys
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.audit.checks import Check
     from quorate.cli.audit_input import Source
 
 Policies = Annotated[
-    bool, typer.Option("--policies", help="Print ValidatingAdmissionPolicies that warn of these mistakes, and exit.")
+    bool, Option("--policies", help="Print ValidatingAdmissionPolicies that warn of these mistakes, and exit.")
 ]
-Enforce = Annotated[bool, typer.Option("--enforce", help="With --policies: those for errors deny the request.")]
+Enforce = Annotated[bool, Option("--enforce", help="With --policies: those for errors deny the request.")]
 
 
 def check_options(policies: bool, enforce: bool, source: "Source", fix: bool, output: str) -> None:

@@ -4,12 +4,11 @@ import sys
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli import audit_accepted, audit_input, cluster_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format, print_data
+from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
     from quorate.audit.audit_input import AuditInput
@@ -33,7 +32,7 @@ FORMATS = ("table", "json", "yaml", "markdown")
 def checklist(
     name: Annotated[
         str,
-        typer.Argument(
+        Argument(
             help="pre-production, production or incident.", metavar="|".join(NAMES), autocompletion=one_of(*NAMES)
         ),
     ],
@@ -52,7 +51,7 @@ def checklist(
     config: audit_accepted.ConfigFile = None,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output", "-o", help="table, json, yaml or markdown.", metavar="FORMAT", autocompletion=one_of(*FORMATS)
         ),
     ] = "table",

@@ -3,12 +3,11 @@
 import sys
 from typing import Annotated
 
-import typer
-
 from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Argument, Option
 
 EPILOG = """\
 Examples:
@@ -29,20 +28,20 @@ FORMATS = ("table", "json", "yaml", "csv")
 def claims(
     names: Annotated[
         list[str] | None,
-        typer.Argument(
+        Argument(
             help=f"Claims; by default all that nobody uses. To change some, first {', '.join(VERBS[:-1])} or {VERBS[-1]}.",
             metavar="[VERB] NAME",
             autocompletion=diagnose_complete.target,
         ),
     ] = None,
-    all_namespaces: Annotated[bool, typer.Option("--all-namespaces", "-A", help="In all namespaces.")] = False,
-    everything: Annotated[bool, typer.Option("--all", help="List those that are used, too.")] = False,
-    price: Annotated[float, typer.Option(help="What a GB costs a month, e.g. 0.10.", metavar="PRICE", min=0)] = 0,
-    after: Annotated[str, typer.Option(help="With mark: how long the claim is kept.")] = "30d",
-    no_backup: Annotated[bool, typer.Option("--no-backup", help="With delete: take no VolumeSnapshot before.")] = False,
+    all_namespaces: Annotated[bool, Option("--all-namespaces", "-A", help="In all namespaces.")] = False,
+    everything: Annotated[bool, Option("--all", help="List those that are used, too.")] = False,
+    price: Annotated[float, Option(help="What a GB costs a month, e.g. 0.10.", metavar="PRICE", min=0)] = 0,
+    after: Annotated[str, Option(help="With mark: how long the claim is kept.")] = "30d",
+    no_backup: Annotated[bool, Option("--no-backup", help="With delete: take no VolumeSnapshot before.")] = False,
     namespace: Annotated[
         str | None,
-        typer.Option(
+        Option(
             "--namespace",
             "-n",
             help="Their namespace; by default the context's.",
@@ -51,13 +50,11 @@ def claims(
     ] = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="With delete: do not ask.")] = False,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="With delete: only show what would be lost.")] = False,
+    yes: Annotated[bool, Option("--yes", "-y", help="With delete: do not ask.")] = False,
+    dry_run: Annotated[bool, Option("--dry-run", help="With delete: only show what would be lost.")] = False,
     output: Annotated[
         str,
-        typer.Option(
-            "--output", "-o", help="table, json, yaml or csv.", metavar="FORMAT", autocompletion=one_of(*FORMATS)
-        ),
+        Option("--output", "-o", help="table, json, yaml or csv.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
     ] = "table",
 ) -> None:
     """List the PersistentVolumeClaims that nobody uses, and mark, back up or delete them."""

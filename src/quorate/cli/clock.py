@@ -9,6 +9,7 @@ import typer
 
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
+from quorate.cli.parameters import Argument
 from quorate.cli.world_option import Kubeconfig
 
 EPILOG = """\
@@ -42,7 +43,7 @@ def _print_time(kubeconfig: Path | None, advance: str | None) -> None:
 
 @app.command(cls=Command, epilog="Example: quorate clock advance 10m")
 def advance(
-    by: Annotated[str, typer.Argument(help="How much, e.g. 90s, 10m, 1h30m.", metavar="DURATION")],
+    by: Annotated[str, Argument(help="How much, e.g. 90s, 10m, 1h30m.", metavar="DURATION")],
     kubeconfig: Kubeconfig = None,
 ) -> None:
     """Advance the world's clock at once. Everything that is due until then happens now."""

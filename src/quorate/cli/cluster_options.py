@@ -3,11 +3,8 @@
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate.cli import diagnose_complete
+from quorate.cli.parameters import Option
 
-Kubeconfig = Annotated[Path | None, typer.Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")]
-Context = Annotated[
-    str | None, typer.Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)
-]
+Kubeconfig = Annotated[Path | None, Option(help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config.")]
+Context = Annotated[str | None, Option(help="Context of the kubeconfig.", autocompletion=diagnose_complete.context)]

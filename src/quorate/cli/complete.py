@@ -7,9 +7,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-import typer
-
 from quorate.cli.diagnose_complete import TIMEOUTS
+from quorate.cli.parameters import Typed
 
 Completion = Callable[..., list[str]]
 RESOURCES = {
@@ -43,7 +42,7 @@ def parameter(name: str) -> Completion | None:
     if name not in (*RESOURCES, "zone", "name"):
         return None
 
-    def complete(ctx: typer.Context, incomplete: str) -> list[str]:
+    def complete(ctx: Typed, incomplete: str) -> list[str]:
         try:
             return [found for found in sorted(set(find(ctx))) if found.startswith(incomplete)]
         except Exception:  # no world, no such object
@@ -60,20 +59,20 @@ def _controllers(incomplete: str) -> list[str]:
     return [name for name in known if name.startswith(incomplete) and " " not in name]
 
 
-def _names(resource: str) -> Callable[[typer.Context], list[str]]:
+def _names(resource: str) -> Callable[[Typed], list[str]]:
     return lambda ctx: [obj["metadata"]["name"] for obj in _objects(ctx, resource)]
 
 
-def _workloads(ctx: typer.Context) -> list[str]:
+def _workloads(ctx: Typed) -> list[str]:
     return _names(f"{ctx.params.get('resource') or WORKLOADS[0]}.apps")(ctx)
 
 
-def _zones(ctx: typer.Context) -> list[str]:
+def _zones(ctx: Typed) -> list[str]:
     labels = [node["metadata"].get("labels", {}) for node in _objects(ctx, "nodes")]
     return [zone for found in labels if (zone := found.get("topology.kubernetes.io/zone"))]
 
 
-def _objects(ctx: typer.Context, resource: str) -> Any:
+def _objects(ctx: Typed, resource: str) -> Any:
     from quorate.edge.connect import connect
     from quorate.edge.world_client import find_world
 

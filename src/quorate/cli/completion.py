@@ -2,9 +2,8 @@
 
 from typing import Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument
 
 EPILOG = """\
 Examples:
@@ -47,7 +46,7 @@ def _complete_shell(incomplete: str) -> list[str]:
 
 
 def completion(
-    shell: Annotated[str, typer.Argument(help="bash, zsh or fish.", metavar="SHELL", autocompletion=_complete_shell)],
+    shell: Annotated[str, Argument(help="bash, zsh or fish.", metavar="SHELL", autocompletion=_complete_shell)],
 ) -> None:
     """Print the completion script of a shell."""
     if shell not in SCRIPTS:

@@ -4,12 +4,11 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Argument, Option
 from quorate.kernel.dataclass import replace
 
 if TYPE_CHECKING:
@@ -35,18 +34,21 @@ With --fix: 0 healthy now, 1 there is still a problem, 2 the remedy could not be
 FORMATS = ("text", "json", "yaml", "markdown", "html")
 
 
-def _schema(wanted: bool) -> None:
+def _schema(wanted: bool) -> bool:
     if wanted:
+        import typer
+
         from quorate.diagnosis.report.data import schema
 
         print(schema(), end="")
         raise typer.Exit
+    return False
 
 
 def diagnose(
     target: Annotated[
         list[str] | None,
-        typer.Argument(
+        Argument(
             help="What to diagnose, e.g. statefulset/kafka, svc/web or only kafka; by default everything.",
             metavar="[KIND/]NAME",
             autocompletion=diagnose_complete.target,
@@ -54,23 +56,21 @@ def diagnose(
     ] = None,
     namespace: Annotated[
         str | None,
-        typer.Option(
+        Option(
             "--namespace",
             "-n",
             help="Its namespace; by default the context's.",
             autocompletion=diagnose_complete.namespace,
         ),
     ] = None,
-    everywhere: Annotated[bool, typer.Option("--all-namespaces", "-A", help="All namespaces.")] = False,
+    everywhere: Annotated[bool, Option("--all-namespaces", "-A", help="All namespaces.")] = False,
     dump: Annotated[
         list[Path] | None,
-        typer.Option(
-            help="Diagnose this folder, archive or file instead of a cluster (repeatable); - is standard input."
-        ),
+        Option(help="Diagnose this folder, archive or file instead of a cluster (repeatable); - is standard input."),
     ] = None,
     alert: Annotated[
         Path | None,
-        typer.Option(
+        Option(
             help=(
                 "Diagnose the workload of this alert (Alertmanager webhook or Prometheus alert, JSON); - is "
                 "standard input."
@@ -79,37 +79,35 @@ def diagnose(
     ] = None,
     prometheus: Annotated[
         str | None,
-        typer.Option(
+        Option(
             help="Address of a Prometheus: its alerts and metrics count as evidence, too. For a login set PROMETHEUS_TOKEN, "
             "PROMETHEUS_TOKEN_FILE, or PROMETHEUS_USER and PROMETHEUS_PASSWORD.",
             metavar="URL",
         ),
     ] = None,
     playbook: Annotated[
-        str | None, typer.Option(help="Run this playbook.", autocompletion=diagnose_complete.playbook)
+        str | None, Option(help="Run this playbook.", autocompletion=diagnose_complete.playbook)
     ] = None,
     playbooks: Annotated[
         Path | None,
-        typer.Option(help="A folder of your own playbooks and phrases of logs; they precede the built-in ones."),
+        Option(help="A folder of your own playbooks and phrases of logs; they precede the built-in ones."),
     ] = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
     requests: Annotated[
-        int, typer.Option(help="Most requests to a live cluster; with more it reads more logs.", metavar="N", min=20)
+        int, Option(help="Most requests to a live cluster; with more it reads more logs.", metavar="N", min=20)
     ] = 25,
-    now: Annotated[
-        str | None, typer.Option(help="Time of the dump (RFC 3339), if its objects do not contain it.")
-    ] = None,
+    now: Annotated[str | None, Option(help="Time of the dump (RFC 3339), if its objects do not contain it.")] = None,
     watch: Annotated[
         bool,
-        typer.Option(
+        Option(
             "--watch", "-w", help="Wait for a problem, then repeat the diagnosis until everything is healthy again."
         ),
     ] = False,
-    every: Annotated[str, typer.Option(help="Interval of --watch.")] = "5s",
+    every: Annotated[str, Option(help="Interval of --watch.")] = "5s",
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output",
             "-o",
             help="text, json, yaml, markdown or html.",
@@ -119,26 +117,26 @@ def diagnose(
     ] = "text",
     verbose: Annotated[
         bool,
-        typer.Option("--verbose", "-v", help="Show all evidence, the playbook, the timeline, and healthy objects too."),
+        Option("--verbose", "-v", help="Show all evidence, the playbook, the timeline, and healthy objects too."),
     ] = False,
-    fix: Annotated[bool, typer.Option("--fix", help="Fix it: show the changes, ask, apply them, check again.")] = False,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="With --fix: do not ask.")] = False,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="With --fix: only show the changes.")] = False,
+    fix: Annotated[bool, Option("--fix", help="Fix it: show the changes, ask, apply them, check again.")] = False,
+    yes: Annotated[bool, Option("--yes", "-y", help="With --fix: do not ask.")] = False,
+    dry_run: Annotated[bool, Option("--dry-run", help="With --fix: only show the changes.")] = False,
     remedy: Annotated[
         str | None,
-        typer.Option(
+        Option(
             help="With --fix: use this remedy instead of the cause's.",
             autocompletion=diagnose_complete.remedy,
         ),
     ] = None,
     values: Annotated[
         list[str] | None,
-        typer.Option("--set", help="With --fix: a parameter of the remedy.", metavar="KEY=VALUE"),
+        Option("--set", help="With --fix: a parameter of the remedy.", metavar="KEY=VALUE"),
     ] = None,
-    timeout: Annotated[str, typer.Option(help="With --fix: how long to wait until everything is healthy.")] = "5m",
+    timeout: Annotated[str, Option(help="With --fix: how long to wait until everything is healthy.")] = "5m",
     schema: Annotated[
         bool,
-        typer.Option("--schema", help="Print the JSON schema of -o json and exit.", callback=_schema, is_eager=True),
+        Option("--schema", help="Print the JSON schema of -o json and exit.", callback=_schema, is_eager=True),
     ] = False,
 ) -> None:
     """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""
@@ -153,7 +151,7 @@ def diagnose(
     check_format(output, FORMATS)
     if watch and (dump or output != "text"):
         raise UsageError("--watch follows a cluster on the terminal: it cannot be combined with --dump or -o")
-    from quorate.cli.diagnose_fix import FixOptions, check, fix_request, run_fix
+    from quorate.cli.diagnose_fix_options import FixOptions, check
 
     fix_options = FixOptions(fix, yes, dry_run, remedy, tuple(values or ()), timeout)
     check(fix_options, watch=watch, dump=bool(dump), output=output)
@@ -182,6 +180,7 @@ def diagnose(
             with shown_progress() as tell:
                 result = diagnose_dump(dump, with_signs, dump_time, tell)
         else:
+            from quorate.cli.diagnose_fix import fix_request, run_fix
             from quorate.edge.connect import connect
 
             to_fix = fix_request(fix_options, request) if fix else None

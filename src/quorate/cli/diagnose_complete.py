@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-import typer
+from quorate.cli.parameters import Typed
 
 if TYPE_CHECKING:
     from quorate.edge.cluster_client import ClusterClient
@@ -20,7 +20,7 @@ TIMEOUTS = (2.0, 5.0)
 """Seconds to wait for a connection, and for a response."""
 
 
-def target(ctx: typer.Context, incomplete: str) -> list[str]:
+def target(ctx: Typed, incomplete: str) -> list[str]:
     word, slash, name_prefix = incomplete.partition("/")
     if slash:
         names = _or_nothing(lambda: _names(ctx, word))
@@ -29,17 +29,17 @@ def target(ctx: typer.Context, incomplete: str) -> list[str]:
     return kinds or _or_nothing(lambda: [f"{word}/"] if _resource(word) else [])
 
 
-def namespace(ctx: typer.Context, incomplete: str) -> list[str]:
+def namespace(ctx: Typed, incomplete: str) -> list[str]:
     return [n for n in _or_nothing(lambda: _namespaces(ctx)) if n.startswith(incomplete)]
 
 
-def context(ctx: typer.Context, incomplete: str) -> list[str]:
+def context(ctx: Typed, incomplete: str) -> list[str]:
     from quorate.edge.connect import context_names
 
     return [n for n in _or_nothing(lambda: context_names(_path(ctx, "kubeconfig"))) if n.startswith(incomplete)]
 
 
-def objects(ctx: typer.Context, resource: str) -> list[dict[str, Any]]:
+def objects(ctx: Typed, resource: str) -> list[dict[str, Any]]:
     """Return the objects of a resource in the cluster or the dump: of the namespace that was given, else of all."""
     from quorate.edge.dump import DumpFiles
     from quorate.edge.dump_scope import Scope
@@ -79,7 +79,7 @@ def _resource(word: str) -> str:
     return Target(parse_kind(word), "").resource
 
 
-def _names(ctx: typer.Context, word: str) -> list[str]:
+def _names(ctx: Typed, word: str) -> list[str]:
     # Only the server knows the names of custom resources.
     resource, namespace_ = _resource(word) or word, ctx.params.get("namespace")
     if ctx.params.get("dump"):
@@ -93,13 +93,13 @@ def _names(ctx: typer.Context, word: str) -> list[str]:
     )
 
 
-def _namespaces(ctx: typer.Context) -> list[str]:
+def _namespaces(ctx: Typed) -> list[str]:
     if ctx.params.get("dump"):
         return _in_dump(ctx, "namespaces", None)
     return sorted(o["metadata"]["name"] for o in _cluster(ctx).list("namespaces"))
 
 
-def _in_dump(ctx: typer.Context, resource: str, namespace_: str | None) -> list[str]:
+def _in_dump(ctx: Typed, resource: str, namespace_: str | None) -> list[str]:
     from quorate.edge.dump import DumpFiles
     from quorate.edge.dump_scope import Scope
 
@@ -110,7 +110,7 @@ def _in_dump(ctx: typer.Context, resource: str, namespace_: str | None) -> list[
     )
 
 
-def _cluster(ctx: typer.Context) -> "ClusterClient":
+def _cluster(ctx: Typed) -> "ClusterClient":
     from quorate.edge.connect import connect
 
     cluster = connect(_path(ctx, "kubeconfig"), ctx.params.get("context"))
@@ -118,10 +118,10 @@ def _cluster(ctx: typer.Context) -> "ClusterClient":
     return cluster
 
 
-def _path(ctx: typer.Context, name: str) -> Path | None:
+def _path(ctx: Typed, name: str) -> Path | None:
     value = ctx.params.get(name)
     return Path(value).expanduser() if value else None
 
 
-def _all_namespaces(ctx: typer.Context) -> bool:
+def _all_namespaces(ctx: Typed) -> bool:
     return bool(ctx.params.get("everywhere"))

@@ -1,15 +1,14 @@
 """quorate diagnose --fix: show the plan as a diff, ask, execute it, and print the result."""
 
-import sys
 from typing import TYPE_CHECKING
 
 from rich.console import Console
 from rich.markup import escape
 from rich.text import Text
 
+from quorate.cli.diagnose_fix_options import FixOptions
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
-from quorate.kernel.dataclass import dataclass
 
 if TYPE_CHECKING:
     from quorate.assemble.diagnosing import DiagnosisRequest
@@ -17,42 +16,6 @@ if TYPE_CHECKING:
     from quorate.diagnosis.fixing.executor import StepResult
     from quorate.diagnosis.fixing.result import FixResult
     from quorate.edge.cluster_client import ClusterClient
-
-FORMATS = ("text", "json", "yaml")
-
-
-@dataclass(frozen=True, slots=True)
-class FixOptions:
-    """The options of --fix."""
-
-    fix: bool
-    yes: bool
-    dry_run: bool
-    remedy: str | None
-    values: tuple[str, ...]
-    timeout: str
-
-
-def check(options: FixOptions, *, watch: bool, dump: bool, output: str) -> None:
-    """Raises UsageError if the options cannot be combined."""
-    if not options.fix:
-        is_set = {
-            "--yes": options.yes, "--dry-run": options.dry_run, "--remedy": bool(options.remedy), "--set": bool(options.values),
-        }  # fmt: skip
-        alone = next((name for name, is_set in is_set.items() if is_set), None)
-        if alone:
-            raise UsageError(f"{alone} requires --fix")
-        return
-    if dump:
-        raise UsageError("--fix changes a cluster, not a dump: remove --dump")
-    if watch:
-        raise UsageError("--fix checks again by itself until everything is healthy: remove --watch")
-    if output not in FORMATS:
-        raise UsageError(f"--fix prints {', '.join(FORMATS)}, not {output}")
-    if options.yes and options.dry_run:
-        raise UsageError("--yes and --dry-run exclude each other")
-    if not options.yes and not options.dry_run and not sys.stdin.isatty():
-        raise UsageError("--fix asks before it changes anything, but there is no terminal: use --yes or --dry-run")
 
 
 def fix_request(options: FixOptions, diagnosis_request: "DiagnosisRequest") -> "FixRequest":

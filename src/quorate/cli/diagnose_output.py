@@ -2,10 +2,9 @@
 
 import sys
 
-from rich.console import Console
-
 from quorate.assemble.diagnosing import DiagnosisResult
 from quorate.diagnosis.report import terminal
+from quorate.kernel.styled_text import stdout_console
 
 
 def show(result: DiagnosisResult, output: str, *, verbose: bool, one: bool, full: bool = False) -> int:
@@ -20,7 +19,7 @@ def show(result: DiagnosisResult, output: str, *, verbose: bool, one: bool, full
 
 
 def print_text(result: DiagnosisResult, *, verbose: bool, one: bool, full: bool = False) -> None:
-    console = Console(highlight=False)
+    console = stdout_console()
     if not result.diagnoses and result.node is None:
         if result.is_blind:
             console.print(

@@ -2,9 +2,8 @@
 
 from typing import Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument, Option
 
 EPILOG = """\
 Examples:
@@ -22,9 +21,9 @@ def _complete_world(incomplete: str) -> list[str]:
 
 def down(
     name: Annotated[
-        str | None, typer.Argument(help="The world's name, as quorate up prints it.", autocompletion=_complete_world)
+        str | None, Argument(help="The world's name, as quorate up prints it.", autocompletion=_complete_world)
     ] = None,
-    all: Annotated[bool, typer.Option("--all", help="Stop all worlds of this user.")] = False,
+    all: Annotated[bool, Option("--all", help="Stop all worlds of this user.")] = False,
 ) -> None:
     """Stop a simulated cluster that quorate up serves (a world), and wait until it has ended."""
     from quorate.edge.kubeconfig import KubeconfigError

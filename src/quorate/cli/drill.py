@@ -9,6 +9,7 @@ from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
+from quorate.cli.parameters import Argument, Option
 
 app = typer.Typer(
     cls=Group, help="Try on a live cluster what must work in an emergency.", no_args_is_help=True, rich_markup_mode=None,
@@ -37,32 +38,30 @@ def drill() -> None:
 def restore(
     target: Annotated[
         list[str] | None,
-        typer.Argument(help="The StatefulSet.", metavar="statefulset/NAME", autocompletion=diagnose_complete.target),
+        Argument(help="The StatefulSet.", metavar="statefulset/NAME", autocompletion=diagnose_complete.target),
     ] = None,
     check_command: Annotated[
         str,
-        typer.Option(
-            help="A shell command that proves that the data is there, with $POD and $NAMESPACE.", metavar="COMMAND"
-        ),
+        Option(help="A shell command that proves that the data is there, with $POD and $NAMESPACE.", metavar="COMMAND"),
     ] = "",
     secret: Annotated[
         list[str] | None,
-        typer.Option(help="A Secret to copy (repeatable); others are replaced by empty ones.", metavar="NAME"),
+        Option(help="A Secret to copy (repeatable); others are replaced by empty ones.", metavar="NAME"),
     ] = None,
-    deadline: Annotated[str, typer.Option(help="How long each wait may take, and the check.")] = "1h",
+    deadline: Annotated[str, Option(help="How long each wait may take, and the check.")] = "1h",
     test_image: Annotated[
-        str, typer.Option(help="Image with sh, nc and httpd, to test the isolation.", metavar="IMAGE")
+        str, Option(help="Image with sh, nc and httpd, to test the isolation.", metavar="IMAGE")
     ] = "",
     no_network_test: Annotated[
         bool,
-        typer.Option("--no-network-test", help="Restore without a test that this cluster enforces NetworkPolicies."),
+        Option("--no-network-test", help="Restore without a test that this cluster enforces NetworkPolicies."),
     ] = False,
-    keep: Annotated[bool, typer.Option("--keep", help="Leave the restored member running, until --abort.")] = False,
-    abort: Annotated[bool, typer.Option("--abort", help="Only remove what earlier drills have left.")] = False,
-    past: Annotated[bool, typer.Option("--list", help="Show the results of earlier drills.")] = False,
+    keep: Annotated[bool, Option("--keep", help="Leave the restored member running, until --abort.")] = False,
+    abort: Annotated[bool, Option("--abort", help="Only remove what earlier drills have left.")] = False,
+    past: Annotated[bool, Option("--list", help="Show the results of earlier drills.")] = False,
     namespace: Annotated[
         str | None,
-        typer.Option(
+        Option(
             "--namespace",
             "-n",
             help="Its namespace; by default the context's.",
@@ -71,11 +70,11 @@ def restore(
     ] = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
+    yes: Annotated[bool, Option("--yes", "-y", help="Do not ask.")] = False,
+    dry_run: Annotated[bool, Option("--dry-run", help="Only show the plan.")] = False,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output",
             "-o",
             help="text, json or yaml.",

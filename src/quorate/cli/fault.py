@@ -11,6 +11,7 @@ import typer
 from quorate.cli import complete
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
+from quorate.cli.parameters import Argument, Option, for_typer
 from quorate.cli.world_option import Kubeconfig
 from quorate.faults.injection.catalogue import Fault, fault_named, names
 from quorate.faults.injection.fault import FaultNotFoundError, Parameter
@@ -52,7 +53,7 @@ COMPLETION_WAIT = 1.0
 """Seconds that shell completion waits for the world."""
 Output = Annotated[
     str,
-    typer.Option("--output", "-o", help="text, json or yaml.", autocompletion=complete.one_of("text", "json", "yaml")),
+    Option("--output", "-o", help="text, json or yaml.", autocompletion=complete.one_of("text", "json", "yaml")),
 ]
 
 app = typer.Typer(
@@ -106,7 +107,7 @@ def _columns(heads: tuple[str, ...], rows: Sequence[tuple[str, ...]]) -> None:
 
 @app.command("list", cls=Command, epilog=LIST)
 def list_(
-    known: Annotated[bool, typer.Option("--known", help="List all faults that can be injected.")] = False,
+    known: Annotated[bool, Option("--known", help="List all faults that can be injected.")] = False,
     output: Output = "text",
     kubeconfig: Kubeconfig = None,
 ) -> None:
@@ -146,7 +147,7 @@ def _complete_any(incomplete: str) -> list[str]:
 
 @app.command(cls=Command, epilog=SHOW)
 def show(
-    name: Annotated[str, typer.Argument(help="A fault, or the id of an active one.", autocompletion=_complete_any)],
+    name: Annotated[str, Argument(help="A fault, or the id of an active one.", autocompletion=_complete_any)],
     output: Output = "text",
     kubeconfig: Kubeconfig = None,
 ) -> None:
@@ -189,9 +190,9 @@ def _format_option(parameter: Parameter) -> str:
 def clear(
     ids: Annotated[
         list[str] | None,
-        typer.Argument(help="Ids, as quorate fault list prints them.", metavar="ID", autocompletion=_complete_id),
+        Argument(help="Ids, as quorate fault list prints them.", metavar="ID", autocompletion=_complete_id),
     ] = None,
-    all: Annotated[bool, typer.Option("--all", help="Clear all active faults.")] = False,
+    all: Annotated[bool, Option("--all", help="Clear all active faults.")] = False,
     output: Output = "text",
     kubeconfig: Kubeconfig = None,
 ) -> None:
@@ -229,7 +230,9 @@ def _command(fault: Fault) -> Any:
     app_ = typer.Typer(add_completion=False, rich_markup_mode=None)
     story = f"{fault.about}.\n\n{fault.story}"
     epilog = "Examples:\n" + "\n".join(f"  {example}" for example in fault.examples)
-    app_.command(fault.name, cls=Command, help=story, short_help=fault.about, epilog=epilog)(_inject_function(fault))
+    app_.command(fault.name, cls=Command, help=story, short_help=fault.about, epilog=epilog)(
+        for_typer(_inject_function(fault))
+    )
     return typer.main.get_command(app_)
 
 
@@ -250,7 +253,7 @@ def _inject_function(fault: Fault) -> Any:
     for at, parameter in enumerate(fault.parameters):
         hints[parameter.name] = _hint(parameter, positional=at == 0 and parameter.subject)
         parameters.append(_keyword(parameter.name, hints[parameter.name], parameter.default))
-    lasting = typer.Option("--for", help="End it after this much of the world's time.", metavar="DURATION")
+    lasting = Option("--for", help="End it after this much of the world's time.", metavar="DURATION")
     for name, hint, default in (
         ("lasting", Annotated[str | None, lasting], None),
         ("output", Output, "text"),
@@ -276,11 +279,11 @@ def _hint(parameter: Parameter, positional: bool) -> Any:
     if positional:
         return Annotated[
             type,
-            typer.Argument(help=parameter.about, metavar=metavar, show_default=show_default, autocompletion=completion),
+            Argument(help=parameter.about, metavar=metavar, show_default=show_default, autocompletion=completion),
         ]  # fmt: skip
     return Annotated[
         type,
-        typer.Option(
+        Option(
             parameter.option,
             help=parameter.about,
             metavar=metavar,

@@ -1,5 +1,6 @@
 """What --help prints: as wide as the terminal, nothing cut off, and the same with every version of typer."""
 
+from collections.abc import Callable
 from typing import Any
 
 from typer.core import TyperCommand, TyperGroup
@@ -39,6 +40,11 @@ class _Common:
 
 
 class Command(_Common, TyperCommand):
+    rewrite: Callable[[list[str]], list[str]] = list
+
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        return super().parse_args(ctx, self.rewrite(args))
+
     def collect_usage_pieces(self, ctx: Any) -> list[str]:
         arguments = [p for p in self.get_params(ctx) if p.param_type_name == "argument"]
         return ["[OPTIONS]", *(_name(p) if p.required else f"[{_name(p)}]" for p in arguments)]

@@ -3,11 +3,10 @@
 import sys
 from typing import Annotated
 
-import typer
-
 from quorate.cli import audit_input, cluster_options
 from quorate.cli.complete import one_of
 from quorate.cli.output_format import check_format, print_data
+from quorate.cli.parameters import Option
 
 EPILOG = """\
 Examples:
@@ -35,7 +34,7 @@ def inventory(
     context: cluster_options.Context = None,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output",
             "-o",
             help="table, json, yaml, markdown or html.",

@@ -7,10 +7,9 @@ import os
 import sys
 import warnings
 from contextlib import suppress
-from typing import Any, NoReturn
+from typing import Any, NoReturn, TextIO
 
 from quorate.cli.errors import UsageError
-from quorate.cli.overview import help_width, overview
 
 BROKEN_PIPE = 141
 """Exit code if the reader of stdout has ended, as in `quorate ... | head`: that of a program that SIGPIPE ends."""
@@ -28,7 +27,11 @@ def main(argv: list[str] | None = None) -> NoReturn:
     except (BrokenPipeError, SystemExit) as error:
         if not _is_broken_pipe(error):
             raise
-        _discard_stdout()
+        _discard(sys.stdout)
+        try:
+            sys.stderr.flush()
+        except OSError:  # 2>&1
+            _discard(sys.stderr)
         sys.exit(BROKEN_PIPE)
     except KeyboardInterrupt:
         sys.exit(130)
@@ -39,14 +42,14 @@ def main(argv: list[str] | None = None) -> NoReturn:
             import traceback
 
             traceback.print_exc()
-        _discard_stdout()
+        _discard(sys.stdout)
         sys.exit(2)  # 1 is a result, such as a drill that fails
 
 
-def _discard_stdout() -> None:
-    """Let Python, which flushes stdout once more when it ends, write to the null device."""
+def _discard(stream: TextIO) -> None:
+    """Let Python, which flushes the stream once more when it ends, write to the null device."""
     with suppress(OSError, ValueError):
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        os.dup2(os.open(os.devnull, os.O_WRONLY), stream.fileno())
 
 
 def _replace_closed_streams() -> None:
@@ -64,25 +67,41 @@ def _format_warning(message: Warning | str, *_: Any) -> str:
 
 
 def _run(argv: list[str] | None) -> NoReturn:
-    if (sys.argv[1:] if argv is None else argv) in (["--help"], ["-h"]) and "_QUORATE_COMPLETE" not in os.environ:
+    words = sys.argv[1:] if argv is None else argv
+    completes = "_QUORATE_COMPLETE" in os.environ  # called by the script of `quorate completion`
+    if words in (["--help"], ["-h"]) and not completes:
+        from quorate.cli.overview import help_width, overview
+
         sys.stdout.write(overview(help_width()))
         sys.exit(0)
     from quorate.edge.memory import collect_seldom
 
     collect_seldom()
-    from quorate.cli.app import app
+    from quorate.cli.plain_call import plain_call
 
     warnings.formatwarning = _format_warning  # type: ignore[assignment]
-    if "_QUORATE_COMPLETE" in os.environ:  # called by the script of `quorate completion`
-        from typer.completion import completion_init
-
-        completion_init()
     try:
-        app(args=argv, prog_name="quorate", standalone_mode=True)
+        call = None if completes else plain_call(words)
+        if call is None:
+            _run_with_typer(argv, completes)
+        else:
+            call()
     except UsageError as error:
         print(f"quorate: {error}", file=sys.stderr)
         sys.exit(2)
+    except EOFError:
+        sys.exit("\nAborted!")  # as typer does
     sys.exit(0)
+
+
+def _run_with_typer(argv: list[str] | None, completes: bool) -> None:
+    from quorate.cli.app import app
+
+    if completes:
+        from typer.completion import completion_init
+
+        completion_init()
+    app(args=argv, prog_name="quorate", standalone_mode=True)
 
 
 def _is_broken_pipe(error: BaseException | None) -> bool:

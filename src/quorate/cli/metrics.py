@@ -4,10 +4,9 @@ import sys
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 EPILOG = """\
 Examples:
@@ -23,18 +22,18 @@ It lists and watches, and never writes. Forbidden resources are reported and ski
 def metrics(
     kubeconfig: Annotated[
         Path | None,
-        typer.Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount."),
+        Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount."),
     ] = None,
     context: cluster_options.Context = None,
     namespace: Annotated[
         str,
-        typer.Option(
+        Option(
             "--namespace", "-n", help="Only this namespace; by default all.", autocompletion=diagnose_complete.namespace
         ),
     ] = "",
-    port: Annotated[int, typer.Option(help="Port to listen on; 0 takes a free one.", min=0, max=65535)] = 0,
-    listen: Annotated[str, typer.Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
-    once: Annotated[bool, typer.Option("--once", help="Print the metrics once and exit.")] = False,
+    port: Annotated[int, Option(help="Port to listen on; 0 takes a free one.", min=0, max=65535)] = 0,
+    listen: Annotated[str, Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
+    once: Annotated[bool, Option("--once", help="Print the metrics once and exit.")] = False,
 ) -> None:
     """Serve a live cluster's metrics under kube-state-metrics' names, and Quorate's own."""
     from quorate.assemble.exporting import ClusterError, ExportOptions, ListenError, export, export_once

@@ -1,18 +1,13 @@
 """Accept the old names of renamed options. They are hidden from --help and completion."""
 
-from typing import Any
-
-from quorate.cli.help import Command
-
 RENAMED = {
     "--authorization": "--authorization-mode", "--data": "--data-dir",
     "--node-monitor-grace": "--node-monitor-grace-period",
 }  # fmt: skip
 
 
-class CommandWithOldOptions(Command):
-    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        return super().parse_args(ctx, [_current(argument) for argument in args])
+def with_current_names(words: list[str]) -> list[str]:
+    return [_current(word) for word in words]
 
 
 def _current(argument: str) -> str:

@@ -5,12 +5,11 @@ import sys
 from pathlib import Path
 from typing import Annotated, Any
 
-import typer
-
 from quorate.cli import diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Argument, Option
 
 EPILOG = """\
 Examples:
@@ -26,13 +25,13 @@ FORMATS = ("text", "json", "yaml")
 def playbooks(
     name: Annotated[
         str | None,
-        typer.Argument(help="Print this one's YAML.", metavar="NAME", autocompletion=diagnose_complete.playbook),
+        Argument(help="Print this one's YAML.", metavar="NAME", autocompletion=diagnose_complete.playbook),
     ] = None,
-    checks: Annotated[bool, typer.Option("--checks", help="List the checks that a playbook can use.")] = False,
-    verify: Annotated[Path | None, typer.Option(help="Verify the playbooks and phrases of this folder.")] = None,
+    checks: Annotated[bool, Option("--checks", help="List the checks that a playbook can use.")] = False,
+    verify: Annotated[Path | None, Option(help="Verify the playbooks and phrases of this folder.")] = None,
     output: Annotated[
         str,
-        typer.Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
+        Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
     ] = "text",
 ) -> None:
     """List the playbooks of quorate diagnose, or the checks that they can use."""
@@ -72,7 +71,7 @@ def _verify(folder: Path) -> None:
     for line in errors:
         print(f"quorate: {line}", file=sys.stderr)
     if errors:
-        raise typer.Exit(2)
+        sys.exit(2)
 
 
 def _checks(output: str) -> None:

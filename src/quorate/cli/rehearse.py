@@ -4,13 +4,12 @@ import sys
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate.cli import rehearse_cluster, rehearse_fixes, rehearse_input, rehearse_software
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
-from quorate.cli.rehearse_alerts import CommandWithAlerts
+from quorate.cli.parameters import Option
+from quorate.cli.rehearse_alerts import with_alerts_value
 from quorate.edge.memory import loading_modules
 from quorate.kernel.dataclass import replace
 
@@ -42,7 +41,7 @@ Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 the drills could
 """
 
 
-COMMAND_CLASS = CommandWithAlerts
+REWRITE = with_alerts_value
 
 
 def complete_drill(incomplete: str) -> list[str]:
@@ -64,7 +63,7 @@ def rehearse(
     context: rehearse_input.Context = None,
     drill: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             help="Only this drill (repeatable); all: also those that do not run by default.",
             metavar="NAME",
             autocompletion=complete_drill,
@@ -72,19 +71,17 @@ def rehearse(
     ] = None,
     own_drills: Annotated[
         list[Path] | None,
-        typer.Option(
-            "--drills", help="Add the drills and chaos experiments in this folder (repeatable).", metavar="DIR"
-        ),
+        Option("--drills", help="Add the drills and chaos experiments in this folder (repeatable).", metavar="DIR"),
     ] = None,
     drill_schema: Annotated[
-        bool, typer.Option("--drill-schema", help="Print the JSON schema of drills for editors and exit.")
+        bool, Option("--drill-schema", help="Print the JSON schema of drills for editors and exit.")
     ] = False,
-    list_drills: Annotated[bool, typer.Option("--list", help="List the drills and exit.")] = False,
+    list_drills: Annotated[bool, Option("--list", help="List the drills and exit.")] = False,
     quorum: rehearse_software.Quorum = None,
     software: rehearse_software.SoftwareId = "",
     setting: rehearse_software.SettingPairs = None,
     seed: Annotated[
-        int, typer.Option(help="Seed of the random numbers; the same seed gives the same result.", metavar="N")
+        int, Option(help="Seed of the random numbers; the same seed gives the same result.", metavar="N")
     ] = 0,
     nodes: rehearse_cluster.Nodes = None,
     zones: rehearse_cluster.Zones = 3,
@@ -93,7 +90,7 @@ def rehearse(
     replicas: rehearse_cluster.Replicas = None,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output",
             "-o",
             help="table, json, yaml, markdown, junit or sarif.",
@@ -102,24 +99,24 @@ def rehearse(
         ),
     ] = "table",
     trace: Annotated[
-        Path | None, typer.Option(help="Write every event with its time to this file (JSON lines).", metavar="FILE")
+        Path | None, Option(help="Write every event with its time to this file (JSON lines).", metavar="FILE")
     ] = None,
     page: Annotated[
         Path | None,
-        typer.Option("--report", help="Write a page with a picture of each drill to this file (HTML).", metavar="FILE"),
+        Option("--report", help="Write a page with a picture of each drill to this file (HTML).", metavar="FILE"),
     ] = None,
     alerts: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             help="Say which alerts of these Prometheus rules would fire; without a value, those of quorate rules. Repeatable.",
             metavar="[PATH]",
         ),
     ] = None,
-    no_fixes: Annotated[bool, typer.Option("--no-fixes", help="Do not look for fixes.")] = False,
+    no_fixes: Annotated[bool, Option("--no-fixes", help="Do not look for fixes.")] = False,
     write_fixes: rehearse_fixes.WriteFixes = None,
     fail_on: Annotated[
         str,
-        typer.Option(
+        Option(
             help="Exit with 1 from this verdict on: fail or degraded; or never.",
             metavar="VERDICT",
             autocompletion=one_of("fail", "degraded", "never"),

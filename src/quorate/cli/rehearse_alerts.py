@@ -2,14 +2,11 @@
 
 from typing import Any
 
-from quorate.cli.help import Command
-
 OPTION = "--alerts"
 
 
-class CommandWithAlerts(Command):
-    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        return super().parse_args(ctx, [_with_value(argument, args[i + 1 :]) for i, argument in enumerate(args)])
+def with_alerts_value(words: list[str]) -> list[str]:
+    return [_with_value(word, words[i + 1 :]) for i, word in enumerate(words)]
 
 
 def _with_value(argument: str, following: list[str]) -> str:

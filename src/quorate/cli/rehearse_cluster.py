@@ -3,26 +3,23 @@
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.rehearsal.cluster_options import ClusterOptions
 
-Nodes = Annotated[
-    int | None, typer.Option(help="Nodes of the cluster; by default as many as needed.", metavar="N", min=1)
-]
-Zones = Annotated[int, typer.Option(help="Zones of the cluster.", metavar="N", min=1)]
+Nodes = Annotated[int | None, Option(help="Nodes of the cluster; by default as many as needed.", metavar="N", min=1)]
+Zones = Annotated[int, Option(help="Zones of the cluster.", metavar="N", min=1)]
 Cpu = Annotated[
-    str, typer.Option(help="CPUs of each node; by default at least 4, and as many as needed.", metavar="QUANTITY")
+    str, Option(help="CPUs of each node; by default at least 4, and as many as needed.", metavar="QUANTITY")
 ]
 Memory = Annotated[
-    str, typer.Option(help="Memory of each node; by default at least 16Gi, and as much as needed.", metavar="QUANTITY")
+    str, Option(help="Memory of each node; by default at least 16Gi, and as much as needed.", metavar="QUANTITY")
 ]
 Replicas = Annotated[
     list[str] | None,
-    typer.Option(help="Replicas of the StatefulSet, in place of the manifest's (repeatable).", metavar="[NAME=]N"),
+    Option(help="Replicas of the StatefulSet, in place of the manifest's (repeatable).", metavar="[NAME=]N"),
 ]
 
 

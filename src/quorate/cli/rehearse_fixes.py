@@ -7,9 +7,8 @@ from pathlib import Path
 from shlex import quote
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.cli.rehearse_input import Input
@@ -18,7 +17,7 @@ if TYPE_CHECKING:
 
 WriteFixes = Annotated[
     Path | None,
-    typer.Option(help="Write the manifests with all fixes as a kustomization to this new folder.", metavar="DIR"),
+    Option(help="Write the manifests with all fixes as a kustomization to this new folder.", metavar="DIR"),
 ]
 
 

@@ -6,10 +6,9 @@ from pathlib import Path
 from shlex import join
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli import diagnose_complete
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument, Option
 from quorate.kernel.dataclass import dataclass
 
 if TYPE_CHECKING:
@@ -17,42 +16,38 @@ if TYPE_CHECKING:
 
 Paths = Annotated[
     list[str] | None,
-    typer.Argument(
-        help="YAML files and folders, also of kustomizations and charts; - is standard input.", metavar="PATH"
-    ),
+    Argument(help="YAML files and folders, also of kustomizations and charts; - is standard input.", metavar="PATH"),
 ]
 Kustomize = Annotated[
     list[str] | None,
-    typer.Option("--kustomize", "-k", help="Build this kustomization, with kubectl or kustomize.", metavar="DIR"),
+    Option("--kustomize", "-k", help="Build this kustomization, with kubectl or kustomize.", metavar="DIR"),
 ]
 ChartPath = Annotated[
-    str | None, typer.Option("--chart", help="Render this Helm chart (folder or .tgz), with helm.", metavar="CHART")
+    str | None, Option("--chart", help="Render this Helm chart (folder or .tgz), with helm.", metavar="CHART")
 ]
-Values = Annotated[
-    list[str] | None, typer.Option("--values", "-f", help="With --chart: a file of values.", metavar="FILE")
-]
+Values = Annotated[list[str] | None, Option("--values", "-f", help="With --chart: a file of values.", metavar="FILE")]
 SetValues = Annotated[
-    list[str] | None, typer.Option("--set-values", help="With --chart: a value, as helm's --set.", metavar="KEY=VALUE")
+    list[str] | None, Option("--set-values", help="With --chart: a value, as helm's --set.", metavar="KEY=VALUE")
 ]
 Release = Annotated[
-    str | None, typer.Option(help="With --chart: the release's name; by default the chart's.", metavar="NAME")
+    str | None, Option(help="With --chart: the release's name; by default the chart's.", metavar="NAME")
 ]
 FromCluster = Annotated[
-    bool, typer.Option("--from-cluster", help="Take what runs in a namespace of kubectl's current cluster.")
+    bool, Option("--from-cluster", help="Take what runs in a namespace of kubectl's current cluster.")
 ]
 Namespace = Annotated[
     str | None,
-    typer.Option(
+    Option(
         "--namespace", "-n", help="With --from-cluster or --chart: the namespace; by default the context's.",
         autocompletion=diagnose_complete.namespace,
     ),
 ]  # fmt: skip
 Kubeconfig = Annotated[
-    Path | None, typer.Option(help="With --from-cluster: kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
+    Path | None, Option(help="With --from-cluster: kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
 ]
 Context = Annotated[
     str | None,
-    typer.Option(help="With --from-cluster: context of the kubeconfig.", autocompletion=diagnose_complete.context),
+    Option(help="With --from-cluster: context of the kubeconfig.", autocompletion=diagnose_complete.context),
 ]
 
 

@@ -9,6 +9,7 @@ import orjson
 
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
+from quorate.kernel.styled_text import stdout_console
 from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.rehearse import Report
 from quorate.rehearsal.report.data import report_data
@@ -41,17 +42,14 @@ def print_report(report: Report, output: str, selected: Sequence[Drill], failing
 
     `selected` are the drills that ran, `failing` the verdicts for which the command fails.
     """
-    from rich.console import Console
-
-    console = Console(stderr=True, highlight=False)
-    for warning in report.warnings:
-        console.print(f"[yellow]warning:[/] {_escaped(warning)}", soft_wrap=True)
+    if report.warnings:
+        _print_warnings(report.warnings)
     match output:
         case "table":
             from quorate.rehearsal.report import terminal
 
             width = None if sys.stdout.isatty() or "COLUMNS" in os.environ else DEFAULT_WIDTH
-            terminal.print_report(report, Console(width=width, highlight=False))
+            terminal.print_report(report, stdout_console(width))
         case "markdown":
             from quorate.rehearsal.report.advice import what_to_do
             from quorate.rehearsal.report.markdown import markdown
@@ -81,7 +79,10 @@ def page_content(report: Report) -> Iterator[bytes]:
     yield html(report, report.alerts.marks() if report.alerts is not None else None).encode()
 
 
-def _escaped(text: str) -> str:
+def _print_warnings(warnings: Sequence[str]) -> None:
+    from rich.console import Console
     from rich.markup import escape
 
-    return escape(text)
+    console = Console(stderr=True, highlight=False)
+    for warning in warnings:
+        console.print(f"[yellow]warning:[/] {escape(warning)}", soft_wrap=True)

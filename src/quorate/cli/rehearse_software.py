@@ -2,9 +2,8 @@
 
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.rehearsal.application_spec import Judgement
@@ -17,18 +16,18 @@ def _complete(incomplete: str) -> list[str]:
 
 
 Quorum = Annotated[
-    int | None, typer.Option(help="Members that must serve; by default as the software requires.", metavar="N", min=1)
+    int | None, Option(help="Members that must serve; by default as the software requires.", metavar="N", min=1)
 ]
 SoftwareId = Annotated[
     str,
-    typer.Option(
+    Option(
         "--as", help="Judge by the rules of this software; by default as recognised.", metavar="SOFTWARE",
         autocompletion=_complete,
     ),
 ]  # fmt: skip
 SettingPairs = Annotated[
     list[str] | None,
-    typer.Option("--set", help="A setting of the software, such as takeover=10s (repeatable).", metavar="NAME=VALUE"),
+    Option("--set", help="A setting of the software, such as takeover=10s (repeatable).", metavar="NAME=VALUE"),
 ]
 
 

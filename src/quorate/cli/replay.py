@@ -4,9 +4,8 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
     from quorate.rehearsal.recording import RecordedDrill
@@ -37,14 +36,12 @@ def _complete_drill(incomplete: str) -> list[str]:
 
 
 def replay(
-    trace: Annotated[
-        Path, typer.Argument(help="The file that `quorate rehearse --trace` has written.", metavar="TRACE")
-    ],
+    trace: Annotated[Path, Argument(help="The file that `quorate rehearse --trace` has written.", metavar="TRACE")],
     drill: Annotated[
-        str | None, typer.Option(help="Only this drill.", metavar="NAME", autocompletion=_complete_drill)
+        str | None, Option(help="Only this drill.", metavar="NAME", autocompletion=_complete_drill)
     ] = None,
     text: Annotated[
-        bool, typer.Option("--text", help="Print what happened, as without a terminal.", show_default=False)
+        bool, Option("--text", help="Print what happened, as without a terminal.", show_default=False)
     ] = False,
 ) -> None:
     """Step through the drills of a rehearsal: what each member did, the states of its pod, and the log."""

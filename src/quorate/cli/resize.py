@@ -5,12 +5,11 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Annotated
 
-import typer
-
 from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument, Option
 
 EPILOG = """\
 Examples:
@@ -32,45 +31,41 @@ Exit code: 0 done (or planned, or needless), 1 refused or stopped, 2 the cluster
 def resize(
     target: Annotated[
         list[str],
-        typer.Argument(help="The StatefulSet.", metavar="statefulset/NAME", autocompletion=diagnose_complete.target),
+        Argument(help="The StatefulSet.", metavar="statefulset/NAME", autocompletion=diagnose_complete.target),
     ],
     storage: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             help="New size of its volumes; with several claim templates the name of one, too.",
             metavar="[TEMPLATE=]SIZE",
         ),
     ] = None,
     values: Annotated[
         list[str] | None,
-        typer.Option(
-            "--set", help="Another immutable field: podManagementPolicy or serviceName.", metavar="FIELD=VALUE"
-        ),
+        Option("--set", help="Another immutable field: podManagementPolicy or serviceName.", metavar="FIELD=VALUE"),
     ] = None,
     add_claim: Annotated[
         list[str] | None,
-        typer.Option(help="A further volume for each member; they restart one by one.", metavar="NAME=SIZE:PATH"),
+        Option(help="A further volume for each member; they restart one by one.", metavar="NAME=SIZE:PATH"),
     ] = None,
     claims_only: Annotated[
-        bool, typer.Option("--claims-only", help="Enlarge the present claims, and leave the StatefulSet as it is.")
+        bool, Option("--claims-only", help="Enlarge the present claims, and leave the StatefulSet as it is.")
     ] = False,
     committed: Annotated[
         bool,
-        typer.Option(
-            "--committed", help="The repository that Argo CD, Flux or another tool applies has the change already."
-        ),
+        Option("--committed", help="The repository that Argo CD, Flux or another tool applies has the change already."),
     ] = False,
     ignore_cordons: Annotated[
-        bool, typer.Option("--ignore-cordons", help="Nobody drains the cordoned nodes on which members run.")
+        bool, Option("--ignore-cordons", help="Nobody drains the cordoned nodes on which members run.")
     ] = False,
     abort: Annotated[
-        bool, typer.Option("--abort", help="Go back: the old fields again. Claims that have grown stay so.")
+        bool, Option("--abort", help="Go back: the old fields again. Claims that have grown stay so.")
     ] = False,
     alertmanager: AlertmanagerOption = "",
     cluster_label: ClusterLabelOption = None,
     namespace: Annotated[
         str | None,
-        typer.Option(
+        Option(
             "--namespace",
             "-n",
             help="Its namespace; by default the context's.",
@@ -79,11 +74,11 @@ def resize(
     ] = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
+    yes: Annotated[bool, Option("--yes", "-y", help="Do not ask.")] = False,
+    dry_run: Annotated[bool, Option("--dry-run", help="Only show the plan.")] = False,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output",
             "-o",
             help="text, json or yaml.",

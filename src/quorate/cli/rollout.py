@@ -5,12 +5,11 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
-import typer
-
 from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
     from quorate.change.leadership import Leaders, Leads
@@ -40,64 +39,60 @@ VERBS = ("status", "pause", "resume", "promote", "abort")
 def rollout(
     target: Annotated[
         list[str],
-        typer.Argument(
+        Argument(
             help=f"The StatefulSet. For one that is under way, first {', '.join(VERBS[:-1])} or {VERBS[-1]}.",
             metavar="[VERB] statefulset/NAME",
             autocompletion=diagnose_complete.target,
         ),
     ],
     image: Annotated[
-        list[str] | None, typer.Option(help="New image of a container (repeatable).", metavar="[CONTAINER=]IMAGE")
+        list[str] | None, Option(help="New image of a container (repeatable).", metavar="[CONTAINER=]IMAGE")
     ] = None,
     file: Annotated[
         Path | None,
-        typer.Option("--file", "-f", help="A manifest with the new pod template; its other fields are ignored."),
+        Option("--file", "-f", help="A manifest with the new pod template; its other fields are ignored."),
     ] = None,
-    canary: Annotated[bool, typer.Option("--canary", help="Stop after the first member, until you promote.")] = False,
+    canary: Annotated[bool, Option("--canary", help="Stop after the first member, until you promote.")] = False,
     batch: Annotated[
         int | None,
-        typer.Option(help="Members between two judgements, after the first; 1 at first.", metavar="N", min=1),
+        Option(help="Members between two judgements, after the first; 1 at first.", metavar="N", min=1),
     ] = None,
     dwell: Annotated[
-        str | None, typer.Option(help="How long a new member has to stay ready; 30s at first.", metavar="DURATION")
+        str | None, Option(help="How long a new member has to stay ready; 30s at first.", metavar="DURATION")
     ] = None,
     deadline: Annotated[
-        str | None, typer.Option(help="How long a new member may take to get ready; 10m at first.", metavar="DURATION")
+        str | None, Option(help="How long a new member may take to get ready; 10m at first.", metavar="DURATION")
     ] = None,
     check: Annotated[
         list[str] | None,
-        typer.Option(
-            help="A condition that Prometheus has to confirm for each new member (repeatable).", metavar="PROMQL"
-        ),
+        Option(help="A condition that Prometheus has to confirm for each new member (repeatable).", metavar="PROMQL"),
     ] = None,
-    prometheus: Annotated[str | None, typer.Option(help="Address of that Prometheus.", metavar="URL")] = None,
+    prometheus: Annotated[str | None, Option(help="Address of that Prometheus.", metavar="URL")] = None,
     check_command: Annotated[
         str,
-        typer.Option(
+        Option(
             help="A shell command that has to succeed for each new member, with $POD and $NAMESPACE.", metavar="COMMAND"
         ),
     ] = "",
     leader: Annotated[
         str | None,
-        typer.Option(help="The member that leads, and goes last; none: the ordinals give the order.", metavar="POD"),
+        Option(help="The member that leads, and goes last; none: the ordinals give the order.", metavar="POD"),
     ] = None,
     leader_command: Annotated[
         str,
-        typer.Option(
-            help="A shell command that succeeds if $POD leads; it is asked before each step.", metavar="COMMAND"
-        ),
+        Option(help="A shell command that succeeds if $POD leads; it is asked before each step.", metavar="COMMAND"),
     ] = "",
     ignore_budgets: Annotated[
-        bool, typer.Option("--ignore-budgets", help="Restart members although a PodDisruptionBudget forbids it.")
+        bool, Option("--ignore-budgets", help="Restart members although a PodDisruptionBudget forbids it.")
     ] = False,
     committed: Annotated[
-        bool, typer.Option("--committed", help="Argo CD, Flux or another tool applies the template: wait for its sync.")
+        bool, Option("--committed", help="Argo CD, Flux or another tool applies the template: wait for its sync.")
     ] = False,
     alertmanager: AlertmanagerOption = "",
     cluster_label: ClusterLabelOption = None,
     namespace: Annotated[
         str | None,
-        typer.Option(
+        Option(
             "--namespace",
             "-n",
             help="Its namespace; by default the context's.",
@@ -106,11 +101,11 @@ def rollout(
     ] = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
-    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only show the plan.")] = False,
+    yes: Annotated[bool, Option("--yes", "-y", help="Do not ask.")] = False,
+    dry_run: Annotated[bool, Option("--dry-run", help="Only show the plan.")] = False,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output",
             "-o",
             help="text, json or yaml.",

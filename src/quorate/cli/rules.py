@@ -2,11 +2,10 @@
 
 from typing import TYPE_CHECKING, Annotated, Any
 
-import typer
-
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Option
 from quorate.kernel.dataclass import dataclass
 
 if TYPE_CHECKING:
@@ -33,7 +32,7 @@ def _complete(incomplete: str) -> list[str]:
 
 Output = Annotated[
     str,
-    typer.Option(
+    Option(
         "--output",
         "-o",
         help="prometheus (a rule file) or operator (a PrometheusRule).",
@@ -43,31 +42,27 @@ Output = Annotated[
 ]
 Select = Annotated[
     list[str] | None,
-    typer.Option(
+    Option(
         help="source (the runbook's), mixin (the kubernetes-mixin's), quorate (Quorate's own); by default all. Repeatable.",
         metavar="SET",
     ),
 ]
 Only = Annotated[
     list[str] | None,
-    typer.Option(
-        help="Alerts with this name; * matches any text. Repeatable.", metavar="ALERT", autocompletion=_complete
-    ),
+    Option(help="Alerts with this name; * matches any text. Repeatable.", metavar="ALERT", autocompletion=_complete),
 ]
-Plain = Annotated[bool, typer.Option("--plain", help="Omit rules that need metrics that only Quorate serves.")]
-Job = Annotated[str, typer.Option(help='The job label of the metrics; "" matches any job.')]
+Plain = Annotated[bool, Option("--plain", help="Omit rules that need metrics that only Quorate serves.")]
+Job = Annotated[str, Option(help='The job label of the metrics; "" matches any job.')]
 Runbooks = Annotated[
     str,
-    typer.Option(
+    Option(
         help="Base URL of the pages of docs/alerts, for runbook_url; by default the rules contain only the page's name.",
         metavar="URL",
     ),
 ]
-Name = Annotated[str, typer.Option(help="Name of the PrometheusRule.")]
-Namespace = Annotated[str, typer.Option("--namespace", "-n", help="Namespace of the PrometheusRule.")]
-Labels = Annotated[
-    list[str] | None, typer.Option(help="A label of the PrometheusRule. Repeatable.", metavar="KEY=VALUE")
-]
+Name = Annotated[str, Option(help="Name of the PrometheusRule.")]
+Namespace = Annotated[str, Option("--namespace", "-n", help="Namespace of the PrometheusRule.")]
+Labels = Annotated[list[str] | None, Option(help="A label of the PrometheusRule. Repeatable.", metavar="KEY=VALUE")]
 
 
 @dataclass(frozen=True)

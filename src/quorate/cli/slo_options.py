@@ -4,24 +4,23 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.observe.slo.objective import Objective
 
 Slo = Annotated[
     list[Path] | None,
-    typer.Option(
+    Option(
         "--slo", metavar="FILE",
         help="Objectives, in Sloth's format or OpenSLO; `quorate watch init` writes such a file. Also a folder. Repeatable.",
     ),
 ]  # fmt: skip
 Period = Annotated[
     str,
-    typer.Option(
+    Option(
         "--period", metavar="DAYS", autocompletion=one_of("7d", "28d", "30d", "90d"),
         help="The period of objectives whose file names none, as Sloth's does not: 7d to 90d.",
     ),

@@ -7,7 +7,8 @@ import typer
 
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
-from quorate.cli.old_options import CommandWithOldOptions
+from quorate.cli.old_options import with_current_names
+from quorate.cli.parameters import Argument, Option
 from quorate.cli.world_option import Kubeconfig
 
 EPILOG = """\
@@ -17,6 +18,11 @@ Examples:
   quorate snapshot restore before.snap --data-dir ./world  create a data folder from it, for quorate up --data-dir
 """
 
+
+class CommandWithOldOptions(Command):
+    rewrite = staticmethod(with_current_names)
+
+
 app = typer.Typer(
     cls=Group,
     help="Save a simulated cluster (a world) to a file, and restore it.",
@@ -24,7 +30,7 @@ app = typer.Typer(
     rich_markup_mode=None,
     epilog=EPILOG,
 )
-File = Annotated[Path, typer.Argument(help="The snapshot.", dir_okay=False)]
+File = Annotated[Path, Argument(help="The snapshot.", dir_okay=False)]
 
 
 @app.command(cls=Command, epilog="Example:\n  quorate snapshot save before.snap")
@@ -52,7 +58,7 @@ def save(
 def restore(
     file: File,
     data_dir: Annotated[
-        Path, typer.Option(help="The data folder to create; it must not contain a world yet.", file_okay=False)
+        Path, Option(help="The data folder to create; it must not contain a world yet.", file_okay=False)
     ],
 ) -> None:
     """Create a data folder from a snapshot. (A running world cannot be restored: its clients have seen later changes.)"""

@@ -9,6 +9,7 @@ import typer
 from quorate.cli import rehearse_input, rehearse_software
 from quorate.cli.complete import one_of
 from quorate.cli.help import Command
+from quorate.cli.parameters import Option
 from quorate.cli.rehearse import complete_drill
 
 EPILOG = """\
@@ -55,60 +56,60 @@ def sweep(
     context: rehearse_input.Context = None,
     drill: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             help="The drill (repeatable); by default chaos, a day of accidents.", metavar="NAME", autocompletion=complete_drill
         ),
     ] = None,
     own_drills: Annotated[
         list[Path] | None,
-        typer.Option(
+        Option(
             "--drills", help="Add the drills and chaos experiments in this folder (repeatable).", metavar="DIR"
         ),
     ] = None,
     seeds: Annotated[
-        str, typer.Option(help="How many seeds, or the first and the last: 100-199.", metavar="N|N-N")
+        str, Option(help="How many seeds, or the first and the last: 100-199.", metavar="N|N-N")
     ] = "1000",
     replicas: Annotated[
         list[str] | None,
-        typer.Option(help="Numbers of replicas to try, such as 3,5 or kafka=3,5 (repeatable).", metavar="[NAME=]N,..."),
+        Option(help="Numbers of replicas to try, such as 3,5 or kafka=3,5 (repeatable).", metavar="[NAME=]N,..."),
     ] = None,
     setting: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             "--set", help="Values to try for a setting of the software, such as takeover=10s,30s (repeatable).",
             metavar="NAME=VALUE,...",
         ),
     ] = None,
-    nodes: Annotated[str | None, typer.Option(help="Numbers of nodes to try.", metavar="N,...")] = None,
-    zones: Annotated[str | None, typer.Option(help="Numbers of zones to try.", metavar="N,...")] = None,
-    cpu: Annotated[str | None, typer.Option(help="CPUs of each node to try.", metavar="QUANTITY,...")] = None,
-    memory: Annotated[str | None, typer.Option(help="Memory of each node to try.", metavar="QUANTITY,...")] = None,
+    nodes: Annotated[str | None, Option(help="Numbers of nodes to try.", metavar="N,...")] = None,
+    zones: Annotated[str | None, Option(help="Numbers of zones to try.", metavar="N,...")] = None,
+    cpu: Annotated[str | None, Option(help="CPUs of each node to try.", metavar="QUANTITY,...")] = None,
+    memory: Annotated[str | None, Option(help="Memory of each node to try.", metavar="QUANTITY,...")] = None,
     quorum: rehearse_software.Quorum = None,
     software: rehearse_software.SoftwareId = "",
     jobs: Annotated[
-        int | None, typer.Option(help="Processes; by default one for each core.", metavar="N", min=1)
+        int | None, Option(help="Processes; by default one for each core.", metavar="N", min=1)
     ] = None,
     scheduler: Annotated[
-        str | None, typer.Option(help="Play on the Dask cluster of this scheduler.", metavar="ADDRESS")
+        str | None, Option(help="Play on the Dask cluster of this scheduler.", metavar="ADDRESS")
     ] = None,
     journal: Annotated[
         Path | None,
-        typer.Option(help="Keep each result in this file. The same command goes on where it ended.", metavar="FILE"),
+        Option(help="Keep each result in this file. The same command goes on where it ended.", metavar="FILE"),
     ] = None,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output", "-o", help="table, json, yaml, markdown, or csv with a line for each seed.", metavar="FORMAT",
             autocompletion=one_of("table", "json", "yaml", "markdown", "csv"),
         ),
     ] = "table",
     plot: Annotated[
         Path | None,
-        typer.Option(help="Draw how long the outages are, to this file (.html or .svg).", metavar="FILE"),
+        Option(help="Draw how long the outages are, to this file (.html or .svg).", metavar="FILE"),
     ] = None,
     fail_on: Annotated[
         str,
-        typer.Option(
+        Option(
             help="Exit with 1 from this verdict on: fail or degraded; or never.", metavar="VERDICT",
             autocompletion=one_of("fail", "degraded", "never"),
         ),

@@ -10,10 +10,9 @@ from pathlib import Path
 from typing import Annotated
 from urllib.parse import urlsplit
 
-import typer
-
 from quorate.cli.errors import UsageError
-from quorate.cli.old_options import CommandWithOldOptions
+from quorate.cli.old_options import with_current_names
+from quorate.cli.parameters import Argument, Option
 
 COMMAND_NOT_FOUND = 127
 """Exit code of shells."""
@@ -34,79 +33,77 @@ Examples:
   quorate up --dns 5353                       answer DNS for cluster.local: dig @127.0.0.1 -p 5353 ...
 """
 
-COMMAND_CLASS = CommandWithOldOptions
+REWRITE = with_current_names
 
 
 def up(
     command: Annotated[
         list[str] | None,
-        typer.Argument(help="Run this with KUBECONFIG set, and end with it and its exit code.", metavar="-- COMMAND"),
+        Argument(help="Run this with KUBECONFIG set, and end with it and its exit code.", metavar="-- COMMAND"),
     ] = None,
     detach: Annotated[
-        bool, typer.Option("--detach", "-d", help="Serve in the background; return when the API responds.")
+        bool, Option("--detach", "-d", help="Serve in the background; return when the API responds.")
     ] = False,
     wait: Annotated[
-        bool, typer.Option("--wait", help="Return when all nodes are Ready, or begin COMMAND then. Implies --detach.")
+        bool, Option("--wait", help="Return when all nodes are Ready, or begin COMMAND then. Implies --detach.")
     ] = False,
-    port: Annotated[int, typer.Option(help="Port; 0 takes a free one.", min=0, max=65535)] = 0,
+    port: Annotated[int, Option(help="Port; 0 takes a free one.", min=0, max=65535)] = 0,
     bind_address: Annotated[
-        str, typer.Option(help="Address to listen on; in a container 0.0.0.0, which is all addresses.", metavar="IP")
+        str, Option(help="Address to listen on; in a container 0.0.0.0, which is all addresses.", metavar="IP")
     ] = "127.0.0.1",
     nodes: Annotated[
         int,
-        typer.Option(
+        Option(
             help="Simulated nodes: node-0, node-1, ...; 0: pods stay Pending, as without a scheduler.", min=0, max=10000
         ),
     ] = 3,
-    zones: Annotated[int, typer.Option(help="Zones that the nodes are spread over: zone-a, ...", min=1, max=1000)] = 3,
+    zones: Annotated[int, Option(help="Zones that the nodes are spread over: zone-a, ...", min=1, max=1000)] = 3,
     kubeconfig: Annotated[
         Path | None,
-        typer.Option(
+        Option(
             help="Add the world's context to this file, and make it the current one; by default ./quorate.kubeconfig.",
             dir_okay=False,
         ),
     ] = None,
     keep_context: Annotated[
-        bool, typer.Option("--keep-context", help="Leave the context in the kubeconfig when the world stops.")
+        bool, Option("--keep-context", help="Leave the context in the kubeconfig when the world stops.")
     ] = False,
-    token: Annotated[str, typer.Option(help="Bearer token; by default a random one.")] = "",
-    http: Annotated[bool, typer.Option("--http", help="Plain HTTP instead of TLS.")] = False,
+    token: Annotated[str, Option(help="Bearer token; by default a random one.")] = "",
+    http: Annotated[bool, Option("--http", help="Plain HTTP instead of TLS.")] = False,
     data_dir: Annotated[
-        Path | None, typer.Option(help="Keep the world in this folder; by default only in memory.", file_okay=False)
+        Path | None, Option(help="Keep the world in this folder; by default only in memory.", file_okay=False)
     ] = None,
     begin: Annotated[
         Path | None,
-        typer.Option("--from", help="Start from this snapshot, with its objects, nodes and time.", dir_okay=False),
+        Option("--from", help="Start from this snapshot, with its objects, nodes and time.", dir_okay=False),
     ] = None,
     speed: Annotated[
-        float, typer.Option(help="Speed of the world's clock; 60: a minute passes every second.", min=0.001, max=100000)
+        float, Option(help="Speed of the world's clock; 60: a minute passes every second.", min=0.001, max=100000)
     ] = 1.0,
-    seed: Annotated[int, typer.Option(help="Seed of the world's random numbers.")] = 0,
+    seed: Annotated[int, Option(help="Seed of the world's random numbers.")] = 0,
     node_monitor_grace_period: Annotated[
-        str, typer.Option(help="Time without a heartbeat after which a node is unreachable.")
+        str, Option(help="Time without a heartbeat after which a node is unreachable.")
     ] = "40s",
     authorization_mode: Annotated[
-        str, typer.Option(help="AlwaysAllow: authenticated users may do everything; RBAC: what their roles grant.")
+        str, Option(help="AlwaysAllow: authenticated users may do everything; RBAC: what their roles grant.")
     ] = "AlwaysAllow",
     service_cluster_ip_range: Annotated[
-        str, typer.Option(metavar="CIDR", help="Addresses for Services; by default 10.96.0.0/12.")
+        str, Option(metavar="CIDR", help="Addresses for Services; by default 10.96.0.0/12.")
     ] = "",
     webhook: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             metavar="SERVICE.NAMESPACE=URL",
             help="Call this URL for admission webhooks of a Service, https:// or http:// (repeatable).",
         ),
     ] = None,
     disable_admission_plugins: Annotated[
         str,
-        typer.Option(
-            metavar="NAMES", help="Admission plugins to disable, by kube-apiserver's names: ServiceAccount,..."
-        ),
+        Option(metavar="NAMES", help="Admission plugins to disable, by kube-apiserver's names: ServiceAccount,..."),
     ] = "",
     dns: Annotated[
         int | None,
-        typer.Option(
+        Option(
             help="Serve cluster.local over UDP and TCP on this port of loopback; 0 takes a free one.", min=0, max=65535
         ),
     ] = None,

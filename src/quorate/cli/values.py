@@ -17,18 +17,20 @@ class SimpleValues:
         kind, info = param.type_descriptor.annotation, param.type_descriptor.parameter_info
         try:
             if param.multiple or param.nargs == -1:
-                return [_converted(v, get_args(kind)[0], info) for v in value]
-            return _converted(value, kind, info)
+                return [converted(v, get_args(kind)[0], info) for v in value]
+            return converted(value, kind, info)
         except ValueError:
             param._runtime_param = None  # typer makes its own now
             return param.get_runtime_param().coerce(value, param=param, ctx=ctx)
 
 
-def _converted(value: Any, kind: type, info: Any) -> Any:
-    """Return a text, a default, a file that can be read or a whole number. Raises ValueError for everything else."""
+def converted(value: Any, kind: type, info: Any) -> Any:
+    """Return a text, a default, a readable file, "-" or a whole number. Raises ValueError for everything else."""
     if info.parser is None and isinstance(value, kind):
         return value
     if kind is Path and os.access(value, os.R_OK) and (info.dir_okay if os.path.isdir(value) else info.file_okay):
+        return Path(value)
+    if kind is Path and value == "-" and not os.path.lexists(value):
         return Path(value)
     if kind is int and value.isascii() and value.isdecimal():
         number = int(value)

@@ -3,10 +3,9 @@
 import platform
 from typing import Annotated
 
-import typer
-
 from quorate import __version__
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 KUBERNETES = "1.36"
 """The version that simulated clusters behave as."""
@@ -14,7 +13,7 @@ EPILOG = "Example:\n  quorate version -o json"
 
 
 def version(
-    output: Annotated[str, typer.Option("--output", "-o", help="text, json or yaml.")] = "text",
+    output: Annotated[str, Option("--output", "-o", help="text, json or yaml.")] = "text",
 ) -> None:
     """Print the versions of quorate, of the Kubernetes that it behaves as, and of Python."""
     versions = {"quorate": __version__, "kubernetes": KUBERNETES, "python": platform.python_version()}

@@ -11,6 +11,7 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Option
 
 SUBCOMMANDS = ("test", "init", "rules", "routes", "silence", "dashboards", "indicators", "notify", "what-if")
 """Each is the function `name` of the module `watch_name`."""
@@ -38,23 +39,21 @@ def watch(
     command: typer.Context,
     namespace: Annotated[
         str,
-        typer.Option(
+        Option(
             "--namespace", "-n", help="Only this namespace; by default all.", autocompletion=diagnose_complete.namespace
         ),
     ] = "",
-    all_namespaces: Annotated[bool, typer.Option("--all-namespaces", "-A", hidden=True)] = False,
+    all_namespaces: Annotated[bool, Option("--all-namespaces", "-A", hidden=True)] = False,
     kubeconfig: Annotated[
         Path | None,
-        typer.Option(
-            help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.", metavar="FILE"
-        ),
+        Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.", metavar="FILE"),
     ] = None,
     context: cluster_options.Context = None,
     slo: slo_options.Slo = None,
     period: slo_options.Period = "30d",
     notify: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             help="Send each incident with its diagnosis here: a webhook's URL, slack:URL, mailto:ADDRESS, env:NAME, "
             "file:PATH or -. With page= or ticket= before it, only these. Repeatable.",
             metavar="DESTINATION",
@@ -62,39 +61,37 @@ def watch(
     ] = None,
     cluster_label: Annotated[
         str,
-        typer.Option(
+        Option(
             help="The label `cluster` of this cluster's alerts in Alertmanager, if several clusters share it.",
             metavar="VALUE",
         ),
     ] = "",
     alertmanager: Annotated[
-        str, typer.Option(help="Silence sets in this Alertmanager while they are drained or changed.", metavar="URL")
+        str, Option(help="Silence sets in this Alertmanager while they are drained or changed.", metavar="URL")
     ] = "",
     tested: Annotated[
-        Path | None, typer.Option(help="Show this result of quorate watch test -o json on the page.", metavar="FILE")
+        Path | None, Option(help="Show this result of quorate watch test -o json on the page.", metavar="FILE")
     ] = None,
-    port: Annotated[
-        int, typer.Option(help="Port of the page; 0 takes a free one.", min=0, max=65535, metavar="PORT")
-    ] = PORT,
-    listen: Annotated[str, typer.Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
+    port: Annotated[int, Option(help="Port of the page; 0 takes a free one.", min=0, max=65535, metavar="PORT")] = PORT,
+    listen: Annotated[str, Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
     token_file: Annotated[
         Path | None,
-        typer.Option(help="The page's token; by default $QUORATE_WATCH_TOKEN, or a random one.", metavar="FILE"),
+        Option(help="The page's token; by default $QUORATE_WATCH_TOKEN, or a random one.", metavar="FILE"),
     ] = None,
     page_url: Annotated[
-        str, typer.Option(help="The page's address in notifications, if a proxy serves it.", metavar="URL")
+        str, Option(help="The page's address in notifications, if a proxy serves it.", metavar="URL")
     ] = "",
     data_dir: Annotated[
         Path | None,
-        typer.Option(
+        Option(
             help="Folder for the history; by default one for this cluster in ~/.local/state/quorate.", metavar="DIR"
         ),
     ] = None,
-    keep: Annotated[str, typer.Option(help="How far back the timeline reaches.", metavar="DURATION")] = "24h",
-    once: Annotated[bool, typer.Option("--once", help="Print the state and exit.")] = False,
+    keep: Annotated[str, Option(help="How far back the timeline reaches.", metavar="DURATION")] = "24h",
+    once: Annotated[bool, Option("--once", help="Print the state and exit.")] = False,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output", "-o", help="With --once: text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)
         ),
     ] = "text",

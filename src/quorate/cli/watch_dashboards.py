@@ -4,11 +4,10 @@ import re
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Argument, Option
 
 EPILOG = """\
 Examples:
@@ -29,38 +28,38 @@ _QUERY = "Its series need the labels namespace and pod, unless it uses $namespac
 def dashboards(
     target: Annotated[
         str,
-        typer.Argument(
+        Argument(
             help="A folder to write to; or executive, on-call or debug to print that one.", metavar="DIR | NAME",
             autocompletion=one_of("executive", "on-call", "debug"), show_default=False,
         ),
     ] = "",
     lag_query: Annotated[
-        str | None, typer.Option(help=f"PromQL for the replication lag in seconds. {_QUERY}", metavar="EXPR")
+        str | None, Option(help=f"PromQL for the replication lag in seconds. {_QUERY}", metavar="EXPR")
     ] = None,
     leader_query: Annotated[
-        str | None, typer.Option(help=f"PromQL that is 1 for the leader and 0 for the others. {_QUERY}", metavar="EXPR")
+        str | None, Option(help=f"PromQL that is 1 for the leader and 0 for the others. {_QUERY}", metavar="EXPR")
     ] = None,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output", "-o", help="json, or configmap for the sidecar of Grafana's chart.", metavar="FORMAT",
             autocompletion=one_of(*FORMATS),
         ),
     ] = "json",
     schema: Annotated[
         str,
-        typer.Option(
+        Option(
             "--schema", help="classic, which every Grafana reads, or v2 (dashboard.grafana.app/v2).", metavar="SCHEMA",
             autocompletion=one_of("classic", "v2"),
         ),
     ] = "classic",
     mounted_at: Annotated[
-        str, typer.Option(help="The path of DIR for Grafana, if it is another, as in a container.", metavar="PATH")
+        str, Option(help="The path of DIR for Grafana, if it is another, as in a container.", metavar="PATH")
     ] = "",
-    namespace: Annotated[str, typer.Option("--namespace", "-n", help="Namespace of the ConfigMaps.")] = "",
+    namespace: Annotated[str, Option("--namespace", "-n", help="Namespace of the ConfigMaps.")] = "",
     label: Annotated[
         list[str] | None,
-        typer.Option(help="A label of the ConfigMaps instead of grafana_dashboard=1. Repeatable.", metavar="KEY=VALUE"),
+        Option(help="A label of the ConfigMaps instead of grafana_dashboard=1. Repeatable.", metavar="KEY=VALUE"),
     ] = None,
 ) -> None:  # fmt: skip
     """Write dashboards for Grafana: executive, on-call and debug."""

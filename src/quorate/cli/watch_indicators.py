@@ -5,12 +5,11 @@ import sys
 from collections.abc import Sequence
 from typing import Annotated
 
-import typer
-
 from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format, print_data
+from quorate.cli.parameters import Option
 
 EPILOG = """\
 Examples:
@@ -27,13 +26,13 @@ FORMATS = ("table", "json", "yaml")
 def indicators(
     namespace: Annotated[
         str,
-        typer.Option(
+        Option(
             "--namespace", "-n", help="Only this namespace; by default all.", autocompletion=diagnose_complete.namespace
         ),
     ] = "",
     prometheus: Annotated[
         str | None,
-        typer.Option(
+        Option(
             help="Ask this Prometheus instead of the cluster. For a login set PROMETHEUS_TOKEN, or PROMETHEUS_USER and "
             "PROMETHEUS_PASSWORD.",
             metavar="URL",
@@ -41,13 +40,13 @@ def indicators(
     ] = None,
     query: Annotated[
         list[str] | None,
-        typer.Option(help="Your own PromQL for an indicator; times in seconds. Repeatable.", metavar="ID=EXPR"),
+        Option(help="Your own PromQL for an indicator; times in seconds. Repeatable.", metavar="ID=EXPR"),
     ] = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
     output: Annotated[
         str,
-        typer.Option("--output", "-o", help="table, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
+        Option("--output", "-o", help="table, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
     ] = "table",
 ) -> None:
     """Measure the indicators M1 to M15 against their targets."""

@@ -4,11 +4,10 @@ import sys
 from pathlib import Path
 from typing import Annotated
 
-import typer
-
 from quorate.cli import audit_input, cluster_options, slo_options
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 
 EPILOG = """\
 Each StatefulSet gets one objective: enough of its members are ready, a majority or one, as its software needs. The
@@ -24,15 +23,13 @@ Then: quorate watch rules --slo slos.yaml. docs/slos.md explains the files.
 """
 FORMATS = ("sloth", "openslo")
 
-Format = Annotated[str, typer.Option("--format", help="sloth or openslo.", autocompletion=one_of(*FORMATS))]
+Format = Annotated[str, Option("--format", help="sloth or openslo.", autocompletion=one_of(*FORMATS))]
 Target = Annotated[
     float | None,
-    typer.Option(
-        help="The target for all; by default 99.9, and 99.5 where each restart is an outage.", metavar="PERCENT"
-    ),
+    Option(help="The target for all; by default 99.9, and 99.5 where each restart is an outage.", metavar="PERCENT"),
 ]
-File = Annotated[Path | None, typer.Option(help="Write this file instead of standard output.", metavar="FILE")]
-Overwrite = Annotated[bool, typer.Option("--overwrite", help="Replace the file if it exists.")]
+File = Annotated[Path | None, Option(help="Write this file instead of standard output.", metavar="FILE")]
+Overwrite = Annotated[bool, Option("--overwrite", help="Replace the file if it exists.")]
 
 
 def init(

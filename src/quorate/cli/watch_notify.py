@@ -6,6 +6,7 @@ from typing import Annotated
 import typer
 
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument
 
 EPILOG = """\
 Examples:
@@ -19,7 +20,7 @@ Exit code: 0 sent, 1 a destination did not take it, 2 one is written wrongly. do
 def notify(
     destinations: Annotated[
         list[str],
-        typer.Argument(
+        Argument(
             help="As for --notify: a URL, slack:URL, mailto:ADDRESS, env:NAME, file:PATH or -.",
             metavar="DESTINATION",
         ),

@@ -5,11 +5,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Annotated, Any
 
-import typer
-
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
+from quorate.cli.parameters import Option
 
 EPILOG = """\
 Examples:
@@ -30,32 +29,30 @@ SECRET = "quorate-routes"
 
 
 def routes(
-    page: Annotated[
-        list[str] | None, typer.Option(help="Where critical alerts go. Repeatable.", metavar="DEST")
-    ] = None,
-    ticket: Annotated[list[str] | None, typer.Option(help="Where all others go. Repeatable.", metavar="DEST")] = None,
-    watch: Annotated[str, typer.Option(help="A quorate watch that gets a copy of each alert.", metavar="URL")] = "",
+    page: Annotated[list[str] | None, Option(help="Where critical alerts go. Repeatable.", metavar="DEST")] = None,
+    ticket: Annotated[list[str] | None, Option(help="Where all others go. Repeatable.", metavar="DEST")] = None,
+    watch: Annotated[str, Option(help="A quorate watch that gets a copy of each alert.", metavar="URL")] = "",
     watch_token_file: Annotated[
-        str, typer.Option(help="The file from which Alertmanager reads its token.", metavar="FILE")
+        str, Option(help="The file from which Alertmanager reads its token.", metavar="FILE")
     ] = "",
     mute: Annotated[
         list[str] | None,
-        typer.Option(
+        Option(
             help="A maintenance window: no tickets, and no pages that planned work causes. Repeatable.", metavar="TIMES"
         ),
     ] = None,
     quiet_nights: Annotated[
-        list[str] | None, typer.Option(help="When tickets wait; pages do not. Repeatable.", metavar="TIMES")
+        list[str] | None, Option(help="When tickets wait; pages do not. Repeatable.", metavar="TIMES")
     ] = None,
-    smtp: Annotated[str, typer.Option(help="The mail server for mailto:.", metavar="HOST:PORT")] = "",
-    smtp_from: Annotated[str, typer.Option(help="The sender of e-mails.", metavar="ADDRESS")] = "",
-    smtp_user: Annotated[str, typer.Option(help="The login at the mail server.", metavar="NAME")] = "",
+    smtp: Annotated[str, Option(help="The mail server for mailto:.", metavar="HOST:PORT")] = "",
+    smtp_from: Annotated[str, Option(help="The sender of e-mails.", metavar="ADDRESS")] = "",
+    smtp_user: Annotated[str, Option(help="The login at the mail server.", metavar="NAME")] = "",
     smtp_password_file: Annotated[
-        str, typer.Option(help="The file from which Alertmanager reads its password.", metavar="FILE")
+        str, Option(help="The file from which Alertmanager reads its password.", metavar="FILE")
     ] = "",
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output",
             "-o",
             help="alertmanager (its configuration file) or operator (a Secret with that file).",
@@ -63,8 +60,8 @@ def routes(
             autocompletion=one_of(*FORMATS),
         ),
     ] = "alertmanager",
-    name: Annotated[str, typer.Option(help="Name of the Secret.")] = SECRET,
-    namespace: Annotated[str, typer.Option("--namespace", "-n", help="Namespace of the Secret.")] = "",
+    name: Annotated[str, Option(help="Name of the Secret.")] = SECRET,
+    namespace: Annotated[str, Option("--namespace", "-n", help="Namespace of the Secret.")] = "",
 ) -> None:
     """Print a configuration for Alertmanager: pages apart from tickets, one group for each incident."""
     from quorate.objects import go_yaml

@@ -4,11 +4,10 @@ import re
 import sys
 from typing import Annotated
 
-import typer
-
 from quorate.cli import rules as options
 from quorate.cli import slo_options
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Option
 from quorate.kernel.dataclass import replace
 
 EPILOG = """\
@@ -29,13 +28,11 @@ APPLY_LIMIT = 256 * 1024
 
 Interval = Annotated[
     str,
-    typer.Option(help="How often the rules are evaluated, 5s to 2m; best the scrape interval.", metavar="DURATION"),
+    Option(help="How often the rules are evaluated, 5s to 2m; best the scrape interval.", metavar="DURATION"),
 ]
-ObjectivesOnly = Annotated[bool, typer.Option("--objectives-only", help="Omit the alerts of `quorate rules`.")]
-NoDefault = Annotated[bool, typer.Option("--no-default", help="Give no objective to StatefulSets that no file names.")]
-NoCheck = Annotated[
-    bool, typer.Option("--no-check", help="Do not let promtool check your queries, e.g. for MetricsQL.")
-]
+ObjectivesOnly = Annotated[bool, Option("--objectives-only", help="Omit the alerts of `quorate rules`.")]
+NoDefault = Annotated[bool, Option("--no-default", help="Give no objective to StatefulSets that no file names.")]
+NoCheck = Annotated[bool, Option("--no-check", help="Do not let promtool check your queries, e.g. for MetricsQL.")]
 
 
 def rules(

@@ -4,11 +4,10 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from quorate.cli import cluster_options, diagnose_complete
 from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
 from quorate.cli.errors import UsageError
+from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
     from quorate.edge.cluster_client import ClusterClient
@@ -30,7 +29,7 @@ Exit code: that of the command; 2 if it was not started.
 def silence(
     words: Annotated[
         list[str],
-        typer.Argument(
+        Argument(
             help="The StatefulSets, if any; after -- the command.",
             metavar="[statefulset/NAME]... -- COMMAND",
             autocompletion=diagnose_complete.target,
@@ -38,23 +37,23 @@ def silence(
     ],
     node: Annotated[
         list[str] | None,
-        typer.Option("--node", help="Silence the sets that have a member on this node. Repeatable.", metavar="NODE"),
+        Option("--node", help="Silence the sets that have a member on this node. Repeatable.", metavar="NODE"),
     ] = None,
     alertmanager: AlertmanagerOption = "",
     cluster_label: ClusterLabelOption = None,
     tail: Annotated[
         str,
-        typer.Option(
+        Option(
             help="How long the silences outlast a command that succeeds: evicted members still have to start.",
             metavar="DURATION",
         ),
     ] = "10m",
     at_most: Annotated[
-        str, typer.Option(help="When the silences end although the command still runs.", metavar="DURATION")
+        str, Option(help="When the silences end although the command still runs.", metavar="DURATION")
     ] = "1h",
     namespace: Annotated[
         str | None,
-        typer.Option(
+        Option(
             "--namespace",
             "-n",
             help="Namespace of the sets; by default the context's, for --node all.",

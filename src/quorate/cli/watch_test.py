@@ -5,12 +5,11 @@ from pathlib import Path
 from shlex import quote
 from typing import Annotated
 
-import typer
-
 from quorate.cli import rehearse_input
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format, print_data
+from quorate.cli.parameters import Option
 
 FORMATS = ("table", "json", "yaml", "markdown", "junit")
 EPILOG = """\
@@ -42,31 +41,31 @@ def test(
     paths: rehearse_input.Paths = None,
     rules: Annotated[
         list[str] | None,
-        typer.Option(help="Rule file, PrometheusRules or a folder (repeatable); by default Quorate's.", metavar="PATH"),
+        Option(help="Rule file, PrometheusRules or a folder (repeatable); by default Quorate's.", metavar="PATH"),
     ] = None,
-    with_ours: Annotated[bool, typer.Option("--with-ours", help="With --rules: Quorate's own rules, too.")] = False,
+    with_ours: Annotated[bool, Option("--with-ours", help="With --rules: Quorate's own rules, too.")] = False,
     slo: Annotated[
         list[Path] | None,
-        typer.Option(help="Objectives (repeatable): their rules, with Quorate's own.", metavar="FILE"),
+        Option(help="Objectives (repeatable): their rules, with Quorate's own.", metavar="FILE"),
     ] = None,
     expect: Annotated[
         Path | None,
-        typer.Option(help="What alerts must do, as lines 'NAME: {drill: DRILL, within: 10m}'.", metavar="FILE"),
+        Option(help="What alerts must do, as lines 'NAME: {drill: DRILL, within: 10m}'.", metavar="FILE"),
     ] = None,
     only: Annotated[
-        list[str] | None, typer.Option(help="Only this alert, or a pattern: 'Kube*' (repeatable).", metavar="NAME")
+        list[str] | None, Option(help="Only this alert, or a pattern: 'Kube*' (repeatable).", metavar="NAME")
     ] = None,
     drill: Annotated[
         list[str] | None,
-        typer.Option(help="Only this drill (repeatable).", metavar="NAME", autocompletion=complete_drill),
+        Option(help="Only this drill (repeatable).", metavar="NAME", autocompletion=complete_drill),
     ] = None,
-    list_drills: Annotated[bool, typer.Option("--list", help="List the drills and exit.")] = False,
-    strict: Annotated[bool, typer.Option("--strict", help="Also fail for an alert that fires in no drill.")] = False,
+    list_drills: Annotated[bool, Option("--list", help="List the drills and exit.")] = False,
+    strict: Annotated[bool, Option("--strict", help="Also fail for an alert that fires in no drill.")] = False,
     unit_tests: Annotated[
-        Path | None, typer.Option(help="Write the rules, and unit tests for promtool, to this folder.", metavar="DIR")
+        Path | None, Option(help="Write the rules, and unit tests for promtool, to this folder.", metavar="DIR")
     ] = None,
     workload: Annotated[
-        list[str] | None, typer.Option(help="Only this workload of the manifests (repeatable).", metavar="NAME")
+        list[str] | None, Option(help="Only this workload of the manifests (repeatable).", metavar="NAME")
     ] = None,
     kustomize: rehearse_input.Kustomize = None,
     chart: rehearse_input.ChartPath = None,
@@ -79,7 +78,7 @@ def test(
     context: rehearse_input.Context = None,
     output: Annotated[
         str,
-        typer.Option(
+        Option(
             "--output", "-o", help="table, json, yaml, markdown or junit.", metavar="FORMAT", autocompletion=one_of(*FORMATS)
         ),
     ] = "table",

@@ -9,6 +9,7 @@ from quorate.cli import audit_input, cluster_options, diagnose_complete
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format, print_data
+from quorate.cli.parameters import Argument, Option
 
 EPILOG = """\
 Examples:
@@ -41,22 +42,22 @@ def _targets(ctx: typer.Context, incomplete: str) -> list[str]:
 
 def what_if(
     event: Annotated[
-        str, typer.Argument(help="node-dies, node-drained, zone-dies or pod-deleted.", autocompletion=one_of(*EVENTS))
+        str, Argument(help="node-dies, node-drained, zone-dies or pod-deleted.", autocompletion=one_of(*EVENTS))
     ],
-    target: Annotated[str, typer.Argument(help="The node, the zone, or NAMESPACE/POD.", autocompletion=_targets)],
+    target: Annotated[str, Argument(help="The node, the zone, or NAMESPACE/POD.", autocompletion=_targets)],
     namespace: Annotated[
         str | None,
-        typer.Option(
+        Option(
             "--namespace", "-n", autocompletion=diagnose_complete.namespace,
             help="Tell only about this namespace; by default about all.",
         ),
     ] = None,
-    story: Annotated[bool, typer.Option("--story", help="List every affected workload, with what happens when.")] = False,
+    story: Annotated[bool, Option("--story", help="List every affected workload, with what happens when.")] = False,
     dump: audit_input.Dump = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
     output: Annotated[
-        str, typer.Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
+        str, Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
     ] = "text",
 ) -> None:  # fmt: skip
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""

@@ -3,11 +3,9 @@
 from pathlib import Path
 from typing import Annotated
 
-import typer
+from quorate.cli.parameters import Option
 
 Kubeconfig = Annotated[
     Path | None,
-    typer.Option(
-        help="Kubeconfig of the world; by default $KUBECONFIG, else the only world that runs.", dir_okay=False
-    ),
+    Option(help="Kubeconfig of the world; by default $KUBECONFIG, else the only world that runs.", dir_okay=False),
 ]

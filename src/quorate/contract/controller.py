@@ -1,14 +1,13 @@
 """A controller as data: its watches, the function that reads a snapshot, the function that decides."""
 
 from collections.abc import Callable, Iterable
-from dataclasses import field
 from typing import Any, Literal, Protocol
 
 from quorate.contract.plan import Key, Obj, Plan
 from quorate.contract.ports import Reader
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 
 Keys = Callable[[Reader, Obj | None, Obj | None], Iterable[Key]]
 

@@ -9,11 +9,10 @@ Nobody changes these values. Those that nearly every sync builds are not declare
 """
 
 from collections.abc import Hashable
-from dataclasses import field
 from typing import Any, Literal
 
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 
 Obj = dict[str, Any]
 """An API object as parsed JSON. Committed objects are never changed in place."""

@@ -1,12 +1,11 @@
 """Findings: possible causes with the evidence for and against them, and their confidence."""
 
 from collections.abc import Sequence
-from dataclasses import field
 from typing import Any, Literal
 
 from quorate.diagnosis.unseen import readable
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.objects.times import time_text
 
 Severity = Literal["problem", "notice", "progress"]

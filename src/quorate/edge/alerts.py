@@ -4,8 +4,6 @@ import sys
 from pathlib import Path
 from typing import Any
 
-import orjson
-
 
 class InputError(Exception):
     """A file cannot be read. The message names it and gives the reason, in one line."""
@@ -13,6 +11,8 @@ class InputError(Exception):
 
 def read_alert(path: Path) -> Any:
     """Return the JSON of a file, or of standard input for "-". Raises InputError."""
+    import orjson
+
     name = "<stdin>" if str(path) == "-" else str(path)
     try:
         data = sys.stdin.buffer.read() if str(path) == "-" else path.read_bytes()

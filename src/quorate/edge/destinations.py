@@ -3,12 +3,11 @@
 import hashlib
 import os
 import re
-from dataclasses import field
 from pathlib import Path
 from typing import Literal
 from urllib.parse import SplitResult, parse_qs, unquote, urlsplit
 
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 SMTP_VARIABLE = "QUORATE_SMTP_URL"

@@ -8,7 +8,6 @@ import copy
 import gc
 import time
 from collections.abc import Callable, Container, Iterable
-from dataclasses import field
 from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -21,7 +20,7 @@ from quorate.edge.dump_scope import EVERYTHING, NamespaceFormat, Scope
 from quorate.edge.dump_slices import INDENTED_ITEMS, Form, Piece, SplitError, kind_of, kind_of_single, pieces
 from quorate.edge.dump_text import ParseError, parse_json, parse_yaml
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects import api_resources
 
 if TYPE_CHECKING:

@@ -3,8 +3,7 @@
 from collections.abc import Container, Iterable, Sequence
 from typing import Any
 
-import orjson
-
+from quorate.edge import dump_json
 from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]
@@ -77,7 +76,7 @@ class RawEvents:
     def _event(self, number: int) -> Obj:
         event = self._parsed.get(number)
         if event is None:
-            event = orjson.loads(b"{" + self._texts[number] + b"}")
+            event = dump_json.loads(b"{" + self._texts[number] + b"}")
             event.setdefault("kind", "Event")
             event.setdefault("apiVersion", "v1")
             self._parsed[number] = event

@@ -5,7 +5,6 @@ import io
 import lzma
 import sys
 import tarfile
-import zipfile
 import zlib
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
@@ -20,8 +19,8 @@ MANIFEST_SUFFIXES = (".json", ".yaml", ".yml")
 TEXT_SUFFIXES = (".txt", ".md", ".out")
 TAIL_BYTES = 16_384
 """Bytes read from the end of a log."""
-DAMAGED = (tarfile.TarError, EOFError, zipfile.BadZipFile, gzip.BadGzipFile, lzma.LZMAError, zlib.error)
-"""What the readers of archives raise for damaged ones."""
+DAMAGED = (tarfile.TarError, EOFError, gzip.BadGzipFile, lzma.LZMAError, zlib.error)
+"""What the readers of archives raise for damaged ones, but for that of zip, which is imported when it is needed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,7 +95,7 @@ def _archive(stream: IO[bytes], path: str, plain: Member) -> Iterator[Member]:
     stream.seek(0)
     try:
         if start == b"PK\x03\x04":
-            yield from _zip(zipfile.ZipFile(stream), path, plain)
+            yield from _zip(stream, path, plain)
             return
         try:
             archive = tarfile.open(fileobj=stream)  # noqa: SIM115  # closed below
@@ -111,10 +110,20 @@ def _archive(stream: IO[bytes], path: str, plain: Member) -> Iterator[Member]:
         with archive:
             yield from _tar(archive, path)
     except DAMAGED as error:
-        raise ValueError(f"the archive is damaged or cut off: {error}") from None
+        raise _damaged(error) from None
 
 
-def _zip(archive: zipfile.ZipFile, path: str, plain: Member) -> Iterator[Member]:
+def _damaged(error: Exception) -> ValueError:
+    return ValueError(f"the archive is damaged or cut off: {error}")
+
+
+def _zip(stream: IO[bytes], path: str, plain: Member) -> Iterator[Member]:
+    import zipfile
+
+    try:
+        archive = zipfile.ZipFile(stream)
+    except zipfile.BadZipFile as error:
+        raise _damaged(error) from None
     with archive:
         for info in archive.infolist():
             if not info.is_dir():
@@ -129,10 +138,12 @@ def _from_zip(whole: Member, name: str) -> IO[bytes]:
 
 def _unzipped(whole: Member, name: str) -> bytes:
     """Raises OSError if the member is damaged, or encrypted (RuntimeError), or its compression unknown (its subclass)."""
+    import zipfile
+
     try:
         with whole.open() as stream, zipfile.ZipFile(stream) as archive:
             return archive.read(name)
-    except (*DAMAGED, RuntimeError) as error:
+    except (*DAMAGED, zipfile.BadZipFile, RuntimeError) as error:
         raise OSError(f"cannot be unpacked: {error}") from None
 
 
@@ -145,7 +156,7 @@ def _tar(archive: tarfile.TarFile, path: str) -> Iterator[Member]:
             continue
         at = spool.file.tell()
         while block := found.read(1 << 20):
-            spool.file.write(block)
+            spool.write(block)
         yield Member(f"{path}/{info.name}", info.mtime, info.size, partial(_open_section, spool, at, info.size))
     # tarfile takes a damaged header for the end, which is a block of zeros. Checksums of compressed files come last.
     rest = archive.fileobj
@@ -157,12 +168,20 @@ def _tar(archive: tarfile.TarFile, path: str) -> Iterator[Member]:
 
 
 class _Spool:
-    """An unnamed temporary file, deleted with its last reference."""
+    """Bytes in memory, or if they are many in an unnamed temporary file, deleted with its last reference."""
+
+    IN_MEMORY = 1 << 24
 
     def __init__(self) -> None:
-        import tempfile
+        self.file: IO[bytes] = io.BytesIO()
 
-        self.file = tempfile.SpooledTemporaryFile(1 << 24)  # noqa: SIM115  # closed in __del__
+    def write(self, block: bytes) -> None:
+        if isinstance(memory := self.file, io.BytesIO) and memory.tell() + len(block) > self.IN_MEMORY:
+            import tempfile
+
+            self.file = tempfile.TemporaryFile()  # noqa: SIM115  # closed in __del__
+            self.file.write(memory.getbuffer())
+        self.file.write(block)
 
     def __del__(self) -> None:
         self.file.close()

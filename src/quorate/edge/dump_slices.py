@@ -4,13 +4,13 @@ The layout shows where items begin: lines of an indented list (kubectl's JSON an
 A file with another layout is parsed as a whole, and so is a file that was split wrongly.
 """
 
+import json
 import re
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import IO, Any, Literal, NamedTuple
 
-import orjson
-
+from quorate.edge import dump_json
 from quorate.edge.dump_text import ParseError, parse_yaml
 from quorate.kernel.lazy_regex import lazy_regex
 
@@ -41,15 +41,15 @@ class Piece(NamedTuple):
     def documents(self) -> list[Any]:
         """Parse the text. Raises SplitError if the list was split wrongly."""
         if self.frame:
-            found: list[Any] = [orjson.loads(self.text)] if self.form == "json" else list(parse_yaml(self.text))
+            found: list[Any] = [dump_json.loads(self.text)] if self.form == "json" else list(parse_yaml(self.text))
             return found
         try:
             items: list[Any] = (
-                orjson.loads(b"[{" + self.text + b"}]")
+                dump_json.loads(b"[{" + self.text + b"}]")
                 if self.form == "json"
                 else next(iter(parse_yaml(b"- " + self.text)))
             )
-        except (orjson.JSONDecodeError, StopIteration, ParseError):  # a YAML anchor may be in another item
+        except (json.JSONDecodeError, StopIteration, ParseError):  # a YAML anchor may be in another item
             raise SplitError from None
         return items
 
@@ -146,8 +146,8 @@ def _split_compact(stream: IO[bytes], first: bytes, start: re.Match[bytes], is_n
 
 def _json_frame(text: bytes) -> Piece:
     try:
-        orjson.loads(text)
-    except orjson.JSONDecodeError:
+        dump_json.loads(text)
+    except json.JSONDecodeError:
         raise SplitError from None
     return Piece("json", text, frame=True)
 

@@ -1,12 +1,12 @@
 """Finds in a dump the output of `kubectl get --raw /api/v1/nodes/NAME/proxy/stats/summary`, which is no Kubernetes object."""
 
+import json
 import re
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
-import orjson
-
+from quorate.edge import dump_json
 from quorate.edge.dump import DumpFiles
 
 MAX_BYTES = 8 << 20
@@ -23,5 +23,5 @@ def kubelet_summaries(files: DumpFiles) -> Iterator[Any]:
 
 def _summaries(text: bytes) -> Iterator[Any]:
     for document in re.split(rb"(?m)^---.*$", text) if b'"pvcRef"' in text else ():
-        with suppress(orjson.JSONDecodeError):
-            yield orjson.loads(document)
+        with suppress(json.JSONDecodeError):
+            yield dump_json.loads(document)

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
-import orjson
-
+from quorate.edge import dump_json
 from quorate.edge.dump_files import Logs
 from quorate.kernel.lazy_regex import lazy_regex
 
@@ -22,9 +21,9 @@ class ParseError(Exception):
 def parse_json(data: bytes, logs: Logs) -> Iterator[Any]:
     """Return all documents. The output of `kubectl cluster-info dump` has logs between them. Raises ParseError."""
     try:
-        yield orjson.loads(data)
+        yield dump_json.loads(data)
         return
-    except orjson.JSONDecodeError as error:
+    except json.JSONDecodeError as error:
         first = error
     text = data.decode("utf-8", "replace")
     decoder, at, found = json.JSONDecoder(), 0, False

@@ -7,14 +7,13 @@ with other data. A resource that is forbidden or not served is reported once and
 import threading
 from collections import Counter
 from collections.abc import Callable, Container, Iterable
-from dataclasses import field
 from typing import TypeVar
 
 from quorate.edge.cluster_client import ClusterClient, ClusterError
 from quorate.edge.listwatch import METADATA_ONLY, ListWatch, StatusError, WatchStream
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MILLISECOND, SECOND, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects import api_resources
 from quorate.objects.indexer import Indexer, Obj, key_of
 

@@ -2,8 +2,6 @@
 
 import json
 import re
-import shutil
-import subprocess
 from pathlib import Path
 from shlex import quote
 
@@ -50,6 +48,8 @@ class Chart:
 
 def build_kustomization(folder: str) -> str:
     """Return what `kubectl apply -k` would apply. Raises RenderError."""
+    import shutil
+
     tools = (["kubectl", "kustomize"], ["kustomize", "build"])
     command = next((c for c in tools if shutil.which(c[0]) is not None), None)
     if command is None:
@@ -70,6 +70,7 @@ def render_chart(chart: Chart, values: Obj | None = None) -> str:
 
     values   merged into those of the chart's files, as a further file
     """
+    import shutil
     from tempfile import NamedTemporaryFile
 
     if shutil.which("helm") is None:
@@ -103,6 +104,8 @@ def show_values(chart: Chart) -> str:
 
 def _run(command: list[str], stdin: bytes | None = None) -> tuple[str, str]:
     """Return (output, ""), or ("", the error on one line). Without `stdin` the program reads our standard input."""
+    import subprocess
+
     done = subprocess.run(command, capture_output=True, check=False, input=stdin)
     if done.returncode == 0:
         return done.stdout.decode("utf-8", "replace"), ""

@@ -8,7 +8,6 @@ import contextlib
 import errno
 import socket
 import ssl
-from dataclasses import field
 from urllib.parse import urlsplit
 
 import httptools
@@ -17,7 +16,7 @@ import orjson
 from quorate.contract.plan import Obj
 from quorate.contract.webhooks import WebhookCall, WebhookCallError
 from quorate.edge.webhook_trust import check_name, trust, verification_error
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 
 MAX_RESPONSE_BYTES = 3 * 1024 * 1024
 """Bytes of a response."""

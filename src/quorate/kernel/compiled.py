@@ -16,7 +16,7 @@ T = TypeVar("T")
 PACKAGE = Path(__file__).parents[1]
 COMPILED = "compiled.pickle"
 """The file that a build adds to a folder."""
-_ALWAYS = ("kernel/compiled.py", "kernel/dataclass.py", "objects/go_yaml.py")
+_ALWAYS = ("kernel/compiled.py", "kernel/dataclass.py", "kernel/dataclass_fields.py", "objects/go_yaml.py")
 
 
 class CompiledFolder(Generic[T]):

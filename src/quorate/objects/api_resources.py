@@ -4,12 +4,11 @@ The functions of this module know the built-in resources. A `RESTMapper` also kn
 """
 
 import json
-from dataclasses import field
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 
 VERBS = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
 

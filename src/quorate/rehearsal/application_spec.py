@@ -1,10 +1,9 @@
 """An application: its members, its software and the rules by which it works; and what the user says about it."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import field
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.rehearsal.models.rules import GroupRules
 from quorate.rehearsal.models.sharded import shards_of
 from quorate.rehearsal.workload import Workload

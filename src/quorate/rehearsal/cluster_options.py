@@ -1,10 +1,9 @@
 """What the user says about the cluster of a rehearsal and the number of members, in place of what the manifests say."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.rehearsal.manifests import Manifest
 from quorate.rehearsal.ports import RehearsalError
 from quorate.rehearsal.workload import is_rehearsed, title_of

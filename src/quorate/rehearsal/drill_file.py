@@ -1,7 +1,6 @@
 """The file format of drills: reading with errors that say where and what is allowed, and the JSON schema for editors."""
 
 from collections.abc import Callable, Iterable
-from difflib import get_close_matches
 from functools import partial
 from typing import Any, TypeVar
 
@@ -155,6 +154,8 @@ def _missing(definition: Definition, argument: Argument, path: Path) -> tuple[st
 
 def _guess(name: str, known: Any) -> str:
     """Return the unknown name with the one that was probably meant, else with all that exist."""
+    from difflib import get_close_matches
+
     similar = get_close_matches(name, list(known), n=1)
     return f"{name}: did you mean {similar[0]}?" if similar else f"{name} (there are {', '.join(known) or 'none'})"
 

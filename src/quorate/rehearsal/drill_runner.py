@@ -1,12 +1,11 @@
 """Runs the steps of one drill in one world, with what steps share: the members by role, and waits with time limits."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import field
 from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.node_labels import HOSTNAME
 from quorate.objects.pod import is_ready, is_terminating
 from quorate.objects.times import parse_duration

@@ -2,11 +2,10 @@
 
 import math
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import field
 from itertools import zip_longest
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.rehearsal.chart_values.offer import ChartValues
 from quorate.rehearsal.deploy import DeployedWorld
 from quorate.rehearsal.drill import Drill, drill_named

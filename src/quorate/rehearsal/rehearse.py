@@ -1,10 +1,9 @@
 """Runs a rehearsal: deploys the manifests once, runs each drill in a copy of that world, and evaluates fixes."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement
 from quorate.rehearsal.deploy import deploy
 from quorate.rehearsal.drill import Drill

@@ -5,11 +5,10 @@ Examples are zones, node labels, storage classes, and referenced ConfigMaps, Sec
 
 from collections.abc import Collection, Iterator
 from contextlib import suppress
-from dataclasses import field
 from typing import Any, TypeVar
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.node_labels import HOSTNAME, REGION, ZONE
 from quorate.rehearsal.disks import (
     PODS_ON_A_NODE,

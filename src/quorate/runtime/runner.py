@@ -4,7 +4,6 @@ import warnings
 from collections.abc import Hashable
 from functools import partial
 from pathlib import Path
-from traceback import extract_tb
 from typing import Any
 
 from quorate.contract.controller import Controller, Keys
@@ -173,6 +172,8 @@ def _name(key: Key) -> str:
 
 
 def _warn(message: str, error: Exception) -> None:
+    from traceback import extract_tb
+
     frame = extract_tb(error.__traceback__)[-1]
     where = f"{type(error).__name__}: {error} ({Path(frame.filename).name}:{frame.lineno})"
     warnings.warn(

@@ -1,13 +1,12 @@
 """The entries of the catalogue, read and checked."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, get_args
 
 from quorate.kernel.compiled import CompiledFolder
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 
 Leadership = Literal["elected", "fixed", "shared", "separate"]
 """elected: one leader, and another member can take over. fixed: the same member always. shared: every member leads a part of

@@ -4,14 +4,13 @@ Work is done only for workloads that a change concerns or whose time has come, s
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import field
 
 from quorate.contract.plan import Obj
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.unfinished_change import LABEL
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.ages import human_duration
 from quorate.objects.indexer import Indexer, key_of
 from quorate.objects.pod import condition, is_ready, is_terminating

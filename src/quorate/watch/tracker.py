@@ -1,12 +1,11 @@
 """One workload over time: from its objects, its diagnosis and its past to what the page shows."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import field
 
 from quorate.contract.plan import Obj
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.objects.indexer import Indexer
 from quorate.observe.slo.objective import Objective
 from quorate.software.entry import Software

@@ -3,7 +3,6 @@
 (Kubernetes: ValidateCustomResourceDefinitionOpenAPISchema, schema/defaulting/validation.go.)
 """
 
-from dataclasses import field
 from typing import Any
 
 import orjson
@@ -27,7 +26,7 @@ from quorate.apiserver.validation.errors import (
     required,
 )  # fmt: skip
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 
 TYPES = ("array", "boolean", "integer", "number", "object", "string")
 REASONS = ("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired")

@@ -3,14 +3,13 @@
 Errors of values that an update does not change are ignored (ratcheting): a schema may be stricter than stored objects.
 """
 
-from dataclasses import field
 from typing import Any
 
 import orjson
 
 from quorate.apiserver.validation.errors import FieldError, invalid, not_supported, required, too_long, too_many
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects import string_formats
 from quorate.objects.go_regexp import compile_regexp
 

@@ -1,12 +1,11 @@
 """The resources that a CustomResourceDefinition serves: one for each served version."""
 
-from dataclasses import field
 from typing import Any
 
 import orjson
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.objects.api_resources import APIResource
 from quorate.objects.pod import condition
 

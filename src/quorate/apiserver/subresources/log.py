@@ -4,7 +4,6 @@
 """
 
 from collections.abc import Callable, Iterable
-from dataclasses import field
 
 from quorate.apiserver.http import HttpRequest, HttpResponse
 from quorate.apiserver.options import flag, number
@@ -14,7 +13,7 @@ from quorate.apiserver.validation.errors import FieldError, invalid, status_erro
 from quorate.contract.errors import StatusError, bad_request, not_found
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.kernel.loop import SimulationLoop, TimerHandle
 from quorate.objects.api_resources import APIResource
 

@@ -1,6 +1,5 @@
 """Unified diffs of two values, which Kubernetes appends to errors about immutable fields."""
 
-from difflib import unified_diff
 from typing import Any
 
 import orjson
@@ -8,6 +7,8 @@ import orjson
 
 def diff_text(old: Any, new: Any) -> str:
     """Return the hunks, without file names (apimachinery/pkg/util/diff)."""
+    from difflib import unified_diff
+
     lines = unified_diff(_lines(old), _lines(new), lineterm="")
     return "\n".join(list(lines)[2:])
 

@@ -3,7 +3,6 @@
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import field
 
 from quorate.audit.changes import ObjectRef
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
@@ -12,7 +11,7 @@ from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
 from quorate.diagnosis.case import plural
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.unavailability import join_words
 

@@ -1,12 +1,10 @@
 """Sync one volume: detach first, then attach (Kubernetes: attachdetach/reconciler/reconciler.go)."""
 
-from dataclasses import field
-
 from quorate.contract.plan import IGNORE_EXISTING, IGNORE_NOT_FOUND, NOTHING, Action, Create, Delete, Obj, Plan, Ref
 from quorate.controllers.attachdetach import events
 from quorate.controllers.attachdetach.snapshot import Memory, NodeTime, Snapshot
 from quorate.kernel.clock import MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.attachments import VOLUME_ATTACHMENTS, allows_multi_attach, attachment_name, is_attached, node_of
 from quorate.objects.pod import is_ready
 from quorate.objects.taints import is_out_of_service

@@ -4,7 +4,6 @@ record the Job created last -> clean up finished Jobs -> update the active Jobs 
 """
 
 from collections.abc import Sequence
-from dataclasses import field
 
 from quorate.contract.plan import Action, Obj, Plan, RecordEvent, Update
 from quorate.controllers.cronjob import jobs, schedule
@@ -13,7 +12,7 @@ from quorate.controllers.cronjob.schedule import NeverDueError
 from quorate.controllers.cronjob.snapshot import CreatedJob, Memory, Snapshot
 from quorate.controllers.job.names import finished
 from quorate.kernel.clock import SECOND, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects import cron
 from quorate.objects.cron import ConstantDelaySchedule, Schedule, ScheduleError
 from quorate.objects.owners import is_controlled_by

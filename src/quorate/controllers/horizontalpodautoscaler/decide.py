@@ -1,7 +1,6 @@
 """Sync one autoscaler, every 15 s (Kubernetes: podautoscaler/horizontal.go, reconcileAutoscaler)."""
 
 from collections.abc import Sequence
-from dataclasses import field
 from typing import Literal
 
 from quorate.contract.plan import Action, ActionEvents, Obj, Plan, RecordEvent, Update
@@ -10,7 +9,7 @@ from quorate.controllers.horizontalpodautoscaler.limits import ScalingHistory, T
 from quorate.controllers.horizontalpodautoscaler.metrics import InvalidMetric
 from quorate.controllers.horizontalpodautoscaler.snapshot import AUTOSCALERS, Memory, Snapshot
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.conditions import set_condition
 from quorate.objects.times import time_text
 

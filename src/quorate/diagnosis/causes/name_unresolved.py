@@ -2,7 +2,6 @@
 
 import json
 import shlex
-from dataclasses import field
 from itertools import chain
 
 from quorate.diagnosis.case import Case
@@ -43,7 +42,7 @@ from quorate.diagnosis.service_addresses import dead_address
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.unseen import is_from_text
 from quorate.diagnosis.workload import ROLLED_OUT, WORKLOADS, workload_of
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "name-unresolved"

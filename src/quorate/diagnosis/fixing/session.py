@@ -1,7 +1,6 @@
 """Fix a workload: diagnose it, choose a remedy, preview it, ask, execute it, and diagnose again until it is healthy."""
 
 from collections.abc import Callable, Iterator
-from dataclasses import field
 
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
@@ -13,7 +12,7 @@ from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnosis.shared_causes import independent
 from quorate.diagnosis.target import Target, TargetError
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 
 Agree = Callable[[FixResult], bool]
 """Shows the cause, the plan and its preview to the user. Returns whether to execute the plan."""

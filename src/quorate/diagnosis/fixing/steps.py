@@ -6,11 +6,10 @@
 No step deletes without a grace period, removes a finalizer, or deletes a claim unless the user asks: see forbidden.py.
 """
 
-from dataclasses import field
 from typing import Any, Literal
 
 from quorate.kernel.clock import MINUTE, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 
 Obj = dict[str, Any]
 

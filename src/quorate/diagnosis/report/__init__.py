@@ -2,8 +2,6 @@
 
 from collections.abc import Sequence
 
-import orjson
-
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.shared_causes import SharedCause
 
@@ -16,6 +14,8 @@ def render(
     exit_code: int | None = None,
 ) -> str:
     """Render diagnoses. `output` is one of FORMATS. Raises ValueError for another one."""
+    import orjson
+
     from quorate.diagnosis.report.data import report
 
     match output:

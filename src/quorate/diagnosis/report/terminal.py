@@ -3,9 +3,6 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from rich.console import Console
-from rich.text import Text
-
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.evidence import UnreadResource
 from quorate.diagnosis.finding import Advice, EvidenceItem, Finding
@@ -15,6 +12,7 @@ from quorate.diagnosis.report.terminal_text import Page, ago
 from quorate.diagnosis.shared_causes import SharedCause, by_importance
 from quorate.diagnosis.workload import KINDS, OTHERS
 from quorate.kernel.clock import Instant
+from quorate.kernel.styled_text import AnyConsole, StyledText
 from quorate.objects.times import time_text
 
 COLOURS = {"healthy": "green", "progressing": "cyan", "problem": "red", "unknown": "yellow"}
@@ -26,7 +24,7 @@ MARKS = {"for": ("+ ", "green"), "against": ("- ", "red"), "missing": ("? ", "ye
 
 
 def show(
-    console: Console,
+    console: AnyConsole,
     diagnoses: Sequence[Diagnosis],
     *,
     one: bool,
@@ -118,7 +116,7 @@ def _shared_advice(page: Page, finding: Finding, now: Instant) -> None:
     _advice(page, finding.advice, finding.advice.commands)
 
 
-def notes(console: Console, remarks: Sequence[str], unread: Sequence[UnreadResource]) -> None:
+def notes(console: AnyConsole, remarks: Sequence[str], unread: Sequence[UnreadResource]) -> None:
     """Print remarks and unread resources, one line for each reason: a user with few permissions gets the same one many times."""
     by_message: dict[str, list[str]] = {}
     for resource in unread:
@@ -152,7 +150,9 @@ def _table(page: Page, diagnoses: Sequence[Diagnosis]) -> None:
     age_width = max(map(len, ages))
     known = {d.label + d.namespace for d in diagnoses}
     for diagnosis, age in zip(diagnoses, ages, strict=True):
-        line = Text(f"{diagnosis.namespace:<{namespace_width}}  ", style="dim") if namespace_width else Text()
+        line = (
+            StyledText(f"{diagnosis.namespace:<{namespace_width}}  ", style="dim") if namespace_width else StyledText()
+        )
         line.append(f"{diagnosis.label:<{name_width}}  ", style=f"bold {COLOURS[diagnosis.verdict]}")
         line.append(f"{_ready(diagnosis):<{count_width}}  " if count_width else "")
         line.append(f"{age:<{age_width}}  " if age_width else "", style="dim")
@@ -178,7 +178,7 @@ def _one(
 ) -> None:
     colour = COLOURS[diagnosis.verdict]
     where = f" in {diagnosis.namespace}" if diagnosis.namespace else ""
-    head = Text(f"{diagnosis.label}{where}: {diagnosis.summary}", style=f"bold {colour}")
+    head = StyledText(f"{diagnosis.label}{where}: {diagnosis.summary}", style=f"bold {colour}")
     if diagnosis.onset is not None:
         head.append(f"  since {time_text(diagnosis.onset)} ({ago(diagnosis.at, diagnosis.onset)})", style="not bold")
     page.line(head)
@@ -220,7 +220,7 @@ def _finding(
     page: Page, number: int, finding: Finding, diagnosis: Diagnosis, whole: bool, verbose: bool, live: bool
 ) -> None:
     after = finding.place
-    title = Text(f"{number}. {finding.title} ", style="bold")
+    title = StyledText(f"{number}. {finding.title} ", style="bold")
     title.append(f"({finding.cause}, {finding.confidence:.0%}, {finding.likelihood}{after})", style="not bold dim")
     page.blank() if whole or number == 2 else None
     page.line(title, hang=3)
@@ -240,10 +240,10 @@ def _evidence(page: Page, finding: Finding, now: Instant, verbose: bool) -> None
     for item in finding.evidence_against[: None if verbose else 2]:
         _mark(page, "against", _evidence_item(item, now, verbose))
     for missing in finding.missing[: None if verbose else 2]:
-        _mark(page, "missing", Text(missing))
+        _mark(page, "missing", StyledText(missing))
 
 
-def _mark(page: Page, kind: str, text: Text) -> None:
+def _mark(page: Page, kind: str, text: StyledText) -> None:
     mark, colour = MARKS[kind]
     page.line(text, indent=3, mark=mark, mark_style=colour)
 
@@ -259,15 +259,15 @@ def _remedy(page: Page, finding: Finding, diagnosis: Diagnosis, live: bool) -> N
 def _advice(page: Page, advice: Advice, commands: Sequence[str]) -> None:
     if not advice.summary:
         return
-    page.line(Text.assemble(("Do: ", "bold"), advice.summary), indent=3)
+    page.line(StyledText.assemble(("Do: ", "bold"), advice.summary), indent=3)
     for command in commands:
         page.command(command, indent=5)
     if advice.risk:
-        page.line(Text.assemble(("Risk: ", "magenta"), advice.risk), indent=3)
+        page.line(StyledText.assemble(("Risk: ", "magenta"), advice.risk), indent=3)
 
 
-def _evidence_item(item: EvidenceItem, now: Instant, verbose: bool) -> Text:
-    out = Text(item.message)
+def _evidence_item(item: EvidenceItem, now: Instant, verbose: bool) -> StyledText:
+    out = StyledText(item.message)
     if item.where and verbose:
         out.append(f"  [{item.where}]", style="dim")
     if item.at is not None:

@@ -1,9 +1,8 @@
 """The run of a playbook in the terminal: the rules that correlate, or every step and rule."""
 
-from rich.text import Text
-
 from quorate.diagnosis.playbook_run import PlaybookRun
 from quorate.diagnosis.report.terminal_text import Page
+from quorate.kernel.styled_text import StyledText
 from quorate.objects.ages import human_duration
 
 RESULTS = {"correlated": "green", "not correlated": "dim", "no evidence": "yellow"}
@@ -13,7 +12,7 @@ def playbook(page: Page, run: PlaybookRun, whole: bool) -> None:
     if not whole and not any(r.result == "correlated" for r in run.rules):
         return
     page.blank()
-    title = Text(f"Playbook: {run.title} ", style="bold")
+    title = StyledText(f"Playbook: {run.title} ", style="bold")
     title.append(f"({run.name}{f'; {run.source}' if run.source else ''})", style="not bold dim")
     page.line(title, hang=2)
     if whole:
@@ -21,7 +20,9 @@ def playbook(page: Page, run: PlaybookRun, whole: bool) -> None:
         return
     for rule in run.rules:
         if rule.result == "correlated":
-            page.line(Text.assemble(("correlated ", "green"), f"{rule.summary}: {rule.message}"), indent=2, hang=2)
+            page.line(
+                StyledText.assemble(("correlated ", "green"), f"{rule.summary}: {rule.message}"), indent=2, hang=2
+            )
 
 
 def _whole(page: Page, run: PlaybookRun) -> None:
@@ -32,12 +33,14 @@ def _whole(page: Page, run: PlaybookRun) -> None:
             page.line(line, indent=5, hang=2)
     for rule in run.rules:
         window = f"within {human_duration(rule.within)}{', widened' if rule.widened else ''}"
-        text = Text.assemble((rule.result, RESULTS[rule.result]), f" ({window}) {rule.summary}: {rule.message}")
+        text = StyledText.assemble((rule.result, RESULTS[rule.result]), f" ({window}) {rule.summary}: {rule.message}")
         page.line(text, indent=2, hang=2)
     if run.widened:
         page.line(run.widened, indent=2, hang=2)
     for dismissed in run.dismissed:
         message = dismissed.message[:1].upper() + dismissed.message[1:]
-        page.line(Text.assemble(("Often assumed: ", "yellow"), f'"{dismissed.summary}". {message}'), indent=2, hang=2)
+        page.line(
+            StyledText.assemble(("Often assumed: ", "yellow"), f'"{dismissed.summary}". {message}'), indent=2, hang=2
+        )
     for line in run.mitigation:
         page.line(line, indent=2, mark="- ")

@@ -2,12 +2,11 @@
 
 from collections.abc import Callable
 
-from rich.text import Text
-
 from quorate.diagnosis.finding import Finding
 from quorate.diagnosis.report.terminal_text import Page, ago
 from quorate.diagnosis.shared_causes import Dependent, SharedCause
 from quorate.kernel.clock import Instant
+from quorate.kernel.styled_text import StyledText
 from quorate.objects.times import time_text
 
 MAX_NAMES = 5
@@ -16,7 +15,7 @@ MAX_NAMES = 5
 def shared_cause(page: Page, cause: SharedCause, show_advice: Callable[[Finding, Instant], None]) -> None:
     """Print the cause, what depends on it, and its evidence and advice with `show_advice`."""
     now, since = cause.dependents[0].diagnosis.at, cause.finding.since
-    head = Text(cause.heading, style="bold red")
+    head = StyledText(cause.heading, style="bold red")
     if since is not None:
         head.append(f"  since {time_text(since)} ({ago(now, since)})", style="not bold")
     page.line(head)
@@ -24,7 +23,7 @@ def shared_cause(page: Page, cause: SharedCause, show_advice: Callable[[Finding,
     labels = [_label(d, has_namespaces) for d in cause.dependents]
     width, is_node = max(map(len, labels)), cause.finding.sentence == cause.finding.title
     for label, dependent in zip(labels, cause.dependents, strict=True):
-        line = Text(f"{label:<{width}}  ", style="bold")
+        line = StyledText(f"{label:<{width}}  ", style="bold")
         line.append("; ".join(_effects(dependent, is_node)), style="not bold")
         page.line(line, indent=2, hang=4)
         for problem in dependent.other_problems:

@@ -1,9 +1,8 @@
 """The tree of a `kubectl describe`: keys with values, and what is indented below them."""
 
 from collections.abc import Iterator
-from dataclasses import field
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.kernel.lazy_regex import lazy_regex
 
 _KEY = lazy_regex(r"([A-Za-z0-9*\"][^:=\[{]{0,120}?):(?:\s+(.*))?$")

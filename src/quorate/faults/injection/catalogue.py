@@ -2,8 +2,9 @@
 
 from collections.abc import Callable
 from functools import lru_cache
-from importlib import import_module, resources
+from importlib import import_module
 from inspect import getdoc
+from pathlib import Path
 from typing import Any
 
 from quorate.faults.injection.fault import FaultError, FaultNotFoundError, Parameter, unknown
@@ -58,7 +59,7 @@ class Fault:
 @lru_cache(maxsize=1)
 def names() -> tuple[str, ...]:
     """Return the names of all faults, e.g. "controller-slow", without importing their modules."""
-    files = [f.name for f in resources.files(FOLDER).iterdir() if f.name.endswith(".py") and f.name[0] != "_"]
+    files = [f.name for f in Path(__file__).parents[1].iterdir() if f.name.endswith(".py") and f.name[0] != "_"]
     return tuple(sorted(name.removesuffix(".py").replace("_", "-") for name in files))
 
 

@@ -1,7 +1,6 @@
 """Types for faults: parameters, active faults and errors."""
 
 from collections.abc import Iterable
-from difflib import get_close_matches
 from typing import Any, Literal
 
 from quorate.kernel.clock import Instant
@@ -94,6 +93,8 @@ def subject(name: str, about: str, default: str | None = None) -> Parameter:
 
 def unknown(kind: str, name: str, known: Iterable[str]) -> str:
     """Return e.g. 'no controller is named "statefulset": did you mean statefulset-controller?'"""
+    from difflib import get_close_matches
+
     names = sorted(known)
     similar = get_close_matches(name, names, n=3, cutoff=0.5) or [n for n in names if name and name in n][:3]
     start = f'no {kind} is named "{name}"'

@@ -3,12 +3,11 @@
 All of it is frozen and hashable, as `Plan.memory` must be. `status.py` derives the API's status from it.
 """
 
-from dataclasses import field
 from typing import Literal, NamedTuple
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 
 State = Literal["waiting", "running", "terminated"]
 

@@ -1,11 +1,10 @@
 """CEL's types, and which types are assignable to which (cel-go: checker/types.go)."""
 
 from collections.abc import Mapping
-from dataclasses import field
 from functools import lru_cache
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.objects.cel.values import Duration, Opaque, Optional, Timestamp, TypeValue, UInt
 
 

@@ -1,10 +1,9 @@
 """The alerts that fire in each drill, and the drills that nobody would hear of."""
 
 from collections.abc import Mapping
-from dataclasses import field
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 
 DrillKey = tuple[str, str]

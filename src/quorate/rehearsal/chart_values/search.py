@@ -1,11 +1,10 @@
 """Finds the values of a chart that make a fix of its manifests unnecessary, by rendering the chart with them."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import field
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.rehearsal.chart_values.candidates import candidates, merged, nested, words_of
 from quorate.rehearsal.chart_values.fields import Field, changed_fields
 from quorate.rehearsal.chart_values.release import Release

@@ -1,10 +1,9 @@
 """The rules by which a group of members works: the parameters of the model."""
 
 from collections.abc import Mapping
-from dataclasses import field
 
 from quorate.kernel.clock import MILLISECOND, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.software.entry import Leadership, Loss
 
 Range = tuple[Duration, Duration]

@@ -8,10 +8,8 @@ from functools import partial
 from textwrap import wrap as wrap_text
 from typing import Any
 
-from rich.console import Console
-from rich.text import Text
-
 from quorate.kernel.clock import Duration
+from quorate.kernel.styled_text import AnyConsole, StyledText
 from quorate.objects import go_yaml
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.durations import short_duration
@@ -33,14 +31,14 @@ MIN_REASON_WIDTH = 40
 """If fewer columns remain beside the figures, the reasons are printed below their rows."""
 
 
-def print_report(report: Report, console: Console) -> None:
+def print_report(report: Report, console: AnyConsole) -> None:
     rows = [HEADERS, *map(_cells, report.outcomes)]
     widths = [max(len(row[i]) for row in rows) for i in range(len(HEADERS))]
     for number, workload in enumerate(report.workloads):
         outcomes = [o for o in report.outcomes if o.workload == workload.title]
         if number:
             _print(console, "")
-        _print(console, Text(_title(workload) + (f"; seed {report.seed}" if not number else ""), style="bold"))
+        _print(console, StyledText(_title(workload) + (f"; seed {report.seed}" if not number else ""), style="bold"))
         _print_wrapped(f"judged as: {workload.judged_as}", "", max(MIN_REASON_WIDTH, console.width), console)
         for line in _table(outcomes, widths, console.width):
             _print(console, line)
@@ -49,7 +47,7 @@ def print_report(report: Report, console: Console) -> None:
     _print_fixes(report, console)
 
 
-def _print(console: Console, line: Text | str) -> None:
+def _print(console: AnyConsole, line: StyledText | str) -> None:
     console.print(line, soft_wrap=True, markup=False, highlight=False)
 
 
@@ -62,22 +60,21 @@ def _title(workload: ApplicationSpec) -> str:
     return f"{workload.title}: {members}{f' of {join_words(s.name for s in sets)}' if len(sets) > 1 else ''}"
 
 
-def _table(outcomes: list[Outcome], widths: list[int], width: int) -> Iterator[Text]:
+def _table(outcomes: list[Outcome], widths: list[int], width: int) -> Iterator[StyledText]:
     figures_width = sum(widths) + len(GAP) * len(widths)
     reasons_beside = width - figures_width >= MIN_REASON_WIDTH
-    yield Text(GAP.join(_padded(HEADERS, widths)) + (GAP + "WHY" if reasons_beside else ""), style="bold")
+    yield StyledText(GAP.join(_padded(HEADERS, widths)) + (GAP + "WHY" if reasons_beside else ""), style="bold")
     for outcome in outcomes:
         cells = _padded(_cells(outcome), widths)
-        line = Text(GAP).join([Text(cells[0]), Text(cells[1], style=COLOURS[outcome.verdict]), *map(Text, cells[2:])])
+        line = StyledText.assemble(cells[0] + GAP, (cells[1], COLOURS[outcome.verdict]), GAP + GAP.join(cells[2:]))
         if reasons_beside:
             first, *rest = wrap(outcome.why, width - figures_width) or [""]
-            yield line + Text(GAP + first)
-            yield from (Text(" " * figures_width + part) for part in rest)
+            yield line.append(GAP + first)
+            yield from (StyledText(" " * figures_width + part) for part in rest)
         else:
-            line.rstrip()
             yield line
             reason_width = max(MIN_REASON_WIDTH, width - len(GAP))
-            yield from (Text(GAP + part, style="dim") for part in wrap(outcome.why, reason_width))
+            yield from (StyledText(GAP + part, style="dim") for part in wrap(outcome.why, reason_width))
 
 
 def _padded(cells: tuple[str, ...], widths: list[int]) -> list[str]:
@@ -103,16 +100,16 @@ def _duration(duration: Duration) -> str:
 # -- the alerts
 
 
-def _print_alerts(data: dict[str, Any], width: int, console: Console) -> None:
+def _print_alerts(data: dict[str, Any], width: int, console: AnyConsole) -> None:
     rows = list(alert_rows(data))
     column = max((len(name) for name, _, _ in rows), default=0) + len(GAP)
     _print(console, "")
-    _print(console, Text("Alerts that would fire in each drill", style="bold"))
+    _print(console, StyledText("Alerts that would fire in each drill", style="bold"))
     for name, firing, missed in rows:
         text = f"{firing}: {missed}" if missed else firing
         for number, line in enumerate(wrap(text, max(MIN_REASON_WIDTH, width - column)) or [""]):
             label = "" if number else name
-            _print(console, Text(label.ljust(column)).append(line, style=COLOURS["fail"] if missed else ""))
+            _print(console, StyledText(label.ljust(column)).append(line, style=COLOURS["fail"] if missed else ""))
     for note in alert_notes(data["alerts"]):
         _print_wrapped(note, "", width, console)
 
@@ -120,11 +117,13 @@ def _print_alerts(data: dict[str, Any], width: int, console: Console) -> None:
 # -- the fixes
 
 
-def _print_fixes(report: Report, console: Console) -> None:
+def _print_fixes(report: Report, console: AnyConsole) -> None:
     evaluation = report.fix_evaluation
     if evaluation is not None and evaluation.fixes:
         _print(console, "")
-        _print(console, Text.assemble(("Fixes, most effective first", "bold"), " (each was tested with all drills):"))
+        _print(
+            console, StyledText.assemble(("Fixes, most effective first", "bold"), " (each was tested with all drills):")
+        )
         for number, evaluated in enumerate(evaluation.fixes, 1):
             _print_fix(number, evaluated, report, console)
     _print(console, "")
@@ -132,24 +131,24 @@ def _print_fixes(report: Report, console: Console) -> None:
         _print_wrapped(line, "", max(MIN_REASON_WIDTH, console.width), console)
 
 
-def _print_fix(number: int, evaluated: EvaluatedFix, report: Report, console: Console) -> None:
+def _print_fix(number: int, evaluated: EvaluatedFix, report: Report, console: AnyConsole) -> None:
     fix, width = evaluated.fix, max(MIN_REASON_WIDTH, console.width)
     _print(console, "")
     first, *rest = wrap(fix.title, width - 4) or [""]
-    _print(console, Text.assemble(f"{number}. ", (first, "bold")))
+    _print(console, StyledText.assemble(f"{number}. ", (first, "bold")))
     for line in rest:
-        _print(console, Text("   " + line, style="bold"))
+        _print(console, StyledText("   " + line, style="bold"))
     for change in evaluated.improvements:
-        _print(console, Text.assemble("   ", *_verdict_change(change, report)))
+        _print(console, StyledText.assemble("   ", *_verdict_change(change, report)))
     for change in evaluated.regressions:
-        _print(console, Text.assemble(("   but ", "yellow"), *_verdict_change(change, report)))
+        _print(console, StyledText.assemble(("   but ", "yellow"), *_verdict_change(change, report)))
     if not fix.parts:
         _print_wrapped(fix.why, "   ", width, console)
     for part in fix.parts:
         _print_wrapped(f"{part.title}: {part.why}", "   - ", width, console)
     for title, data in snippets(evaluated, report):
         for line in wrap(title + (":" if data else ""), width - 3):
-            _print(console, Text("   " + line, style="dim"))
+            _print(console, StyledText("   " + line, style="dim"))
         for line in go_yaml.dump(data, short=True, width=100).splitlines() if data else ():
             _print(console, "     " + line)
 
@@ -163,6 +162,6 @@ def _coloured(verdict: str) -> tuple[str, str]:
     return verdict, COLOURS.get(verdict, COLOURS["fail"])
 
 
-def _print_wrapped(text: str, prefix: str, width: int, console: Console) -> None:
+def _print_wrapped(text: str, prefix: str, width: int, console: AnyConsole) -> None:
     for line in wrap(text, width, initial_indent=prefix, subsequent_indent=" " * len(prefix)):
         _print(console, line)

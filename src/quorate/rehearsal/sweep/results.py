@@ -2,11 +2,11 @@
 
 import json
 from collections.abc import Mapping
-from dataclasses import asdict, field, fields, is_dataclass
+from dataclasses import asdict, fields, is_dataclass
 from hashlib import sha256
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.rehearsal.rehearse import Report
 from quorate.rehearsal.sweep.grid import Case, Choice
 from quorate.rehearsal.verdict import Outcome

@@ -6,9 +6,8 @@ and those whose first recording rules give what they give in a healthy cluster.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import field
 
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import dataclass, field, replace
 from quorate.observe.promql import selectors
 from quorate.observe.rule_engine import Engine, EngineResult
 from quorate.watch.alert_tests.drills import HEALTHY

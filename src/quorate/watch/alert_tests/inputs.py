@@ -1,10 +1,9 @@
 """The series of a drill that a rule reads, and the task with which the engine plays rules on them."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import field
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.observe.rule_engine import EngineTask
 from quorate.watch.alert_tests.built_in import Names, renamed
 from quorate.watch.alert_tests.drills import HEALTHY

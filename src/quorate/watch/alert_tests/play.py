@@ -1,13 +1,12 @@
 """Plays one drill in a copy of the deployed world, and keeps its series and its outages."""
 
 from collections.abc import Mapping
-from dataclasses import field
 from typing import Any
 
 from quorate.contract.errors import StatusError
 from quorate.faults.injection.fault import FaultError
 from quorate.kernel.clock import MINUTE, SECOND
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.rehearsal.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.rehearsal.application import Application
 from quorate.rehearsal.deploy import Deployed, checkpoint_of

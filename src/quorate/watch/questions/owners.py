@@ -1,13 +1,12 @@
 """The pods of a live cluster by their owner, and which of them work."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import field
 from functools import cached_property
 from statistics import median_low
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from quorate.kernel.dataclass import dataclass, field
 from quorate.nodes.simulated.annotations import is_unreachable
 from quorate.objects.pod import condition, is_finished, is_ready, is_terminating
 from quorate.objects.times import parse_time
