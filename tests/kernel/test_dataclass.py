@@ -9,7 +9,7 @@ from typing import Any, ClassVar
 import orjson
 import pytest
 
-from quorate.kernel.dataclass import dataclass, replace
+from quorate.kernel.dataclass import FEW_COPIES, dataclass, replace
 from quorate.kernel.dataclass import field as our_field
 
 
@@ -125,7 +125,24 @@ def test_replace_gives_and_raises_what_the_standard_one_does(value: Any, changes
             new.a = 0
         return type(new), dataclasses.asdict(new), new is value
 
-    assert outcome(replace) == outcome(dataclasses.replace)
+    for _ in range(FEW_COPIES + 2):
+        assert outcome(replace) == outcome(dataclasses.replace)
+
+
+def test_classes_of_one_shape_have_their_own_names_and_defaults() -> None:
+    @dataclass(frozen=True, slots=True)
+    class One:
+        a: int
+        b: int = 1
+
+    @dataclass(frozen=True, slots=True)
+    class Other:
+        b: int
+        a: int = 2
+
+    assert dataclasses.asdict(One(a=0)) == {"a": 0, "b": 1} and dataclasses.asdict(Other(b=0)) == {"b": 0, "a": 2}
+    with pytest.raises(TypeError, match="argument: 'b'"):
+        Other(a=0)  # type: ignore[call-arg]
 
 
 def test_an_instance_keeps_its_class() -> None:
