@@ -13,6 +13,7 @@ from quorate.objects.indexer import COMMON_INDEXES, POD_INDEXES, Indexer
 History = tuple[list[Controller], list[Change]]
 
 LABELS = {"app": "stray"}
+OWNER = {"apiVersion": "v1", "kind": "Pod", "name": "gone", "uid": "gone"}
 SPEC = {"containers": [{"name": "main", "image": "app:1"}]}
 TEMPLATE = {"metadata": {"labels": LABELS}, "spec": SPEC}
 JOB = {"template": {"spec": {**SPEC, "restartPolicy": "Never"}}}
@@ -73,10 +74,11 @@ def test_a_watch_has_no_keys_without_the_objects_that_it_needs(history: History)
 def test_a_watch_has_no_keys_for_the_resource_that_it_leaves_out(history: History) -> None:
     controllers, changes = history
     for watch in (watch for controller in controllers for watch in controller.watches if watch.but):
-        left_out = [change.new for change in changes if change.resource == watch.but]
-        assert left_out
-        for obj in left_out:
-            assert not [*watch.keys(Indexer(), None, obj), *watch.keys(Indexer(), obj, None)]
+        left_out = [change for change in changes if change.resource == watch.but]
+        assert watch.resource == "*" and left_out
+        for change in left_out:
+            owned = {**change.new, "metadata": {**change.new["metadata"], "ownerReferences": [OWNER]}}
+            assert not list(watch.keys(Indexer(), change.old, owned)) and not list(watch.keys(Indexer(), owned, None))
 
 
 def only(obj: Obj, path: tuple[str, ...]) -> Obj:

@@ -125,10 +125,8 @@ def _write_rows(
     columns, objects = _columns_and_objects(resource, objects)
     now = server.loop.now()
     frame = {**table(resource, (), now, version=media_type.version, columns=columns), "metadata": meta}
-    empty, parts = (
-        orjson.dumps(frame),
-        rows_parts(resource, printer_of(resource, columns), objects, now, frame["apiVersion"]),
-    )
+    empty = orjson.dumps(frame)
+    parts = rows_parts(resource, printer_of(resource, columns), objects, now, frame["apiVersion"])
     return HttpResponse(200, (empty[:-2], *parts, empty[-2:]))
 
 

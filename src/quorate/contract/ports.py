@@ -67,10 +67,10 @@ class Writer(Protocol):
     def create_event(self, event: Obj) -> Obj:
         """Like `create`, but faster, for a core/v1 Event as the recorder builds it. Its parts may be shared with other Events.
 
-        It begins with kind, apiVersion and metadata, which is name and namespace, all in this order.
-        It has involvedObject (without empty fields), reason, message, type,
-        source (component as in reportingComponent, host unless empty; or nothing), reportingComponent, reportingInstance, and
-        eventTime, firstTimestamp and lastTimestamp (canonical or None). With an eventTime it has an action, else a count.
+        It begins with kind, apiVersion and metadata, which is name and namespace, all in this order. It has involvedObject
+        (without empty fields), reason, message, type, source (component as in reportingComponent, host unless empty; or nothing),
+        reportingComponent, reportingInstance, and eventTime, firstTimestamp and lastTimestamp (canonical or None).
+        With an eventTime it has an action, else a count.
         """
         ...
 

@@ -198,9 +198,10 @@ class Indexer:
             return []
         objects = table.lists.get(namespace)
         if objects is None:
-            objects = table.lists[namespace] = []
+            objects = []
             for space in sorted(table.spaces) if namespace is None else (namespace,):
                 objects += map(table.spaces[space].__getitem__, table.sorted_names(space))
+            table.lists[namespace] = objects  # only when it is whole: sorting fails for a malformed namespace
         return objects
 
     def resources(self) -> Iterable[str]:

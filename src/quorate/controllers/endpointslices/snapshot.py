@@ -114,9 +114,8 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
         return ()
     pods = (old, new)
     if old is not None and new is not None and old["metadata"].get("labels") == new["metadata"].get("labels"):
-        if not view.matching_names(new["metadata"]["namespace"], new["metadata"].get("labels")) or _same_endpoint(
-            old, new
-        ):
+        is_selected = view.matching_names(new["metadata"]["namespace"], new["metadata"].get("labels"))
+        if not is_selected or _same_endpoint(old, new):
             return ()
         pods = (None, new)
     keys: dict[Key, None] = {}

@@ -142,16 +142,14 @@ def _same_revisions(last: Snapshot, stateful_set: Obj, found: Sequence[Obj]) -> 
     if last.stateful_set is stateful_set:
         return True
     old_status, status = last.stateful_set.get("status") or {}, stateful_set.get("status") or {}
-    return old_status.get("currentRevision") == status.get("currentRevision") and old_status.get(
-        "collisionCount"
-    ) == status.get("collisionCount")
+    if old_status.get("currentRevision") != status.get("currentRevision"):
+        return False
+    return old_status.get("collisionCount") == status.get("collisionCount")
 
 
 def _revisions(reader: Reader, stateful_set: Obj, found: Sequence[Obj]) -> Revisions:
-    selector, namespace = (
-        selectors.selector(stateful_set["spec"].get("selector")),
-        stateful_set["metadata"]["namespace"],
-    )
+    selector = selectors.selector(stateful_set["spec"].get("selector"))
+    namespace = stateful_set["metadata"]["namespace"]
     selected = sort_revisions(r for r in found if selector.matches(r["metadata"].get("labels")))
     if has_template(stateful_set, selected):
         return Revisions(found, selected, None)
