@@ -22,7 +22,8 @@ if TYPE_CHECKING:
 def commit(server: "ApiServer", resource: APIResource, obj: Any, old: Obj, options: Options) -> Obj | None:
     """Commit what decoding and the steps would make of a body, and return it; None, without any effect, if they have to decide."""
     path = server.paths.get(resource, "status", False, server.dynamic_admission.configurations.has_any)
-    store, strategy, meta = server.store, path.strategy, old["metadata"]
+    store, strategy = server.store, path.strategy
+    meta: Obj = old["metadata"]
     if path.decode_status is None or type(obj) is not dict or obj.get("metadata") is not meta:
         return None
     if obj.get("spec") is not old.get("spec") or {**obj, "status": None} != {**old, "status": None}:

@@ -89,5 +89,5 @@ class _Pickler(pickle.Pickler):
 
 class _Unpickler(pickle.Unpickler):
     def __init__(self, file: io.BytesIO, shared: list[object]) -> None:
-        self.persistent_load = shared.__getitem__  # type: ignore[method-assign, assignment]
+        self.persistent_load = shared.__getitem__  # type: ignore[method-assign]
         super().__init__(file)
