@@ -2,7 +2,7 @@
 
 recorded_traces.py check [PATTERN ...]   compare all traces, or those whose names match, with recorded_traces.json
 recorded_traces.py show NAME             print one trace, for `diff` with that of another checkout
-recorded_traces.py record                write the digests anew, after behaviour has changed on purpose
+recorded_traces.py record                write the digests again, after behaviour has changed on purpose
 """
 
 # ruff: noqa: E402
