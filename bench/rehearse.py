@@ -53,8 +53,8 @@ def command(manifest: str) -> str:
 def main() -> None:
     deployment, drain = one_drain()
     print(f"three members with volumes to Ready: {deployment:.3f} s; one node-drain from there: {drain:.3f} s")
-    print(f"quorate rehearse {GOOD}: seven drills in {command(GOOD)}, process start included")
-    print(f"quorate rehearse {FAILING}: seven drills and the evaluation of fixes in {command(FAILING)}")
+    print(f"quorate rehearse {GOOD}: all drills in {command(GOOD)}, process start included")
+    print(f"quorate rehearse {FAILING}: all drills and the evaluation of fixes in {command(FAILING)}")
 
 
 if __name__ == "__main__":

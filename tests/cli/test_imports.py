@@ -31,3 +31,17 @@ def test_a_rehearsal_loads_neither_http_nor_the_controllers_of_absent_kinds() ->
     }  # fmt: skip
     imported = imported_by("rehearse", "examples/etcd.yaml", "--drill", "pod-delete", "--no-fixes")
     assert not (NEVER | unused) & imported
+
+
+def test_orjson_finds_what_it_needs_loaded() -> None:
+    program = """
+import sys
+from quorate.edge.own_modules import find_own_modules
+find_own_modules()
+names = []
+sys.addaudithook(lambda event, arguments: event == "import" and names.append(arguments[0]))
+import orjson
+print(*set(names[names.index("orjson.orjson"):]))
+"""
+    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
+    assert done.stdout.split() == ["orjson.orjson"]

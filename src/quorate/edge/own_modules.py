@@ -14,6 +14,8 @@ from types import CodeType
 
 _CHECKED_BY_TIME = MAGIC_NUMBER + bytes(4)
 """How a cached file begins that goes on with the time and the size of its source (PEP 552)."""
+_NEEDED_BY_ORJSON = ("dataclasses", "datetime", "enum", "json", "uuid")
+"""orjson has crashed while it imported these itself, so they are loaded first."""
 
 
 class _Loader(SourceFileLoader):
@@ -29,6 +31,9 @@ class _Loader(SourceFileLoader):
 class OwnModules:
     @staticmethod
     def find_spec(name: str, path: Sequence[str] | None, target: object = None) -> ModuleSpec | None:
+        if name == "orjson":
+            for needed in _NEEDED_BY_ORJSON:
+                __import__(needed)
         if not path or not name.startswith("quorate."):
             return None
         stem = name.rpartition(".")[2]

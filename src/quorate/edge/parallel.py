@@ -82,9 +82,10 @@ class ParallelMap:
         self, call: Callable[[T], R], tasks: Sequence[T]
     ) -> Generator[tuple[int, Any, Exception | None], None, None]:
         """Yield (position, result, error) as soon as each task is done."""
+        self._start()
+        # Loaded by now, with signals blocked: Python ignores what a handler raises at some moments of an import.
         from multiprocessing.connection import wait
 
-        self._start()
         running, waiting = dict[Any, tuple[_Worker, int]](), iter(enumerate(tasks))
 
         def start_next(worker: _Worker) -> None:
