@@ -233,11 +233,16 @@ def row(name: str, ours: list[Sample], theirs: list[Sample]) -> str:
             f" (all arrived in {cell(lambda s: s.seconds, 2)} s; in all runs {lost} lost, {resumed} watches resumed)"
         )
     cells = (
-        name, cell(lambda s: s.count / s.seconds, 0), f"{rates[0] / rates[1]:.1f}",
-        cell(lambda s: percentile(s.latencies, 50) * 1e3, 1), cell(lambda s: percentile(s.latencies, 99) * 1e3, 1),
-        cell(lambda s: s.server / s.count * 1e6, 0), f"{costs[1] / costs[0]:.1f}",
-        cell(lambda s: s.server / s.seconds, 2), cell(lambda s: s.client / s.seconds, 2),
-    )  # fmt: skip
+        name,
+        cell(lambda s: s.count / s.seconds, 0),
+        f"{rates[0] / rates[1]:.1f}",
+        cell(lambda s: percentile(s.latencies, 50) * 1e3, 1),
+        cell(lambda s: percentile(s.latencies, 99) * 1e3, 1),
+        cell(lambda s: s.server / s.count * 1e6, 0),
+        f"{costs[1] / costs[0]:.1f}",
+        cell(lambda s: s.server / s.seconds, 2),
+        cell(lambda s: s.client / s.seconds, 2),
+    )
     return f"| {' | '.join(cells)} |"
 
 

@@ -16,16 +16,23 @@ def main() -> None:
     for i in range(PODS // REPLICAS):
         labels = {"app": f"web-{i}"}
         container = {
-            "name": "main", "image": "app:1",
+            "name": "main",
+            "image": "app:1",
             "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}, "limits": {"memory": "64Mi"}},
-        }  # fmt: skip
-        world.client().create("deployments.apps", {
-            "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": f"web-{i}", "namespace": "default"},
-            "spec": {
-                "replicas": REPLICAS, "selector": {"matchLabels": labels},
-                "template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}},
+        }
+        world.client().create(
+            "deployments.apps",
+            {
+                "apiVersion": "apps/v1",
+                "kind": "Deployment",
+                "metadata": {"name": f"web-{i}", "namespace": "default"},
+                "spec": {
+                    "replicas": REPLICAS,
+                    "selector": {"matchLabels": labels},
+                    "template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}},
+                },
             },
-        })  # fmt: skip
+        )
     world.run_for(2 * MINUTE)
     before = resident(os.getpid())
     exposition = Exposition()

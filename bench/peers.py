@@ -19,7 +19,7 @@ from typing import Any
 import orjson
 
 from bench.processor_time import ROOT
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 TEN = (
     "examples/spoiled/etcd-no-budget.yaml",
@@ -87,37 +87,78 @@ KUBE_SCORE = Tool(
     "kube-score",
     ("kube-score", "score", "-o", "json"),
     _in_kube_score,
-    frozenset({
-        "deployment-has-host-podantiaffinity", "deployment-has-poddisruptionbudget", "deployment-replicas", "deployment-strategy",
-        "deployment-pod-selector-labels-match-template-metadata-labels", "statefulset-pod-selector-labels-match-template-metadata-labels",
-        "deployment-targeted-by-hpa-does-not-have-replicas-configured", "horizontalpodautoscaler-has-target",
-        "horizontalpodautoscaler-replicas", "ingress-targets-service", "pod-probes", "pod-probes-identical",
-        "pod-topology-spread-constraints", "poddisruptionbudget-has-policy", "service-targets-pod", "stable-version",
-        "statefulset-has-host-podantiaffinity", "statefulset-has-poddisruptionbudget", "statefulset-has-servicename",
-    }),
+    frozenset(
+        {
+            "deployment-has-host-podantiaffinity",
+            "deployment-has-poddisruptionbudget",
+            "deployment-replicas",
+            "deployment-strategy",
+            "deployment-pod-selector-labels-match-template-metadata-labels",
+            "statefulset-pod-selector-labels-match-template-metadata-labels",
+            "deployment-targeted-by-hpa-does-not-have-replicas-configured",
+            "horizontalpodautoscaler-has-target",
+            "horizontalpodautoscaler-replicas",
+            "ingress-targets-service",
+            "pod-probes",
+            "pod-probes-identical",
+            "pod-topology-spread-constraints",
+            "poddisruptionbudget-has-policy",
+            "service-targets-pod",
+            "stable-version",
+            "statefulset-has-host-podantiaffinity",
+            "statefulset-has-poddisruptionbudget",
+            "statefulset-has-servicename",
+        }
+    ),
     ("--all-default-optional",),
-)  # fmt: skip
+)
 KUBE_LINTER = Tool(
     "kube-linter",
     ("kube-linter", "lint", "--format", "json"),
     _in_kube_linter,
-    frozenset({
-        "dangling-horizontalpodautoscaler", "dangling-ingress", "dangling-service", "hpa-minimum-three-replicas", "invalid-target-ports",
-        "liveness-port", "minimum-three-replicas", "mismatching-selector", "no-anti-affinity", "no-extensions-v1beta", "no-liveness-probe",
-        "no-readiness-probe", "no-rolling-update-strategy", "non-existent-service-account", "pdb-max-unavailable", "pdb-min-available",
-        "pdb-unhealthy-pod-eviction-policy", "readiness-port", "startup-port",
-    }),
+    frozenset(
+        {
+            "dangling-horizontalpodautoscaler",
+            "dangling-ingress",
+            "dangling-service",
+            "hpa-minimum-three-replicas",
+            "invalid-target-ports",
+            "liveness-port",
+            "minimum-three-replicas",
+            "mismatching-selector",
+            "no-anti-affinity",
+            "no-extensions-v1beta",
+            "no-liveness-probe",
+            "no-readiness-probe",
+            "no-rolling-update-strategy",
+            "non-existent-service-account",
+            "pdb-max-unavailable",
+            "pdb-min-available",
+            "pdb-unhealthy-pod-eviction-policy",
+            "readiness-port",
+            "startup-port",
+        }
+    ),
     ("--add-all-built-in", "--exclude", "schema-validation"),  # that check downloads its schemas
-)  # fmt: skip
+)
 POLARIS = Tool(
     "polaris",
     ("polaris", "audit", "--format", "json", "--audit-path"),
     _in_polaris,
-    frozenset({
-        "deploymentMissingReplicas", "hpaMaxAvailability", "hpaMinAvailability", "livenessProbeMissing", "missingPodDisruptionBudget",
-        "pdbDisruptionsIsZero", "pdbMinAvailableGreaterThanHPAMinReplicas", "readinessProbeMissing", "topologySpreadConstraint",
-    }),
-)  # fmt: skip
+    frozenset(
+        {
+            "deploymentMissingReplicas",
+            "hpaMaxAvailability",
+            "hpaMinAvailability",
+            "livenessProbeMissing",
+            "missingPodDisruptionBudget",
+            "pdbDisruptionsIsZero",
+            "pdbMinAvailableGreaterThanHPAMinReplicas",
+            "readinessProbeMissing",
+            "topologySpreadConstraint",
+        }
+    ),
+)
 QUORATE = Tool("quorate", (sys.executable, "-m", "quorate", "audit", "-o", "json"), _in_quorate)
 
 

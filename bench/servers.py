@@ -56,16 +56,30 @@ def kubernetes(*, fsync: bool) -> Iterator[Server]:
         subprocess.run(["openssl", "genrsa", "-out", key, "2048"], check=True, capture_output=True)
         (folder / "tokens.csv").write_text(f"{TOKEN},admin,admin,system:masters\n")
         etcd = [
-            f"{PROGRAMS}/etcd", f"--data-dir={folder}/etcd", f"--listen-client-urls={url}", f"--advertise-client-urls={url}",
-            f"--listen-peer-urls=http://127.0.0.1:{_free_port()}", "--log-level=error", f"--unsafe-no-fsync={not fsync}",
-        ]  # fmt: skip
+            f"{PROGRAMS}/etcd",
+            f"--data-dir={folder}/etcd",
+            f"--listen-client-urls={url}",
+            f"--advertise-client-urls={url}",
+            f"--listen-peer-urls=http://127.0.0.1:{_free_port()}",
+            "--log-level=error",
+            f"--unsafe-no-fsync={not fsync}",
+        ]
         apiserver = [
-            f"{PROGRAMS}/kube-apiserver", f"--etcd-servers={url}", f"--cert-dir={folder}", "--bind-address=127.0.0.1",
-            f"--secure-port={port}", f"--token-auth-file={folder}/tokens.csv", "--authorization-mode=RBAC",
-            "--service-account-issuer=https://kubernetes.test", f"--service-account-key-file={key}",
-            f"--service-account-signing-key-file={key}", "--service-cluster-ip-range=10.96.0.0/16",
-            "--enable-priority-and-fairness=false", "--max-requests-inflight=0", "--max-mutating-requests-inflight=0",
-        ]  # fmt: skip
+            f"{PROGRAMS}/kube-apiserver",
+            f"--etcd-servers={url}",
+            f"--cert-dir={folder}",
+            "--bind-address=127.0.0.1",
+            f"--secure-port={port}",
+            f"--token-auth-file={folder}/tokens.csv",
+            "--authorization-mode=RBAC",
+            "--service-account-issuer=https://kubernetes.test",
+            f"--service-account-key-file={key}",
+            f"--service-account-signing-key-file={key}",
+            "--service-cluster-ip-range=10.96.0.0/16",
+            "--enable-priority-and-fairness=false",
+            "--max-requests-inflight=0",
+            "--max-mutating-requests-inflight=0",
+        ]
         store = stack.enter_context(_process(etcd, folder / "etcd.log"))
         process = stack.enter_context(_process(apiserver, folder / "log"))
         yield Server(_when_ready(process, port, folder / "apiserver.crt", folder), (process.pid, store.pid))

@@ -53,8 +53,9 @@ def main() -> None:
         options = ("--data-dir", str(folder))
         watcher = subprocess.Popen(
             [*QUORATE, "watch", *options, "--port", "0", "--notify", f"http://127.0.0.1:{hook.server_address[1]}/"],
-            env=cluster.env, stdout=stack.enter_context((log := cluster.folder / "log").open("w")),
-        )  # fmt: skip
+            env=cluster.env,
+            stdout=stack.enter_context((log := cluster.folder / "log").open("w")),
+        )
         stack.callback(watcher.wait)
         stack.callback(watcher.terminate)
         while "Watching" not in log.read_text():
@@ -84,9 +85,11 @@ def report(days: ThreeDays, messages: list[Any], workloads: list[Any]) -> None:
     for incident in days.incidents:
         begin = days.start + incident.at
         own = [
-            m for m in left
-            if m["workload"] == f"{NAMESPACE}/{incident.workload}" and 0 <= parse_time(m["at"]) - begin < incident.lasts + 8 * HOUR
-        ]  # fmt: skip
+            m
+            for m in left
+            if m["workload"] == f"{NAMESPACE}/{incident.workload}"
+            and 0 <= parse_time(m["at"]) - begin < incident.lasts + 8 * HOUR
+        ]
         left = [m for m in left if m not in own]
         firing = [m for m in own if m["kind"] == "firing"]
         after = parse_time(firing[0]["at"]) - begin if firing else LENGTH

@@ -20,10 +20,12 @@ def manifests(name: str) -> list[dict[str, Any]]:
     meta, labels = {"name": name}, {"app": name}
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     spec = {
-        "replicas": 3, "serviceName": name, "selector": {"matchLabels": labels},
+        "replicas": 3,
+        "serviceName": name,
+        "selector": {"matchLabels": labels},
         "template": {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "etcd", "image": "etcd:3"}]}},
         "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
-    }  # fmt: skip
+    }
     return [
         {"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": {"clusterIP": "None", "selector": labels}},
         {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec},

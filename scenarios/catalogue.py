@@ -4,9 +4,14 @@ from scenarios import admission, containers, control_plane, jobs, rollouts, sche
 from scenarios.scenario import Scenario
 
 SCENARIOS: tuple[Scenario, ...] = (
-    *admission.SCENARIOS, *control_plane.SCENARIOS, *containers.SCENARIOS, *jobs.SCENARIOS, *scheduling.SCENARIOS,
-    *storage.SCENARIOS, *rollouts.SCENARIOS,
-)  # fmt: skip
+    *admission.SCENARIOS,
+    *control_plane.SCENARIOS,
+    *containers.SCENARIOS,
+    *jobs.SCENARIOS,
+    *scheduling.SCENARIOS,
+    *storage.SCENARIOS,
+    *rollouts.SCENARIOS,
+)
 """At least one for every cause. Each has a recorded dump."""
 
 VARIANTS: tuple[Scenario, ...] = variants.SCENARIOS

@@ -118,9 +118,15 @@ class ManualKubelet:
         field = "initContainers" if init else "containers"
         spec = pod["spec"][field][0]
         container = {
-            "name": spec["name"], "image": spec["image"], "imageID": "", "ready": ready, "restartCount": restarts, "state": state,
-            "lastState": {"terminated": exit} if exit else {}, "started": "running" in state,
-        }  # fmt: skip
+            "name": spec["name"],
+            "image": spec["image"],
+            "imageID": "",
+            "ready": ready,
+            "restartCount": restarts,
+            "state": state,
+            "lastState": {"terminated": exit} if exit else {},
+            "started": "running" in state,
+        }
         old = {c["type"]: c for c in (pod.get("status") or {}).get("conditions") or ()}
         flags = {
             "Initialized": "False" if init else "True",
@@ -129,9 +135,16 @@ class ManualKubelet:
             "PodScheduled": "True",
         }
         conditions = [
-            old[k] if k in old and old[k]["status"] == v else {"type": k, "status": v, "lastTransitionTime": now, **({} if v == "True" else {"reason": "ContainersNotReady"})}
+            old[k]
+            if k in old and old[k]["status"] == v
+            else {
+                "type": k,
+                "status": v,
+                "lastTransitionTime": now,
+                **({} if v == "True" else {"reason": "ContainersNotReady"}),
+            }
             for k, v in flags.items()
-        ]  # fmt: skip
+        ]
         status: Obj = {"phase": phase, "conditions": conditions, "startTime": now}
         status["initContainerStatuses" if init else "containerStatuses"] = [container]
         live = self.client.get("pods", meta["namespace"], meta["name"])
@@ -150,12 +163,30 @@ class ManualKubelet:
         now = time_text(self.cluster.world.now)
         meta = about["metadata"]
         body = {
-            "apiVersion": "v1", "kind": "Event",
-            "metadata": {"name": f"{meta['name']}.{self.cluster.world.rng.uid()[:16].replace('-', '')}", "namespace": meta.get("namespace") or "default"},
-            "involvedObject": {"kind": about["kind"], "namespace": meta.get("namespace"), "name": meta["name"], "uid": meta["uid"], "apiVersion": about["apiVersion"], "fieldPath": field},
-            "reason": reason, "message": message, "type": type, "count": count, "firstTimestamp": now, "lastTimestamp": now,
-            "source": {"component": component, "host": self.node}, "reportingComponent": component, "reportingInstance": self.node,
-        }  # fmt: skip
+            "apiVersion": "v1",
+            "kind": "Event",
+            "metadata": {
+                "name": f"{meta['name']}.{self.cluster.world.rng.uid()[:16].replace('-', '')}",
+                "namespace": meta.get("namespace") or "default",
+            },
+            "involvedObject": {
+                "kind": about["kind"],
+                "namespace": meta.get("namespace"),
+                "name": meta["name"],
+                "uid": meta["uid"],
+                "apiVersion": about["apiVersion"],
+                "fieldPath": field,
+            },
+            "reason": reason,
+            "message": message,
+            "type": type,
+            "count": count,
+            "firstTimestamp": now,
+            "lastTimestamp": now,
+            "source": {"component": component, "host": self.node},
+            "reportingComponent": component,
+            "reportingInstance": self.node,
+        }
         self.client.create("events", body)
         if count > 1:
             self.cluster.world.loop.call_later(

@@ -24,11 +24,24 @@ FOLDER = Path(__file__).parents[1] / "tests" / "diagnosis" / "dumps"
 ABOUT = "about.txt"
 SPACES = (NAMESPACE, "kube-system", "kube-node-lease", "")
 ALWAYS = {
-    "Event": "v1", "Pod": "v1", "Service": "v1", "PersistentVolumeClaim": "v1", "ConfigMap": "v1", "Secret": "v1",
-    "PersistentVolume": "v1", "StatefulSet": "apps/v1", "Deployment": "apps/v1", "ReplicaSet": "apps/v1",
-    "ControllerRevision": "apps/v1", "StorageClass": "storage.k8s.io/v1", "ResourceQuota": "v1", "LimitRange": "v1",
-    "PodDisruptionBudget": "policy/v1", "ServiceAccount": "v1", "VolumeAttachment": "storage.k8s.io/v1",
-}  # fmt: skip
+    "Event": "v1",
+    "Pod": "v1",
+    "Service": "v1",
+    "PersistentVolumeClaim": "v1",
+    "ConfigMap": "v1",
+    "Secret": "v1",
+    "PersistentVolume": "v1",
+    "StatefulSet": "apps/v1",
+    "Deployment": "apps/v1",
+    "ReplicaSet": "apps/v1",
+    "ControllerRevision": "apps/v1",
+    "StorageClass": "storage.k8s.io/v1",
+    "ResourceQuota": "v1",
+    "LimitRange": "v1",
+    "PodDisruptionBudget": "policy/v1",
+    "ServiceAccount": "v1",
+    "VolumeAttachment": "storage.k8s.io/v1",
+}
 """Kinds that are listed even when there are none, and their versions."""
 LEFT_OUT = frozenset({"PriorityLevelConfiguration", "FlowSchema", "APIService", "EndpointSlice", "Endpoints"})
 SEED = 1

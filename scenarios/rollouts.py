@@ -128,9 +128,13 @@ def gate_open(cluster: ScenarioCluster) -> str:
     cluster.run(20 * SECOND)
     for pod in cluster.pods(name):
         cluster.world.client().patch(
-            "pods", NAMESPACE, pod["metadata"]["name"], {"status": {"conditions": [{"type": GATE, "status": "True"}]}},
-            type="strategic", subresource="status",
-        )  # fmt: skip
+            "pods",
+            NAMESPACE,
+            pod["metadata"]["name"],
+            {"status": {"conditions": [{"type": GATE, "status": "True"}]}},
+            type="strategic",
+            subresource="status",
+        )
     cluster.run(20 * SECOND)
     return f"deployment/{name}"
 

@@ -164,10 +164,15 @@ class ThreeDays:
         }
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
         spec = {
-            "replicas": replicas, "serviceName": name, "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels, "annotations": {"sim.quorate.dev/ready-after": start_takes}}, "spec": pod},
+            "replicas": replicas,
+            "serviceName": name,
+            "selector": {"matchLabels": labels},
+            "template": {
+                "metadata": {"labels": labels, "annotations": {"sim.quorate.dev/ready-after": start_takes}},
+                "spec": pod,
+            },
             "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
-        }  # fmt: skip
+        }
         service = {"clusterIP": "None", "selector": labels, "ports": [{"port": 80}]}
         budget = {"maxUnavailable": 1, "selector": {"matchLabels": labels}}
         self._client.create("services", {"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": service})

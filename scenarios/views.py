@@ -8,10 +8,20 @@ from scenarios.record import plain
 Obj = dict[str, Any]
 View = Callable[[list[Obj]], list[Obj]]
 
-ALL = frozenset({
-    "Pod", "ReplicationController", "Service", "DaemonSet", "Deployment", "ReplicaSet", "StatefulSet", "HorizontalPodAutoscaler",
-    "Job", "CronJob",
-})  # fmt: skip
+ALL = frozenset(
+    {
+        "Pod",
+        "ReplicationController",
+        "Service",
+        "DaemonSet",
+        "Deployment",
+        "ReplicaSet",
+        "StatefulSet",
+        "HorizontalPodAutoscaler",
+        "Job",
+        "CronJob",
+    }
+)
 """The kinds of `kubectl get all`."""
 
 

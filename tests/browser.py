@@ -85,9 +85,13 @@ class Tab:
         text = "\r" if key == "Enter" else ""
         for kind in ("keyDown", "keyUp"):
             self.call(
-                "Input.dispatchKeyEvent", type=kind, key=key, code=key, windowsVirtualKeyCode=code,
+                "Input.dispatchKeyEvent",
+                type=kind,
+                key=key,
+                code=key,
+                windowsVirtualKeyCode=code,
                 text=text if kind == "keyDown" else "",
-            )  # fmt: skip
+            )
 
     def requests(self) -> list[str]:
         """The addresses that the page has requested, its own included."""
@@ -120,8 +124,10 @@ def browser(profile: Path) -> Iterator[Tab]:
     )
     process = subprocess.Popen(
         ["bash", "-c", command, "bash", str(read_commands), str(write_answers), CHROMIUM, f"--user-data-dir={profile}"],
-        pass_fds=(read_commands, write_answers), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
-    )  # fmt: skip
+        pass_fds=(read_commands, write_answers),
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+    )
     os.close(read_commands)
     os.close(write_answers)
     try:

@@ -124,10 +124,19 @@ POINTER_SCALARS = frozenset({"quantity", "int-or-string", "time", "microtime"})
 DROPPED_WHEN_ZERO = frozenset({"ObjectMeta.creationTimestamp"})
 """Structs with `omitzero`."""
 
-NIL_LISTS = frozenset({
-    "PolicyRule.verbs", "CSINodeSpec.drivers", "CSINodeDriver.topologyKeys", "LimitRangeSpec.limits", "PodFailurePolicy.rules",
-    "ContainerImage.names", "DeviceClaim.requests", "AllocatedDeviceStatus.conditions", "CustomResourceDefinitionSpec.versions",
-})  # fmt: skip
+NIL_LISTS = frozenset(
+    {
+        "PolicyRule.verbs",
+        "CSINodeSpec.drivers",
+        "CSINodeDriver.topologyKeys",
+        "LimitRangeSpec.limits",
+        "PodFailurePolicy.rules",
+        "ContainerImage.names",
+        "DeviceClaim.requests",
+        "AllocatedDeviceStatus.conditions",
+        "CustomResourceDefinitionSpec.versions",
+    }
+)
 """Required lists that are written as null when absent: here, or in the API's refusal. Others are refused without being named."""
 
 
@@ -161,9 +170,11 @@ def when_zero(type_name: str, field: str, shape: str, required: bool) -> str:
 def _pointer_though_required(short: str, field: str) -> bool:
     """Whether the field is a pointer in Go although validation requires it, or others of its name are structs."""
     return field == "selector" or f"{short}.{field}" in (
-        "IPAddressSpec.parentRef", "ScaleIOVolumeSource.secretRef", "ScaleIOPersistentVolumeSource.secretRef",
+        "IPAddressSpec.parentRef",
+        "ScaleIOVolumeSource.secretRef",
+        "ScaleIOPersistentVolumeSource.secretRef",
         "CustomResourceSubresources.status",
-    )  # fmt: skip
+    )
 
 
 _GO_TYPES = """

@@ -30,9 +30,15 @@ DATA = Path(__file__).parent.parent / "src/quorate/objects/data"
 META = "io.k8s.apimachinery.pkg.apis.meta.v1."
 EXTENSIONS = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1."
 ALSO = (
-    META + "DeleteOptions", META + "Status", META + "ListMeta", META + "APIResourceList", META + "APIGroup",
-    "io.k8s.api.autoscaling.v1.Scale", "io.k8s.api.policy.v1.Eviction", "io.k8s.api.authentication.v1.TokenRequest",
-)  # fmt: skip
+    META + "DeleteOptions",
+    META + "Status",
+    META + "ListMeta",
+    META + "APIResourceList",
+    META + "APIGroup",
+    "io.k8s.api.autoscaling.v1.Scale",
+    "io.k8s.api.policy.v1.Eviction",
+    "io.k8s.api.authentication.v1.TokenRequest",
+)
 """Types of request and response bodies that are not resources."""
 SCALARS = {
     "io.k8s.apimachinery.pkg.api.resource.Quantity": "quantity",
@@ -49,11 +55,16 @@ SCALARS = {
 
 
 METHODS = {
-    "list_namespaced_pod": "", "create_namespaced_pod": "", "patch_namespaced_pod": "", "delete_namespaced_pod": "",
-    "read_namespaced_pod_log": "log", "connect_get_namespaced_pod_exec": "exec",
-    "connect_get_namespaced_pod_attach": "attach", "connect_get_namespaced_pod_portforward": "portforward",
+    "list_namespaced_pod": "",
+    "create_namespaced_pod": "",
+    "patch_namespaced_pod": "",
+    "delete_namespaced_pod": "",
+    "read_namespaced_pod_log": "log",
+    "connect_get_namespaced_pod_exec": "exec",
+    "connect_get_namespaced_pod_attach": "attach",
+    "connect_get_namespaced_pod_portforward": "portforward",
     "connect_get_namespaced_pod_proxy": "proxy",
-}  # fmt: skip
+}
 """Methods of the client that together have all query parameters, and the subresource that they read."""
 NOT_IN_QUERY = ("name", "namespace", "body", "async_req")
 ACRONYMS = {"tls": "TLS"}
@@ -130,11 +141,14 @@ def row(owner: str, field: str, spec: dict[str, Any], required: bool, names: lis
     shape = shape_of(spec, names)
     word = {"[": "list", "{": "map", "@": "struct"}.get(shape[0], shape)
     extras = {
-        "l": spec.get("x-kubernetes-list-type"), "k": spec.get("x-kubernetes-list-map-keys"),
-        "m": spec.get("x-kubernetes-patch-merge-key"), "s": spec.get("x-kubernetes-patch-strategy"),
-        "g": spec.get("x-kubernetes-map-type"), "r": 1 if required else None,
+        "l": spec.get("x-kubernetes-list-type"),
+        "k": spec.get("x-kubernetes-list-map-keys"),
+        "m": spec.get("x-kubernetes-patch-merge-key"),
+        "s": spec.get("x-kubernetes-patch-strategy"),
+        "g": spec.get("x-kubernetes-map-type"),
+        "r": 1 if required else None,
         "t": GO_TYPES.get(f"{owner.rpartition('.')[2]}.{field}"),
-    }  # fmt: skip
+    }
     extras = {key: value for key, value in extras.items() if value}
     out = [field, shape, when_zero(owner, field, word, required)[0]]
     return [*out, extras] if extras else out

@@ -13,6 +13,13 @@ from scenarios.variants import (
 )
 
 SCENARIOS = (
-    *admission.SCENARIOS, *scheduling.SCENARIOS, *storage.SCENARIOS, *containers.SCENARIOS, *rollouts.SCENARIOS,
-    *control_plane.SCENARIOS, *connections.SCENARIOS, *kubelets.SCENARIOS, *subjects.SCENARIOS,
-)  # fmt: skip
+    *admission.SCENARIOS,
+    *scheduling.SCENARIOS,
+    *storage.SCENARIOS,
+    *containers.SCENARIOS,
+    *rollouts.SCENARIOS,
+    *control_plane.SCENARIOS,
+    *connections.SCENARIOS,
+    *kubelets.SCENARIOS,
+    *subjects.SCENARIOS,
+)

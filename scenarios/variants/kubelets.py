@@ -81,10 +81,5 @@ SCENARIOS = (
     Scenario("rejected-by-node", pinned_to_a_full_node, pinned_to_a_node_with_room),
     Scenario("resize-pending", resize_without_room, resize_with_room, busy=True),
     Scenario("job-kept-open", job_with_a_proxy, job_whose_proxy_ends),
-    Scenario(
-        "wrong-architecture",
-        image_of_another_architecture,
-        image_of_this_architecture,
-        reach="wide",
-    ),
+    Scenario("wrong-architecture", image_of_another_architecture, image_of_this_architecture, reach="wide"),
 )

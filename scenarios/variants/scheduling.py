@@ -184,10 +184,7 @@ def kept_away_by_others(cluster: ScenarioCluster) -> str:
     """The anti-affinity of other pods excludes this pod from their nodes."""
     term = {"labelSelector": {"matchLabels": {"tier": "batch"}}, "topologyKey": HOST}
     lonely = {"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}}
-    spec = {
-        "selector": {"matchLabels": {"app": "lonely"}},
-        "template": template("lonely", **lonely),
-    }
+    spec = {"selector": {"matchLabels": {"app": "lonely"}}, "template": template("lonely", **lonely)}
     cluster.create("daemonsets.apps", "apps/v1", "DaemonSet", "lonely", spec)
     cluster.run(10 * SECOND)
     name = cluster.name("batch")

@@ -12,9 +12,13 @@ def _api_service(cluster: ScenarioCluster, served: bool) -> str:
     server = cluster.deployment("stats", replicas=1) if served else "stats"
     name = f"v1beta1.{server}.example.com"
     spec = {
-        "group": f"{server}.example.com", "version": "v1beta1", "groupPriorityMinimum": 100, "versionPriority": 100,
-        "insecureSkipTLSVerify": True, "service": {"name": server, "namespace": NAMESPACE, "port": 80},
-    }  # fmt: skip
+        "group": f"{server}.example.com",
+        "version": "v1beta1",
+        "groupPriorityMinimum": 100,
+        "versionPriority": 100,
+        "insecureSkipTLSVerify": True,
+        "service": {"name": server, "namespace": NAMESPACE, "port": 80},
+    }
     cluster.create(API_SERVICES, "apiregistration.k8s.io/v1", "APIService", name, spec)
     cluster.run(3 * MINUTE)
     return name

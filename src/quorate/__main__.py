@@ -8,9 +8,7 @@ def main() -> None:
     handler = signal.getsignal(signal.SIGINT)  # SIG_IGN if the shell has started the program in the background
     if handler is signal.default_int_handler:
         signal.signal(signal.SIGINT, signal.SIG_DFL)
-    from quorate.edge.own_modules import find_own_modules
 
-    find_own_modules()
     from quorate.cli.main import main as run
 
     try:

@@ -29,9 +29,13 @@ class ApiClient:
         self.post("/api/v1/namespaces", {"metadata": {"name": "default"}})
 
     def raw(
-        self, method: str, path: str, body: Any = None, query: dict[str, str] | None = None,
+        self,
+        method: str,
+        path: str,
+        body: Any = None,
+        query: dict[str, str] | None = None,
         headers: dict[str, str] | None = None,
-    ) -> HttpResponse:  # fmt: skip
+    ) -> HttpResponse:
         raw_body = b"" if body is None else body if isinstance(body, bytes) else orjson.dumps(body)
         all_headers = {"user-agent": "tests/1", **(headers or {})}
         response = self.handler.handle(HttpRequest(method, path, query or {}, all_headers, raw_body))
@@ -44,9 +48,14 @@ class ApiClient:
         return response.open(self.server.store, send)
 
     def request(
-        self, method: str, path: str, body: Any = None, query: dict[str, str] | None = None, accept: str = "",
+        self,
+        method: str,
+        path: str,
+        body: Any = None,
+        query: dict[str, str] | None = None,
+        accept: str = "",
         content_type: str = "",
-    ) -> tuple[int, Any]:  # fmt: skip
+    ) -> tuple[int, Any]:
         headers = {k: v for k, v in (("accept", accept), ("content-type", content_type)) if v}
         response = self.raw(method, path, body, query, headers)
         return response.code, orjson.loads(
@@ -69,9 +78,14 @@ class ApiClient:
         return obj
 
     def error(
-        self, method: str, path: str, body: Any = None, query: dict[str, str] | None = None, accept: str = "",
+        self,
+        method: str,
+        path: str,
+        body: Any = None,
+        query: dict[str, str] | None = None,
+        accept: str = "",
         content_type: str = "",
-    ) -> tuple[int, str, str]:  # fmt: skip
+    ) -> tuple[int, str, str]:
         """Return (code, reason, message) of a failing request, which must not write anything."""
         before = self.server.store.revision
         code, status = self.request(method, path, body, query, accept, content_type)

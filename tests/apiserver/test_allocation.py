@@ -65,9 +65,12 @@ def rid(obj: Obj) -> Obj:
 
 
 PLAIN = {
-    "type": "ClusterIP", "sessionAffinity": "None", "internalTrafficPolicy": "Cluster", "ipFamilies": ["IPv4"],
+    "type": "ClusterIP",
+    "sessionAffinity": "None",
+    "internalTrafficPolicy": "Cluster",
+    "ipFamilies": ["IPv4"],
     "ipFamilyPolicy": "SingleStack",
-}  # fmt: skip
+}
 
 
 def test_a_plain_service_gets_an_address_from_the_range(store: Indexer) -> None:
@@ -87,12 +90,14 @@ def test_headless_without_selector_is_of_both_families(store: Indexer) -> None:
     ports = [{"name": "a", "port": 80, "targetPort": "http"}, {"name": "b", "port": 81, "protocol": "UDP"}]
     made = create(store, service("s", clusterIP="None", ports=ports))
     assert rid(made) == {
-        **PLAIN, "ipFamilies": ["IPv4", "IPv6"], "ipFamilyPolicy": "RequireDualStack",
+        **PLAIN,
+        "ipFamilies": ["IPv4", "IPv6"],
+        "ipFamilyPolicy": "RequireDualStack",
         "ports": [
             {"name": "a", "port": 80, "protocol": "TCP", "targetPort": "http"},
             {"name": "b", "port": 81, "protocol": "UDP", "targetPort": 81},
         ],
-    }  # fmt: skip
+    }
 
 
 def test_an_external_name_service_has_no_allocations(store: Indexer) -> None:
@@ -137,7 +142,7 @@ REFUSED: list[tuple[Obj, str]] = [
     (
         {"ipFamilyPolicy": "RequireDualStack", "ports": [{"port": 80}]},
         'spec.ipFamilyPolicy: Invalid value: "RequireDualStack": this cluster is not configured for dual-stack '
-        'services',
+        "services",
     ),
     (
         {"ipFamilies": ["IPv6"], "ports": [{"port": 80}]},
@@ -156,7 +161,7 @@ REFUSED: list[tuple[Obj, str]] = [
     (
         {"ports": [{"port": 80}], "clusterIP": "1.2.3.4"},
         'spec.clusterIPs: Invalid value: ["1.2.3.4"]: failed to allocate IP 1.2.3.4: the provided IP (1.2.3.4) '
-        'is not in '
+        "is not in "
         "the valid range. The range of valid IPs is 10.96.0.0/12",
     ),
     (
@@ -165,19 +170,20 @@ REFUSED: list[tuple[Obj, str]] = [
     ),
     (
         {"ports": [{"port": 80}, {"port": 80}]},
-        '[spec.ports[0].name: Required value, spec.ports[1].name: Required value, spec.ports[1]: Duplicate value: '
+        "[spec.ports[0].name: Required value, spec.ports[1].name: Required value, spec.ports[1]: Duplicate value: "
         '{"Name":"","Protocol":"TCP","AppProtocol":null,"Port":80,"TargetPort":0,"NodePort":0}]',
     ),
     (
         {"ports": [{"name": "a", "port": 80}, {"name": "a", "port": 81}, {"name": "B", "port": 82}]},
         '[spec.ports[1].name: Duplicate value: "a", spec.ports[2].name: Invalid value: "B": a lowercase RFC 1123 '
-        'label must '
+        "label must "
         "consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character "
         "(e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')]",
     ),
     (
         {
-            "sessionAffinity": "Cookie", "externalTrafficPolicy": "Local",
+            "sessionAffinity": "Cookie",
+            "externalTrafficPolicy": "Local",
             "ports": [{"port": 80, "targetPort": "too-long-a-name-for-a-port"}],
         },
         '[spec.ports[0].targetPort: Invalid value: "too-long-a-name-for-a-port": must be no more than 15 characters, '
@@ -203,7 +209,7 @@ REFUSED: list[tuple[Obj, str]] = [
         {"ports": [{"port": 80}], "loadBalancerClass": "x"},
         "spec.loadBalancerClass: Forbidden: may only be used when `type` is 'LoadBalancer'",
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("spec", "message"), REFUSED, ids=range(len(REFUSED)))

@@ -78,8 +78,9 @@ def test_invalid_yaml_is_rejected(raw: bytes) -> None:
 def test_duplicate_keys_are_reported_unless_ignored() -> None:
     raw = b'{"data":{"a":"b","a":"c"},"data":{"d":"e"}}'
     assert object_body(raw, "", CONFIG_MAP, "Strict").duplicates == (
-        'duplicate field "data.a"', 'duplicate field "data"',
-    )  # fmt: skip
+        'duplicate field "data.a"',
+        'duplicate field "data"',
+    )
     assert object_body(raw, "", CONFIG_MAP, "Ignore").duplicates == ()
     assert object_body(b'{"a":"x:y"}', "", CONFIG_MAP, "Strict").duplicates == ()
     assert patch_body(b'[{"op":"add","op":"test"}]', "json", "Warn").duplicates == (

@@ -9,10 +9,16 @@ POD = {"kind": "Pod", "namespace": "default", "name": "p"}
 
 def new_event(name: str = "e") -> dict[str, Any]:
     return {
-        "metadata": {"name": name, "namespace": "default"}, "eventTime": "2026-01-01T00:00:00.000000Z", "regarding": POD,
-        "reason": "Because", "note": "It is so", "type": "Normal", "action": "Doing", "reportingController": "a.b/c",
+        "metadata": {"name": name, "namespace": "default"},
+        "eventTime": "2026-01-01T00:00:00.000000Z",
+        "regarding": POD,
+        "reason": "Because",
+        "note": "It is so",
+        "type": "Normal",
+        "action": "Doing",
+        "reportingController": "a.b/c",
         "reportingInstance": "c-1",
-    }  # fmt: skip
+    }
 
 
 def test_an_event_has_both_names(api: ApiClient) -> None:
@@ -30,9 +36,16 @@ def test_an_event_has_both_names(api: ApiClient) -> None:
 
 def test_a_core_event_is_shown_with_what_is_deprecated(api: ApiClient) -> None:
     body = {
-        "metadata": {"name": "e"}, "involvedObject": POD, "reason": "R", "message": "m", "type": "Warning", "count": 3,
-        "firstTimestamp": "2026-01-01T00:00:00Z", "lastTimestamp": "2026-01-01T00:01:00Z", "source": {"component": "kubelet"},
-    }  # fmt: skip
+        "metadata": {"name": "e"},
+        "involvedObject": POD,
+        "reason": "R",
+        "message": "m",
+        "type": "Warning",
+        "count": 3,
+        "firstTimestamp": "2026-01-01T00:00:00Z",
+        "lastTimestamp": "2026-01-01T00:01:00Z",
+        "source": {"component": "kubelet"},
+    }
     api.post(CORE, body)
     (shown,) = api.get(NEW)["items"]
     assert (shown["deprecatedCount"], shown["deprecatedSource"]) == (3, {"component": "kubelet"})
@@ -82,8 +95,9 @@ def test_autoscaling_v1_has_only_the_cpu_target(api: ApiClient) -> None:
     assert made["status"] == {"currentReplicas": 0, "desiredReplicas": 0}
     (metric,) = api.get(f"{V2}/h")["spec"]["metrics"]
     assert metric == {
-        "type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 60}},
-    }  # fmt: skip
+        "type": "Resource",
+        "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 60}},
+    }
 
 
 def test_autoscaling_v1_keeps_other_fields_in_annotations(api: ApiClient) -> None:

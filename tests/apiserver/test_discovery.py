@@ -23,42 +23,79 @@ OF_PODS = {"namespaced": True, "singularName": ""}
 CHANGE = ["get", "patch", "update"]
 RESOURCES = [
     (
-        "/api/v1", "pods",
-        {"kind": "Pod", "namespaced": True, "singularName": "pod", "shortNames": ["po"], "categories": ["all"],
-         "verbs": ALL, "storageVersionHash": "xPOwRZ+Yhw8="},
+        "/api/v1",
+        "pods",
+        {
+            "kind": "Pod",
+            "namespaced": True,
+            "singularName": "pod",
+            "shortNames": ["po"],
+            "categories": ["all"],
+            "verbs": ALL,
+            "storageVersionHash": "xPOwRZ+Yhw8=",
+        },
     ),
     (
-        "/api/v1", "namespaces",
-        {"kind": "Namespace", "namespaced": False, "singularName": "namespace", "shortNames": ["ns"],
-         "verbs": [verb for verb in ALL if verb != "deletecollection"], "storageVersionHash": "Q3oi5N2YM8M="},
+        "/api/v1",
+        "namespaces",
+        {
+            "kind": "Namespace",
+            "namespaced": False,
+            "singularName": "namespace",
+            "shortNames": ["ns"],
+            "verbs": [verb for verb in ALL if verb != "deletecollection"],
+            "storageVersionHash": "Q3oi5N2YM8M=",
+        },
     ),
     (
-        "/api/v1", "namespaces/finalize",
+        "/api/v1",
+        "namespaces/finalize",
         {"kind": "Namespace", "namespaced": False, "singularName": "", "verbs": ["update"]},
     ),
     ("/api/v1", "pods/binding", {"kind": "Binding", **OF_PODS, "verbs": ["create"]}),
     (
-        "/api/v1", "pods/eviction",
+        "/api/v1",
+        "pods/eviction",
         {"group": "policy", "version": "v1", "kind": "Eviction", **OF_PODS, "verbs": ["create"]},
     ),
     ("/api/v1", "pods/status", {"kind": "Pod", **OF_PODS, "verbs": CHANGE}),
     (
-        "/apis/apps/v1", "statefulsets/scale",
-        {"group": "autoscaling", "version": "v1", "kind": "Scale", "namespaced": True, "singularName": "",
-         "verbs": ["get", "patch", "update"]},
+        "/apis/apps/v1",
+        "statefulsets/scale",
+        {
+            "group": "autoscaling",
+            "version": "v1",
+            "kind": "Scale",
+            "namespaced": True,
+            "singularName": "",
+            "verbs": ["get", "patch", "update"],
+        },
     ),
     (
-        "/apis/apps/v1", "controllerrevisions",
-        {"kind": "ControllerRevision", "namespaced": True, "singularName": "controllerrevision", "verbs": ALL,
-         "storageVersionHash": "85nkx63pcBU="},
+        "/apis/apps/v1",
+        "controllerrevisions",
+        {
+            "kind": "ControllerRevision",
+            "namespaced": True,
+            "singularName": "controllerrevision",
+            "verbs": ALL,
+            "storageVersionHash": "85nkx63pcBU=",
+        },
     ),
     (
-        "/apis/apiextensions.k8s.io/v1", "customresourcedefinitions",
-        {"kind": "CustomResourceDefinition", "namespaced": False, "singularName": "customresourcedefinition",
-         "shortNames": ["crd", "crds"], "categories": ["api-extensions"], "verbs": ALL,
-         "storageVersionHash": "jfWCUB31mvA="},
+        "/apis/apiextensions.k8s.io/v1",
+        "customresourcedefinitions",
+        {
+            "kind": "CustomResourceDefinition",
+            "namespaced": False,
+            "singularName": "customresourcedefinition",
+            "shortNames": ["crd", "crds"],
+            "categories": ["api-extensions"],
+            "verbs": ALL,
+            "storageVersionHash": "jfWCUB31mvA=",
+        },
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("path", "name", "expected"), RESOURCES)
@@ -72,10 +109,11 @@ def test_roots() -> None:
     assert named(groups, "autoscaling") == {
         "name": "autoscaling",
         "versions": [
-            {"groupVersion": "autoscaling/v2", "version": "v2"}, {"groupVersion": "autoscaling/v1", "version": "v1"},
+            {"groupVersion": "autoscaling/v2", "version": "v2"},
+            {"groupVersion": "autoscaling/v1", "version": "v1"},
         ],
         "preferredVersion": {"groupVersion": "autoscaling/v2", "version": "v2"},
-    }  # fmt: skip
+    }
     assert body("/apis/apps")["kind"] == "APIGroup"
     assert "apiVersion" not in body("/api/v1")
     assert body("/apis/apps/v1")["apiVersion"] == "v1"
@@ -105,9 +143,10 @@ def test_aggregated_when_asked_for() -> None:
     assert sets["scope"] == "Namespaced"
     assert sets["responseKind"] == {"group": "apps", "version": "v1", "kind": "StatefulSet"}
     assert named(sets["subresources"], "scale", "subresource") == {
-        "subresource": "scale", "responseKind": {"group": "autoscaling", "version": "v1", "kind": "Scale"},
+        "subresource": "scale",
+        "responseKind": {"group": "autoscaling", "version": "v1", "kind": "Scale"},
         "verbs": ["get", "patch", "update"],
-    }  # fmt: skip
+    }
     core = discovery.serve(RESTMapper(), "/api", accept)
     assert core is not None
     assert core[0]["items"][0]["versions"][0]["version"] == "v1"

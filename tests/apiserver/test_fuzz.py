@@ -28,38 +28,126 @@ SEEDS = int(os.environ.get("QUORATE_FUZZ_SEEDS", "4"))
 """The number of seeds. QUORATE_FUZZ_SEEDS=500 sends a million requests in a quarter of an hour."""
 KINDS = [kind for kind in built_in_resources() if kind.stored and kind.type]
 WORDS = [
-    "", "a", "x", "b", "node-0", "0", "1", "-1", "80", "http", "TCP", "Always", "Never", "RollingUpdate", "In", "Exists",
-    "NoSchedule", "NoExecute", "ReadWriteOnce", "cpu", "1Gi", "100m", "50%", "kubernetes.io/hostname", "10.0.0.1", "fe80::1",
-    "example.com/x", "Running", "True", "..", "é", "2026-01-01T00:00:00Z", "* * * * *", "ClusterIP", "None", "NodePort",
-    "standard", "Delete", "aGk=", "\u0000", "a" * 300,
-]  # fmt: skip
+    "",
+    "a",
+    "x",
+    "b",
+    "node-0",
+    "0",
+    "1",
+    "-1",
+    "80",
+    "http",
+    "TCP",
+    "Always",
+    "Never",
+    "RollingUpdate",
+    "In",
+    "Exists",
+    "NoSchedule",
+    "NoExecute",
+    "ReadWriteOnce",
+    "cpu",
+    "1Gi",
+    "100m",
+    "50%",
+    "kubernetes.io/hostname",
+    "10.0.0.1",
+    "fe80::1",
+    "example.com/x",
+    "Running",
+    "True",
+    "..",
+    "é",
+    "2026-01-01T00:00:00Z",
+    "* * * * *",
+    "ClusterIP",
+    "None",
+    "NodePort",
+    "standard",
+    "Delete",
+    "aGk=",
+    "\u0000",
+    "a" * 300,
+]
 JUNK: list[Any] = [
-    None, [], {}, "", 0, -1, True, 2**31, 2**63, 1.5, 1e30, "x", "100%", [None], [[]], [{}], {"": ""}, {"a": None}, ["a", 1],
-    [{"name": "x"}, {"name": "x"}], {"$patch": "delete"}, [{"$patch": "delete", "name": "c"}], {"$retainKeys": ["a"]},
-]  # fmt: skip
+    None,
+    [],
+    {},
+    "",
+    0,
+    -1,
+    True,
+    2**31,
+    2**63,
+    1.5,
+    1e30,
+    "x",
+    "100%",
+    [None],
+    [[]],
+    [{}],
+    {"": ""},
+    {"a": None},
+    ["a", 1],
+    [{"name": "x"}, {"name": "x"}],
+    {"$patch": "delete"},
+    [{"$patch": "delete", "name": "c"}],
+    {"$retainKeys": ["a"]},
+]
 QUERIES = {
-    "dryRun": ["All", "x"], "fieldManager": ["m", "", "\u0001"], "fieldValidation": ["Strict", "x"], "force": ["true"],
-    "limit": ["1", "-1", "x"], "continue": ["x", "e30"], "resourceVersion": ["0", "1", "x", "99999"], "includeObject": ["x"],
-    "resourceVersionMatch": ["Exact", "x"], "labelSelector": ["a=b", "a in (b", "="], "fieldSelector": ["metadata.name=x", "="],
-    "gracePeriodSeconds": ["0", "x"], "propagationPolicy": ["Orphan", "x"], "sendInitialEvents": ["x"], "watch": ["true"],
-    "container": ["c", "x"], "tailLines": ["1", "x"], "sinceTime": ["x"], "pretty": ["true"], "orphanDependents": ["true"],
-}  # fmt: skip
+    "dryRun": ["All", "x"],
+    "fieldManager": ["m", "", "\u0001"],
+    "fieldValidation": ["Strict", "x"],
+    "force": ["true"],
+    "limit": ["1", "-1", "x"],
+    "continue": ["x", "e30"],
+    "resourceVersion": ["0", "1", "x", "99999"],
+    "includeObject": ["x"],
+    "resourceVersionMatch": ["Exact", "x"],
+    "labelSelector": ["a=b", "a in (b", "="],
+    "fieldSelector": ["metadata.name=x", "="],
+    "gracePeriodSeconds": ["0", "x"],
+    "propagationPolicy": ["Orphan", "x"],
+    "sendInitialEvents": ["x"],
+    "watch": ["true"],
+    "container": ["c", "x"],
+    "tailLines": ["1", "x"],
+    "sinceTime": ["x"],
+    "pretty": ["true"],
+    "orphanDependents": ["true"],
+}
 ACCEPTED = ["", TABLE, "application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io", "application/yaml", "text/html"]
 HEADERS = {
     "accept": [
-        "*/*", "application/*", "application/json;q=0", "text/plain, application/json;q=0.1", ",", ";", "\xff",
-        "application/json;as=Table;v=v1beta1;g=meta.k8s.io", "application/vnd.kubernetes.protobuf", "application/json;as=;;=,",
+        "*/*",
+        "application/*",
+        "application/json;q=0",
+        "text/plain, application/json;q=0.1",
+        ",",
+        ";",
+        "\xff",
+        "application/json;as=Table;v=v1beta1;g=meta.k8s.io",
+        "application/vnd.kubernetes.protobuf",
+        "application/json;as=;;=,",
         "application/json;as=Table;v=v2;g=meta.k8s.io,application/json",
         "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io",
     ],
     "content-type": [
-        "", "application/json; charset=utf-8", YAML, PROTOBUF, "text/plain", "application/x-www-form-urlencoded", "\xff/\xfe", ";",
+        "",
+        "application/json; charset=utf-8",
+        YAML,
+        PROTOBUF,
+        "text/plain",
+        "application/x-www-form-urlencoded",
+        "\xff/\xfe",
+        ";",
         "application/apply-patch+cbor",
     ],
     "user-agent": ["", "x" * 200, "é/1", "\x01", "kubectl/v1.33", "curl/8"],
     "impersonate-user": ["a", "system:serviceaccount:default:x", "system:anonymous"],
     "accept-encoding": ["gzip"],
-}  # fmt: skip
+}
 METHODS = ["HEAD", "OPTIONS", "TRACE", "get", "X"]
 LIKELY = ("metadata", "spec", "template", "jobTemplate", "containers", "selector", "name", "image")
 SELDOM = (
@@ -79,10 +167,15 @@ SELECTOR = {"matchLabels": {"a": "b"}}
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 SOUND: dict[str, dict[str, Any]] = {
     "Pod": {"spec": TEMPLATE["spec"]},
-    "StatefulSet": {"spec": {
-        "replicas": 2, "serviceName": "x", "selector": SELECTOR, "template": TEMPLATE,
-        "volumeClaimTemplates": [{"metadata": {"name": "d"}, "spec": CLAIM}],
-    }},
+    "StatefulSet": {
+        "spec": {
+            "replicas": 2,
+            "serviceName": "x",
+            "selector": SELECTOR,
+            "template": TEMPLATE,
+            "volumeClaimTemplates": [{"metadata": {"name": "d"}, "spec": CLAIM}],
+        }
+    },
     "Deployment": {"spec": {"replicas": 2, "selector": SELECTOR, "template": TEMPLATE}},
     "ConfigMap": {"data": {"a": "b"}},
     "Secret": {"data": {"a": "aGk="}, "stringData": {"b": "c"}},
@@ -93,7 +186,7 @@ SOUND: dict[str, dict[str, Any]] = {
     "HorizontalPodAutoscaler": {"spec": {"maxReplicas": 3, "scaleTargetRef": {"kind": "Deployment", "name": "x"}}},
     "Event": {"involvedObject": {"kind": "Pod", "name": "x", "namespace": "default"}, "reason": "R", "type": "Normal"},
     "Node": {"spec": {"taints": [{"key": "a", "effect": "NoSchedule"}]}},
-}  # fmt: skip
+}
 
 
 class Sender:
@@ -257,9 +350,30 @@ def test_random_requests_do_not_break_the_server(seed: int) -> None:
 
 
 PARTS = [
-    "api", "apis", "v1", "apps", "namespaces", "default", "pods", "configmaps", "x", "status", "log", "watch", "", "..", "v2",
-    "openapi", "v3", "version", "healthz", "proxy", "nodes", "é", "%",
-]  # fmt: skip
+    "api",
+    "apis",
+    "v1",
+    "apps",
+    "namespaces",
+    "default",
+    "pods",
+    "configmaps",
+    "x",
+    "status",
+    "log",
+    "watch",
+    "",
+    "..",
+    "v2",
+    "openapi",
+    "v3",
+    "version",
+    "healthz",
+    "proxy",
+    "nodes",
+    "é",
+    "%",
+]
 
 
 def test_every_path_is_answered() -> None:

@@ -20,35 +20,49 @@ CRDS, BOWLS = (
     "/apis/example.com/v1/namespaces/default/bowls",
 )
 SPEC = {
-    "type": "object", "x-kubernetes-validations": [{"rule": "self.a != ''"}],
+    "type": "object",
+    "x-kubernetes-validations": [{"rule": "self.a != ''"}],
     "properties": {
         "a": {"type": "string", "default": "x", "maxLength": 5},
         "l": {
-            "type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"],
+            "type": "array",
+            "x-kubernetes-list-type": "map",
+            "x-kubernetes-list-map-keys": ["name"],
             "items": {
-                "type": "object", "required": ["name"],
+                "type": "object",
+                "required": ["name"],
                 "properties": {"name": {"type": "string"}, "v": {"type": "integer", "minimum": 1}},
             },
         },
-        "m": {"type": "object", "additionalProperties": {"type": "integer"}}, "x": {"x-kubernetes-int-or-string": True},
+        "m": {"type": "object", "additionalProperties": {"type": "integer"}},
+        "x": {"x-kubernetes-int-or-string": True},
         "replicas": {"type": "integer"},
     },
-}  # fmt: skip
+}
 SCHEMA = {
     "type": "object",
     "properties": {"spec": SPEC, "status": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}},
 }
-DEFINITION: dict[str, Any] = {"spec": {
-    "group": "example.com", "scope": "Namespaced",
-    "names": {"plural": "bowls", "singular": "bowl", "kind": "Bowl", "listKind": "BowlList"},
-    "versions": [{
-        "name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": SCHEMA},
-        "subresources": {
-            "status": {}, "scale": {"specReplicasPath": ".spec.replicas", "statusReplicasPath": ".status.replicas"},
-        },
-        "additionalPrinterColumns": [{"name": "A", "type": "string", "jsonPath": ".spec.a"}],
-    }],
-}}  # fmt: skip
+DEFINITION: dict[str, Any] = {
+    "spec": {
+        "group": "example.com",
+        "scope": "Namespaced",
+        "names": {"plural": "bowls", "singular": "bowl", "kind": "Bowl", "listKind": "BowlList"},
+        "versions": [
+            {
+                "name": "v1",
+                "served": True,
+                "storage": True,
+                "schema": {"openAPIV3Schema": SCHEMA},
+                "subresources": {
+                    "status": {},
+                    "scale": {"specReplicasPath": ".spec.replicas", "statusReplicasPath": ".status.replicas"},
+                },
+                "additionalPrinterColumns": [{"name": "A", "type": "string", "jsonPath": ".spec.a"}],
+            }
+        ],
+    }
+}
 BOWL: dict[str, Any] = {"spec": {"a": "y", "l": [{"name": "q", "v": 2}], "m": {"k": 1}, "x": "5%", "replicas": 2}}
 LOOKS = (("/openapi/v3/apis/example.com/v1", ""), ("/openapi/v2", ""), (BOWLS, TABLE), (CRDS, TABLE))
 

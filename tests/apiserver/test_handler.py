@@ -126,12 +126,20 @@ def test_metadata_alone(api: ApiClient) -> None:
 @pytest.mark.parametrize(
     ("method", "path", "accept", "message"),
     [
-        ("GET", CONFIG_MAPS, PARTIAL,
-         "you requested PartialObjectMetadata, but the requested object is a list (*core.ConfigMapList)"),
-        ("POST", CONFIG_MAPS, PARTIAL.replace("Metadata;", "MetadataList;"),
-         "you requested PartialObjectMetadataList, but the requested object is not a list (*core.ConfigMap)"),
+        (
+            "GET",
+            CONFIG_MAPS,
+            PARTIAL,
+            "you requested PartialObjectMetadata, but the requested object is a list (*core.ConfigMapList)",
+        ),
+        (
+            "POST",
+            CONFIG_MAPS,
+            PARTIAL.replace("Metadata;", "MetadataList;"),
+            "you requested PartialObjectMetadataList, but the requested object is not a list (*core.ConfigMap)",
+        ),
     ],
-)  # fmt: skip
+)
 def test_an_impossible_form_is_rejected_before_the_write(
     api: ApiClient, method: str, path: str, accept: str, message: str
 ) -> None:
@@ -151,8 +159,10 @@ def test_warning_headers_have_no_duplicates(api: ApiClient) -> None:
     body = b'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"a":"b","a":"c"},"dta":{"a\\n":1},"bta":1}'
     headers = api.raw("POST", CONFIG_MAPS, body, {"dryRun": "All"}).headers
     assert [text for _, text in headers] == [
-        '299 - "duplicate field \\"data.a\\""', '299 - "unknown field \\"dta\\""', '299 - "unknown field \\"bta\\""',
-    ]  # fmt: skip
+        '299 - "duplicate field \\"data.a\\""',
+        '299 - "unknown field \\"dta\\""',
+        '299 - "unknown field \\"bta\\""',
+    ]
     assert api.raw("POST", CONFIG_MAPS, body, {"dryRun": "All", "fieldValidation": "Ignore"}).headers == ()
 
 
@@ -176,21 +186,32 @@ def test_odd_paths(api: ApiClient, path: str) -> None:
 
 def test_bodies_of_another_kind_are_rejected(api: ApiClient) -> None:
     cases: list[tuple[Any, str]] = [
-        ({"kind": "Secret", "apiVersion": "v1"},
-         'Secret in version "v1" cannot be handled as a ConfigMap: converting (v1.Secret) to (core.ConfigMap): unknown conversion'),
-        ({"kind": "Deployment", "apiVersion": "apps/v1"},
-         'Deployment in version "v1" cannot be handled as a ConfigMap: converting (v1.Deployment) to (core.ConfigMap): '
-         'unknown conversion'),
-        ({"kind": "Foo", "apiVersion": "v1"},
-         'Foo in version "v1" cannot be handled as a ConfigMap: no kind "Foo" is registered for version "v1" in scheme '
-         '"pkg/api/legacyscheme/scheme.go:30"'),
-        ({"kind": "ConfigMap", "apiVersion": "a/b/c"},
-         "the object provided is unrecognized (must be of type ConfigMap): unexpected GroupVersion string: a/b/c "
-         '({"kind":"ConfigMap","apiVersio ...)'),
-        ([], "the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: "
-         'json: cannot unmarshal array into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; '
-         'Kind string "json:\\"kind,omitempty\\"" } (5b5d)'),
-    ]  # fmt: skip
+        (
+            {"kind": "Secret", "apiVersion": "v1"},
+            'Secret in version "v1" cannot be handled as a ConfigMap: converting (v1.Secret) to (core.ConfigMap): unknown conversion',
+        ),
+        (
+            {"kind": "Deployment", "apiVersion": "apps/v1"},
+            'Deployment in version "v1" cannot be handled as a ConfigMap: converting (v1.Deployment) to (core.ConfigMap): '
+            "unknown conversion",
+        ),
+        (
+            {"kind": "Foo", "apiVersion": "v1"},
+            'Foo in version "v1" cannot be handled as a ConfigMap: no kind "Foo" is registered for version "v1" in scheme '
+            '"pkg/api/legacyscheme/scheme.go:30"',
+        ),
+        (
+            {"kind": "ConfigMap", "apiVersion": "a/b/c"},
+            "the object provided is unrecognized (must be of type ConfigMap): unexpected GroupVersion string: a/b/c "
+            '({"kind":"ConfigMap","apiVersio ...)',
+        ),
+        (
+            [],
+            "the object provided is unrecognized (must be of type ConfigMap): couldn't get version/kind; json parse error: "
+            'json: cannot unmarshal array into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; '
+            'Kind string "json:\\"kind,omitempty\\"" } (5b5d)',
+        ),
+    ]
     for body, message in cases:
         assert api.error("POST", CONFIG_MAPS, body) == (400, "BadRequest", message)
     old = {**deployment(), "apiVersion": "apps/v1beta1"}
@@ -202,18 +223,38 @@ def test_bodies_of_another_kind_are_rejected(api: ApiClient) -> None:
 @pytest.mark.parametrize(
     ("path", "api_version", "kind", "message"),
     [
-        ("/apis/networking.k8s.io/v1/namespaces/default/ingresses", "extensions/v1beta1", "Ingress",
-         "the API version in the data (extensions/v1beta1) does not match the expected API version (networking.k8s.io/v1)"),
-        ("/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers", "autoscaling/v2beta2", "HorizontalPodAutoscaler",
-         'no kind "HorizontalPodAutoscaler" is registered for version "autoscaling/v2beta2"'),
-        ("/apis/batch/v1/namespaces/default/jobs", "batch/v1beta1", "Job",
-         'no kind "Job" is registered for version "batch/v1beta1"'),
-        ("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", "v1", "ConfigMap",
-         'is registered for version "v1" in scheme "pkg/apiserver/apiserver.go:55"'),
-        (CONFIG_MAPS, "apiextensions.k8s.io/v1", "CustomResourceDefinition",
-         'no kind "CustomResourceDefinition" is registered for version "apiextensions.k8s.io/v1"'),
+        (
+            "/apis/networking.k8s.io/v1/namespaces/default/ingresses",
+            "extensions/v1beta1",
+            "Ingress",
+            "the API version in the data (extensions/v1beta1) does not match the expected API version (networking.k8s.io/v1)",
+        ),
+        (
+            "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers",
+            "autoscaling/v2beta2",
+            "HorizontalPodAutoscaler",
+            'no kind "HorizontalPodAutoscaler" is registered for version "autoscaling/v2beta2"',
+        ),
+        (
+            "/apis/batch/v1/namespaces/default/jobs",
+            "batch/v1beta1",
+            "Job",
+            'no kind "Job" is registered for version "batch/v1beta1"',
+        ),
+        (
+            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+            "v1",
+            "ConfigMap",
+            'is registered for version "v1" in scheme "pkg/apiserver/apiserver.go:55"',
+        ),
+        (
+            CONFIG_MAPS,
+            "apiextensions.k8s.io/v1",
+            "CustomResourceDefinition",
+            'no kind "CustomResourceDefinition" is registered for version "apiextensions.k8s.io/v1"',
+        ),
     ],
-)  # fmt: skip
+)
 def test_bodies_of_versions_that_are_not_served(
     api: ApiClient, path: str, api_version: str, kind: str, message: str
 ) -> None:

@@ -73,8 +73,10 @@ def test_an_expired_page_has_a_token_to_continue(five: ApiClient) -> None:
     assert names(five.get(CONFIG_MAPS, {"continue": status["metadata"]["continue"]})) == ["c", "d", "e"]
     past = {"resourceVersion": first["metadata"]["resourceVersion"], "resourceVersionMatch": "Exact"}
     assert five.error("GET", CONFIG_MAPS, query=past) == (
-        410, "Expired", "The resourceVersion for the provided list is too old.",
-    )  # fmt: skip
+        410,
+        "Expired",
+        "The resourceVersion for the provided list is too old.",
+    )
 
 
 def test_pages_expire_with_time(five: ApiClient) -> None:
@@ -90,27 +92,61 @@ def test_pages_expire_with_time(five: ApiClient) -> None:
 @pytest.mark.parametrize(
     ("query", "code", "message"),
     [
-        ({"resourceVersion": "abc"}, 400, 'invalid resource version: resourceVersion: Invalid value: "abc": strconv.ParseUint: '
-         'parsing "abc": invalid syntax'),
-        ({"resourceVersion": "0", "resourceVersionMatch": "Exact"}, 422, 'resourceVersionMatch "exact" is forbidden for '
-         'resourceVersion "0"'),
-        ({"resourceVersionMatch": "NotOlderThan"}, 422, "resourceVersionMatch is forbidden unless resourceVersion is provided"),
-        ({"resourceVersion": "1", "resourceVersionMatch": "Newest"}, 422, 'Unsupported value: "Newest": supported values: '
-         '"Exact", "NotOlderThan", ""'),
+        (
+            {"resourceVersion": "abc"},
+            400,
+            'invalid resource version: resourceVersion: Invalid value: "abc": strconv.ParseUint: '
+            'parsing "abc": invalid syntax',
+        ),
+        (
+            {"resourceVersion": "0", "resourceVersionMatch": "Exact"},
+            422,
+            'resourceVersionMatch "exact" is forbidden for resourceVersion "0"',
+        ),
+        (
+            {"resourceVersionMatch": "NotOlderThan"},
+            422,
+            "resourceVersionMatch is forbidden unless resourceVersion is provided",
+        ),
+        (
+            {"resourceVersion": "1", "resourceVersionMatch": "Newest"},
+            422,
+            'Unsupported value: "Newest": supported values: "Exact", "NotOlderThan", ""',
+        ),
         ({"sendInitialEvents": "true"}, 422, "sendInitialEvents is forbidden for list"),
-        ({"watch": "1", "resourceVersionMatch": "NotOlderThan"}, 422, "forbidden for watch unless sendInitialEvents is provided"),
-        ({"watch": "1", "sendInitialEvents": "true"}, 422, "sendInitialEvents requires setting resourceVersionMatch to Not"),
+        (
+            {"watch": "1", "resourceVersionMatch": "NotOlderThan"},
+            422,
+            "forbidden for watch unless sendInitialEvents is provided",
+        ),
+        (
+            {"watch": "1", "sendInitialEvents": "true"},
+            422,
+            "sendInitialEvents requires setting resourceVersionMatch to Not",
+        ),
         ({"resourceVersion": "999999"}, 504, "Timeout: Too large resource version: 999999, current: "),
-        ({"continue": "a%"}, 400, "invalid continue token: continue key is not valid: illegal base64 data at input byte 1"),
+        (
+            {"continue": "a%"},
+            400,
+            "invalid continue token: continue key is not valid: illegal base64 data at input byte 1",
+        ),
         ({"continue": "e30"}, 400, "continue key is not valid: server does not recognize this encoded version "),
         ({"continue": "W10"}, 400, "json: cannot unmarshal array into Go value of type storage.continueToken"),
         ({"continue": "abc"}, 400, "continue key is not valid: invalid character 'i' looking for beginning of value"),
         ({"labelSelector": "a in b"}, 400, "unable to parse requirement: found 'b' expected: '('"),
-        ({"fieldSelector": "metadata.name"}, 400, "invalid selector: 'metadata.name'; can't understand 'metadata.name'"),
-        ({"fieldSelector": "data.a=b"}, 400, '"data.a" is not a known field selector: only "metadata.name", "metadata.namespace"'),
+        (
+            {"fieldSelector": "metadata.name"},
+            400,
+            "invalid selector: 'metadata.name'; can't understand 'metadata.name'",
+        ),
+        (
+            {"fieldSelector": "data.a=b"},
+            400,
+            '"data.a" is not a known field selector: only "metadata.name", "metadata.namespace"',
+        ),
         ({"limit": "x"}, 400, 'strconv.ParseInt: parsing "x": invalid syntax'),
     ],
-)  # fmt: skip
+)
 def test_invalid_list_options_are_rejected(five: ApiClient, query: dict[str, str], code: int, message: str) -> None:
     found, _, text = five.error("GET", CONFIG_MAPS, query=query)
     assert found == code
@@ -124,10 +160,13 @@ def test_invalid_list_options_are_rejected(five: ApiClient, query: dict[str, str
         ("/api/v1/nodes", "metadata.namespace=x", "field label not supported: metadata.namespace"),
         ("/api/v1/namespaces/default/secrets", "data=x", "field label not supported: data"),
         ("/apis/batch/v1/namespaces/default/jobs", "x=y", 'field label "x" not supported for Job'),
-        ("/apis/events.k8s.io/v1/namespaces/default/events", "involvedObject.name=x",
-         "field label not supported: involvedObject.name"),
+        (
+            "/apis/events.k8s.io/v1/namespaces/default/events",
+            "involvedObject.name=x",
+            "field label not supported: involvedObject.name",
+        ),
     ],
-)  # fmt: skip
+)
 def test_errors_for_unknown_fields_differ_by_kind(api: ApiClient, path: str, selector: str, message: str) -> None:
     assert api.error("GET", path, query={"fieldSelector": selector})[2] == message
 

@@ -138,8 +138,10 @@ def test_custom_resources() -> None:
     for part in ("", "/status"):
         patch = made["paths"]["/apis/example.com/v1/namespaces/{namespace}/bowls/{name}" + part]["patch"]
         assert sorted(patch["requestBody"]["content"]) == [
-            "application/apply-patch+yaml", "application/json-patch+json", "application/merge-patch+json",
-        ]  # fmt: skip
+            "application/apply-patch+yaml",
+            "application/json-patch+json",
+            "application/merge-patch+json",
+        ]
     after = document("/openapi/v3", kinds, schema_of={BOWL: schema}.get)["paths"]
     changed = document("/openapi/v3", kinds, schema_of={BOWL: {"type": "object"}}.get)["paths"]
     assert after["apis/example.com/v1"] != changed["apis/example.com/v1"]

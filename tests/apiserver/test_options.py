@@ -34,16 +34,32 @@ def test_manager_from_the_user_agent(user_agent: str, manager: str) -> None:
 @pytest.mark.parametrize(
     ("query", "kind", "patch", "field", "message"),
     [
-        ({"fieldValidation": "strict"}, "UpdateOptions", "", "fieldValidation",
-         'Unsupported value: "strict": supported values: "", "Ignore", "Strict", "Warn"'),
+        (
+            {"fieldValidation": "strict"},
+            "UpdateOptions",
+            "",
+            "fieldValidation",
+            'Unsupported value: "strict": supported values: "", "Ignore", "Strict", "Warn"',
+        ),
         ({"dryRun": "Some"}, "CreateOptions", "", "dryRun", 'Unsupported value: ["Some"]: supported values: "All"'),
-        ({"fieldManager": "a" * 129}, "PatchOptions", "apply", "fieldManager", "Too long: may not be more than 128 bytes"),
-        ({"fieldManager": "a\u0001"}, "CreateOptions", "", "fieldManager",
-         'Invalid value: "a\\u0001": invalid character U+0001 (at position 1)'),
+        (
+            {"fieldManager": "a" * 129},
+            "PatchOptions",
+            "apply",
+            "fieldManager",
+            "Too long: may not be more than 128 bytes",
+        ),
+        (
+            {"fieldManager": "a\u0001"},
+            "CreateOptions",
+            "",
+            "fieldManager",
+            'Invalid value: "a\\u0001": invalid character U+0001 (at position 1)',
+        ),
         ({"force": "true"}, "PatchOptions", "merge", "force", "Forbidden: may not be specified for non-apply patch"),
         ({"force": "true"}, "PatchOptions", "apply", "fieldManager", "Required value: is required for apply patch"),
     ],
-)  # fmt: skip
+)
 def test_options_are_checked(query: dict[str, str], kind: str, patch: str, field: str, message: str) -> None:
     error = refusal(query, kind, patch)
     assert error.code == 422
@@ -90,16 +106,26 @@ def test_delete_options_come_from_the_body_alone_when_there_is_one() -> None:
 @pytest.mark.parametrize(
     ("body", "code", "message"),
     [
-        (b'{"propagationPolicy":"Sideways"}', 422,
-         'propagationPolicy: Unsupported value: "Sideways": supported values: "Foreground", "Background", "Orphan", "nil"'),
-        (b'{"propagationPolicy":"Orphan","orphanDependents":true}', 422,
-         'Invalid value: "Orphan": orphanDependents and deletionPropagation cannot be both set'),
+        (
+            b'{"propagationPolicy":"Sideways"}',
+            422,
+            'propagationPolicy: Unsupported value: "Sideways": supported values: "Foreground", "Background", "Orphan", "nil"',
+        ),
+        (
+            b'{"propagationPolicy":"Orphan","orphanDependents":true}',
+            422,
+            'Invalid value: "Orphan": orphanDependents and deletionPropagation cannot be both set',
+        ),
         (b'{"dryRun":["x"]}', 422, 'dryRun: Unsupported value: ["x"]: supported values: "All"'),
         (b'{"gracePeriodSeconds":"x"}', 400, "json: cannot unmarshal string into Go struct field"),
         (b"{", 400, "couldn't get version/kind; json parse error: unexpected end of JSON input"),
-        (b"[]", 400, "couldn't get version/kind; json parse error: json: cannot unmarshal array into Go value of type struct"),
+        (
+            b"[]",
+            400,
+            "couldn't get version/kind; json parse error: json: cannot unmarshal array into Go value of type struct",
+        ),
     ],
-)  # fmt: skip
+)
 def test_delete_options_are_checked(body: bytes, code: int, message: str) -> None:
     with pytest.raises(StatusError) as refused:
         delete_options(request({}, body))

@@ -84,11 +84,15 @@ def events(draw: st.DrawFn) -> RecordEvent:
     meta = {"name": draw(mostly("a", "a/b", "50%", "ü" * 300)), "uid": "u"}
     meta["namespace"] = draw(st.sampled_from(["shop", "shop", "default", "", "missing"]))
     return RecordEvent(
-        {"apiVersion": "v1", "kind": "Pod", "metadata": meta}, "Warning", draw(mostly("Hurt", "", "R" * 129)),
-        draw(mostly("it hurts", "", "m" * 1025)), component=draw(mostly("kubelet", "", "not a name")),
-        host=draw(mostly("node-0", "")), action=draw(mostly("Binding", "")),
+        {"apiVersion": "v1", "kind": "Pod", "metadata": meta},
+        "Warning",
+        draw(mostly("Hurt", "", "R" * 129)),
+        draw(mostly("it hurts", "", "m" * 1025)),
+        component=draw(mostly("kubelet", "", "not a name")),
+        host=draw(mostly("node-0", "")),
+        action=draw(mostly("Binding", "")),
         style="series" if draw(st.booleans()) else "legacy",
-    )  # fmt: skip
+    )
 
 
 DISTURBANCES = ["", "terminate", "deny", "annotate", "quota", "policy", "delete", "finalizer", "restart"]

@@ -37,26 +37,21 @@ COLUMNS = {
     "deployments.apps": "Name Ready Up-to-date Available Age Containers* Images* Selector*",
     "statefulsets.apps": "Name Ready Age Containers* Images*",
     "replicasets.apps": "Name Desired Current Ready Age Containers* Images* Selector*",
-    "daemonsets.apps":
-        "Name Desired Current Ready Up-to-date Available Node Selector Age Containers* Images* Selector*",
+    "daemonsets.apps": "Name Desired Current Ready Up-to-date Available Node Selector Age Containers* Images* Selector*",
     "jobs.batch": "Name Status Completions Duration Age Containers* Images* Selector*",
-    "cronjobs.batch":
-        "Name Schedule Timezone Suspend Active Last Schedule Age Containers* Images* Selector*",
+    "cronjobs.batch": "Name Schedule Timezone Suspend Active Last Schedule Age Containers* Images* Selector*",
     "services": "Name Type Cluster-IP External-IP Port(s) Age Selector*",
     "secrets": "Name Type Data Age",
-    "persistentvolumeclaims":
-        "Name Status Volume Capacity Access Modes StorageClass VolumeAttributesClass Age VolumeMode*",
+    "persistentvolumeclaims": "Name Status Volume Capacity Access Modes StorageClass VolumeAttributesClass Age VolumeMode*",
     "poddisruptionbudgets.policy": "Name Min Available Max Unavailable Allowed Disruptions Age",
     "leases.coordination.k8s.io": "Name Holder Age",
     "resourcequotas": "Name Request Limit Age",
     "horizontalpodautoscalers.autoscaling": "Name Reference Targets MinPods MaxPods Replicas Age",
-    "nodes":
-        "Name Status Roles Age Version Internal-IP* External-IP* OS-Image* Kernel-Version* Container-Runtime*",
+    "nodes": "Name Status Roles Age Version Internal-IP* External-IP* OS-Image* Kernel-Version* Container-Runtime*",
     "endpoints": "Name Endpoints Age",
-    "events":
-        "Last Seen Type Reason Object Subobject* Source* Message First Seen* Count* Name*",
+    "events": "Last Seen Type Reason Object Subobject* Source* Message First Seen* Count* Name*",
     "roles.rbac.authorization.k8s.io": "Name Created At",
-}  # fmt: skip
+}
 
 
 def test_a_scale_has_columns_of_its_own() -> None:
@@ -112,7 +107,10 @@ ROWS: list[tuple[str, Obj, list[Any]]] = [
         "services",
         {
             "spec": {
-                "type": "ClusterIP", "clusterIP": "None", "clusterIPs": ["None"], "selector": {"a": "s"},
+                "type": "ClusterIP",
+                "clusterIP": "None",
+                "clusterIPs": ["None"],
+                "selector": {"a": "s"},
                 "ports": [{"port": 80, "protocol": "TCP"}, {"port": 53, "protocol": "UDP", "nodePort": 30053}],
             }
         },
@@ -130,7 +128,9 @@ ROWS: list[tuple[str, Obj, list[Any]]] = [
         {
             "spec": {"storageClassName": "slow", "volumeName": "pv-1"},
             "status": {
-                "phase": "Bound", "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteMany", "ReadWriteOnce"],
+                "phase": "Bound",
+                "capacity": {"storage": "1Gi"},
+                "accessModes": ["ReadWriteMany", "ReadWriteOnce"],
             },
         },
         ["x", "Bound", "pv-1", "1Gi", "RWO,RWX", "slow", "<unset>", "5m30s", "<unset>"],
@@ -139,8 +139,11 @@ ROWS: list[tuple[str, Obj, list[Any]]] = [
         "persistentvolumes",
         {
             "spec": {
-                "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "slow",
-                "persistentVolumeReclaimPolicy": "Delete", "claimRef": {"namespace": "ns", "name": "data-web-0"},
+                "capacity": {"storage": "1Gi"},
+                "accessModes": ["ReadWriteOnce"],
+                "storageClassName": "slow",
+                "persistentVolumeReclaimPolicy": "Delete",
+                "claimRef": {"namespace": "ns", "name": "data-web-0"},
                 "volumeMode": "Filesystem",
             },
             "status": {"phase": "Bound"},
@@ -163,7 +166,9 @@ ROWS: list[tuple[str, Obj, list[Any]]] = [
         "horizontalpodautoscalers.autoscaling",
         {
             "spec": {
-                "scaleTargetRef": {"kind": "ReplicaSet", "name": "none"}, "minReplicas": 1, "maxReplicas": 3,
+                "scaleTargetRef": {"kind": "ReplicaSet", "name": "none"},
+                "minReplicas": 1,
+                "maxReplicas": 3,
                 "metrics": [
                     {"type": "Resource", "resource": {"name": "cpu", "target": {"averageUtilization": 80}}},
                     {"type": "Pods", "pods": {"target": {"averageValue": "10"}}},
@@ -183,15 +188,11 @@ ROWS: list[tuple[str, Obj, list[Any]]] = [
                 "addresses": [{"type": "InternalIP", "address": "10.0.0.1"}],
             },
         },
-        ["x", "NotReady,SchedulingDisabled", "<none>", "5m30s", "v1.36.0", "10.0.0.1", "<none>"]
-        + ["<unknown>"] * 3,
+        ["x", "NotReady,SchedulingDisabled", "<none>", "5m30s", "v1.36.0", "10.0.0.1", "<none>"] + ["<unknown>"] * 3,
     ),
     (
         "endpointslices.discovery.k8s.io",
-        {
-            "addressType": "IPv4", "ports": None,
-            "endpoints": [{"addresses": [f"10.0.0.{i}"]} for i in range(5)],
-        },
+        {"addressType": "IPv4", "ports": None, "endpoints": [{"addresses": [f"10.0.0.{i}"]} for i in range(5)]},
         ["x", "IPv4", "<unset>", "10.0.0.0,10.0.0.1,10.0.0.2 + 2 more...", "5m30s"],
     ),
     (
@@ -199,7 +200,7 @@ ROWS: list[tuple[str, Obj, list[Any]]] = [
         {"provisioner": "csi", "allowVolumeExpansion": True},
         ["x", "csi", "Delete", "Immediate", True, "5m30s"],
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("resource", "parts", "expected"), ROWS)
@@ -224,16 +225,50 @@ def test_a_controller_revision_names_its_owner() -> None:
 
 
 def test_events_of_both_groups() -> None:
-    core = made("e", type="Normal", reason="Scheduled", message=" ok\n", count=2, lastTimestamp=BORN, firstTimestamp=BORN,
-                involvedObject={"kind": "Pod", "name": "web-0"}, source={"component": "kubelet", "host": "node-0"})  # fmt: skip
+    core = made(
+        "e",
+        type="Normal",
+        reason="Scheduled",
+        message=" ok\n",
+        count=2,
+        lastTimestamp=BORN,
+        firstTimestamp=BORN,
+        involvedObject={"kind": "Pod", "name": "web-0"},
+        source={"component": "kubelet", "host": "node-0"},
+    )
     assert table(kind_of("events"), [core], NOW)["rows"][0]["cells"] == [
-        "5m30s", "Normal", "Scheduled", "pod/web-0", "", "kubelet, node-0", "ok", "5m30s", 2, "e",
-    ]  # fmt: skip
-    newer = made("e", type="Normal", reason="Scheduled", note="ok", eventTime="2026-01-01T00:05:00.000000Z",
-                 regarding={"kind": "Pod", "name": "web-0"}, reportingController="default-scheduler")  # fmt: skip
+        "5m30s",
+        "Normal",
+        "Scheduled",
+        "pod/web-0",
+        "",
+        "kubelet, node-0",
+        "ok",
+        "5m30s",
+        2,
+        "e",
+    ]
+    newer = made(
+        "e",
+        type="Normal",
+        reason="Scheduled",
+        note="ok",
+        eventTime="2026-01-01T00:05:00.000000Z",
+        regarding={"kind": "Pod", "name": "web-0"},
+        reportingController="default-scheduler",
+    )
     assert table(kind_of("events.events.k8s.io"), [newer], NOW)["rows"][0]["cells"] == [
-        "30s", "Normal", "Scheduled", "pod/web-0", "", "default-scheduler", "ok", "30s", 1, "e",
-    ]  # fmt: skip
+        "30s",
+        "Normal",
+        "Scheduled",
+        "pod/web-0",
+        "",
+        "default-scheduler",
+        "ok",
+        "30s",
+        1,
+        "e",
+    ]
 
 
 def test_include_object() -> None:

@@ -93,10 +93,7 @@ SPECS = [
     ),
     (
         "{hostAliases: [{ip: 1.1.1.1}, {ip: 1.1.1.1}], imagePullSecrets: [{name: a}, {}]}",
-        [
-            'spec.hostAliases[1].ip: duplicate ip "1.1.1.1"',
-            'spec.imagePullSecrets[1].name: invalid empty name ""',
-        ],
+        ['spec.hostAliases[1].ip: duplicate ip "1.1.1.1"', 'spec.imagePullSecrets[1].name: invalid empty name ""'],
     ),
     (
         "{volumes: [{name: v, projected: {sources: [{}, {secret: {name: s, items: [{path: token}]}}, "
@@ -167,70 +164,123 @@ def tls(certificate: str, key: str) -> str:
 
 
 OTHERS = [
-    ("services", "{spec: {type: ClusterIP, clusterIP: None, clusterIPs: [None], externalIPs: [1.2.3.4], sessionAffinity: ClientIP, "
-     "loadBalancerIP: 1.2.3.4, externalName: x}}", [
-        "spec.loadBalancerIP is ignored for headless services", "spec.externalIPs is ignored for headless services",
-        "spec.SessionAffinity is ignored for headless services",
-        'spec.externalName is ignored when spec.type is not "ExternalName"',
-    ]),
-    ("services", "{spec: {type: ClusterIP, clusterIP: '10.0.0.1', clusterIPs: ['10.0.0.1'], trafficDistribution: PreferClose, "
-     "externalIPs: ['2001:db8:0::1'], loadBalancerSourceRanges: [10.0.0.0/8, '2001:DB8::/32']}}", [
-        'spec.externalIPs[0]: IPv6 address "2001:db8:0::1" should be in RFC 5952 canonical format ("2001:db8::1")',
-        'spec.loadBalancerSourceRanges[1]: IPv6 CIDR value "2001:DB8::/32" should be in RFC 5952 canonical format '
-        '("2001:db8::/32")',
-        'spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"',
-    ]),
-    ("networkpolicies.networking.k8s.io", "{spec: {egress: [{to: [{ipBlock: {cidr: '0::/0', except: ['0::/1']}}]}]}}", [
-        'spec.egress[0].to[0].ipBlock.cidr: IPv6 CIDR value "0::/0" should be in RFC 5952 canonical format ("::/0")',
-        'spec.egress[0].to[0].ipBlock.except[0]: IPv6 CIDR value "0::/1" should be in RFC 5952 canonical format ("::/1")',
-    ]),
-    ("services", "{spec: {type: ExternalName, externalName: x.y, externalIPs: [1.2.3.4]}}", [
-        'spec.externalIPs is ignored when spec.type is "ExternalName"',
-    ]),
-    ("persistentvolumeclaims", "{metadata: {annotations: {volume.beta.kubernetes.io/storage-class: x}}, spec: {resources: "
-     "{requests: {storage: 1500m}}}}", [
-        'metadata.annotations[volume.beta.kubernetes.io/storage-class]: deprecated since v1.8; use "storageClassName" '
-        "attribute instead",
-        'spec.resources.requests[storage]: fractional byte value "1500m" is invalid, must be an integer',
-    ]),
-    ("persistentvolumes", "{spec: {persistentVolumeReclaimPolicy: Recycle, rbd: {}, nodeAffinity: {required: {nodeSelectorTerms: "
-     "[{matchExpressions: [{key: failure-domain.beta.kubernetes.io/zone}]}]}}}}", [
-        "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to "
-        "use dynamic provisioning.",
-        "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].key: failure-domain.beta.kubernetes.io/zone is "
-        'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
-        "spec.rbd: deprecated in v1.28, non-functional in v1.31+",
-    ]),
-    ("storageclasses.storage.k8s.io", "{allowedTopologies: [{matchLabelExpressions: [{key: beta.kubernetes.io/os}]}]}", [
-        'allowedTopologies[0].matchLabelExpressions[0].key: deprecated since v1.14; use "kubernetes.io/os" instead',
-    ]),
-    ("runtimeclasses.node.k8s.io", "{scheduling: {nodeSelector: {beta.kubernetes.io/os: linux}}}", [
-        'scheduling.nodeSelector: deprecated since v1.14; use "kubernetes.io/os" instead',
-    ]),
-    ("ingresses.networking.k8s.io", "{metadata: {annotations: {kubernetes.io/ingress.class: nginx}}, spec: {}}", [
-        "annotation \"kubernetes.io/ingress.class\" is deprecated, please use 'spec.ingressClassName' instead",
-    ]),
-    ("serviceaccounts", "{metadata: {annotations: {kubernetes.io/enforce-mountable-secrets: 'true'}}}", [
-        "metadata.annotations[kubernetes.io/enforce-mountable-secrets]: deprecated in v1.32+; prefer separate namespaces to "
-        "isolate access to mounted secrets",
-    ]),
-    ("jobs.batch", "{spec: {completionMode: Indexed, completions: 100001, parallelism: 10001, template: {}}}", [
-        "spec: In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes "
-        "might not be able to track completedIndexes when a big number of indexes fail",
-    ]),
-    ("statefulsets.apps", "{spec: {template: {}, volumeClaimTemplates: [{}, {spec: {resources: {limits: {storage: 1m}}}}]}}", [
-        'spec.volumeClaimTemplates[1].resources.limits[storage]: fractional byte value "1m" is invalid, must be an integer',
-    ]),
+    (
+        "services",
+        "{spec: {type: ClusterIP, clusterIP: None, clusterIPs: [None], externalIPs: [1.2.3.4], sessionAffinity: ClientIP, "
+        "loadBalancerIP: 1.2.3.4, externalName: x}}",
+        [
+            "spec.loadBalancerIP is ignored for headless services",
+            "spec.externalIPs is ignored for headless services",
+            "spec.SessionAffinity is ignored for headless services",
+            'spec.externalName is ignored when spec.type is not "ExternalName"',
+        ],
+    ),
+    (
+        "services",
+        "{spec: {type: ClusterIP, clusterIP: '10.0.0.1', clusterIPs: ['10.0.0.1'], trafficDistribution: PreferClose, "
+        "externalIPs: ['2001:db8:0::1'], loadBalancerSourceRanges: [10.0.0.0/8, '2001:DB8::/32']}}",
+        [
+            'spec.externalIPs[0]: IPv6 address "2001:db8:0::1" should be in RFC 5952 canonical format ("2001:db8::1")',
+            'spec.loadBalancerSourceRanges[1]: IPv6 CIDR value "2001:DB8::/32" should be in RFC 5952 canonical format '
+            '("2001:db8::/32")',
+            'spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"',
+        ],
+    ),
+    (
+        "networkpolicies.networking.k8s.io",
+        "{spec: {egress: [{to: [{ipBlock: {cidr: '0::/0', except: ['0::/1']}}]}]}}",
+        [
+            'spec.egress[0].to[0].ipBlock.cidr: IPv6 CIDR value "0::/0" should be in RFC 5952 canonical format ("::/0")',
+            'spec.egress[0].to[0].ipBlock.except[0]: IPv6 CIDR value "0::/1" should be in RFC 5952 canonical format ("::/1")',
+        ],
+    ),
+    (
+        "services",
+        "{spec: {type: ExternalName, externalName: x.y, externalIPs: [1.2.3.4]}}",
+        ['spec.externalIPs is ignored when spec.type is "ExternalName"'],
+    ),
+    (
+        "persistentvolumeclaims",
+        "{metadata: {annotations: {volume.beta.kubernetes.io/storage-class: x}}, spec: {resources: "
+        "{requests: {storage: 1500m}}}}",
+        [
+            'metadata.annotations[volume.beta.kubernetes.io/storage-class]: deprecated since v1.8; use "storageClassName" '
+            "attribute instead",
+            'spec.resources.requests[storage]: fractional byte value "1500m" is invalid, must be an integer',
+        ],
+    ),
+    (
+        "persistentvolumes",
+        "{spec: {persistentVolumeReclaimPolicy: Recycle, rbd: {}, nodeAffinity: {required: {nodeSelectorTerms: "
+        "[{matchExpressions: [{key: failure-domain.beta.kubernetes.io/zone}]}]}}}}",
+        [
+            "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to "
+            "use dynamic provisioning.",
+            "spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].key: failure-domain.beta.kubernetes.io/zone is "
+            'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
+            "spec.rbd: deprecated in v1.28, non-functional in v1.31+",
+        ],
+    ),
+    (
+        "storageclasses.storage.k8s.io",
+        "{allowedTopologies: [{matchLabelExpressions: [{key: beta.kubernetes.io/os}]}]}",
+        ['allowedTopologies[0].matchLabelExpressions[0].key: deprecated since v1.14; use "kubernetes.io/os" instead'],
+    ),
+    (
+        "runtimeclasses.node.k8s.io",
+        "{scheduling: {nodeSelector: {beta.kubernetes.io/os: linux}}}",
+        ['scheduling.nodeSelector: deprecated since v1.14; use "kubernetes.io/os" instead'],
+    ),
+    (
+        "ingresses.networking.k8s.io",
+        "{metadata: {annotations: {kubernetes.io/ingress.class: nginx}}, spec: {}}",
+        ["annotation \"kubernetes.io/ingress.class\" is deprecated, please use 'spec.ingressClassName' instead"],
+    ),
+    (
+        "serviceaccounts",
+        "{metadata: {annotations: {kubernetes.io/enforce-mountable-secrets: 'true'}}}",
+        [
+            "metadata.annotations[kubernetes.io/enforce-mountable-secrets]: deprecated in v1.32+; prefer separate namespaces to "
+            "isolate access to mounted secrets"
+        ],
+    ),
+    (
+        "jobs.batch",
+        "{spec: {completionMode: Indexed, completions: 100001, parallelism: 10001, template: {}}}",
+        [
+            "spec: In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes "
+            "might not be able to track completedIndexes when a big number of indexes fail"
+        ],
+    ),
+    (
+        "statefulsets.apps",
+        "{spec: {template: {}, volumeClaimTemplates: [{}, {spec: {resources: {limits: {storage: 1m}}}}]}}",
+        [
+            'spec.volumeClaimTemplates[1].resources.limits[storage]: fractional byte value "1m" is invalid, must be an integer'
+        ],
+    ),
     ("secrets", tls("", ""), ["tls: failed to find any PEM data in certificate input"]),
     ("secrets", tls(CERTIFICATE, "x"), ["tls: failed to find any PEM data in key input"]),
-    ("secrets", tls(CERTIFICATE, CERTIFICATE), ["tls: found a certificate rather than a key in the PEM for the private key"]),
-    ("secrets", tls(KEY, CERTIFICATE), [
-        "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been "
-        "switched",
-    ]),
+    (
+        "secrets",
+        tls(CERTIFICATE, CERTIFICATE),
+        ["tls: found a certificate rather than a key in the PEM for the private key"],
+    ),
+    (
+        "secrets",
+        tls(KEY, CERTIFICATE),
+        [
+            "tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been "
+            "switched"
+        ],
+    ),
     ("secrets", tls(CERTIFICATE, KEY), []),
-    ("services", "{spec: {type: ClusterIP, clusterIP: '10.0.0.1', clusterIPs: ['10.0.0.1'], sessionAffinity: None}}", []),
-]  # fmt: skip
+    (
+        "services",
+        "{spec: {type: ClusterIP, clusterIP: '10.0.0.1', clusterIPs: ['10.0.0.1'], sessionAffinity: None}}",
+        [],
+    ),
+]
 
 
 @pytest.mark.parametrize(("resource", "text", "expected"), OTHERS)

@@ -10,10 +10,16 @@ from quorate.apiserver.listing import SelectionPredicate
 from .conftest import CONFIG_MAPS, ApiClient, config_map
 
 SELECTORS = (
-    {"labelSelector": "l=1"}, {"labelSelector": "l==1"}, {"labelSelector": "l="}, {"labelSelector": "l in (0,1)"},
-    {"labelSelector": "l!=1"}, {"labelSelector": "l in (0),!m"}, {"fieldSelector": "metadata.name=a"},
-    {"fieldSelector": "metadata.name!=a", "labelSelector": "l=0"}, {"fieldSelector": "metadata.name==b", "labelSelector": "l"},
-)  # fmt: skip
+    {"labelSelector": "l=1"},
+    {"labelSelector": "l==1"},
+    {"labelSelector": "l="},
+    {"labelSelector": "l in (0,1)"},
+    {"labelSelector": "l!=1"},
+    {"labelSelector": "l in (0),!m"},
+    {"fieldSelector": "metadata.name=a"},
+    {"fieldSelector": "metadata.name!=a", "labelSelector": "l=0"},
+    {"fieldSelector": "metadata.name==b", "labelSelector": "l"},
+)
 
 
 @settings(max_examples=25, deadline=None)

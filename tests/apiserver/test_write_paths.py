@@ -28,22 +28,33 @@ OBJECTS: dict[str, Obj] = {
     "namespaces": {},
     "services": {"spec": {"ports": [{"port": 80}]}},
     "persistentvolumeclaims": {"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": STORAGE}}},
-    "volumeattachments.storage.k8s.io": {"spec": {"attacher": "a", "nodeName": "n", "source": {"persistentVolumeName": "v"}}},
-}  # fmt: skip
+    "volumeattachments.storage.k8s.io": {
+        "spec": {"attacher": "a", "nodeName": "n", "source": {"persistentVolumeName": "v"}}
+    },
+}
 READY = {"type": "Ready", "status": "True"}
-STATUSES = st.none() | st.fixed_dictionaries({}, optional={
-    "phase": st.sampled_from(["Running", "Active", "Bound", "", 1]),
-    "conditions": st.lists(st.sampled_from([READY, {**READY, "observedGeneration": 1}, {**READY, "type": "a b"}]), max_size=2),
-    "observedGeneration": st.integers(-1, 1),
-    "replicas": st.integers(-1, 2),
-    "podIP": st.sampled_from(["10.0.0.1", "none"]),
-    "attached": st.booleans(),
-})  # fmt: skip
+STATUSES = st.none() | st.fixed_dictionaries(
+    {},
+    optional={
+        "phase": st.sampled_from(["Running", "Active", "Bound", "", 1]),
+        "conditions": st.lists(
+            st.sampled_from([READY, {**READY, "observedGeneration": 1}, {**READY, "type": "a b"}]), max_size=2
+        ),
+        "observedGeneration": st.integers(-1, 1),
+        "replicas": st.integers(-1, 2),
+        "podIP": st.sampled_from(["10.0.0.1", "none"]),
+        "attached": st.booleans(),
+    },
+)
 OWNERS = [{"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": name} for name in "ab"]
-METADATA = st.fixed_dictionaries({}, optional={
-    "ownerReferences": st.lists(st.sampled_from(OWNERS), max_size=3), "finalizers": st.just(["a/b"]),
-    "labels": st.just({"a": "b"}),
-})  # fmt: skip
+METADATA = st.fixed_dictionaries(
+    {},
+    optional={
+        "ownerReferences": st.lists(st.sampled_from(OWNERS), max_size=3),
+        "finalizers": st.just(["a/b"]),
+        "labels": st.just({"a": "b"}),
+    },
+)
 
 
 def server_with_policy(is_bound: bool, managed_fields: bool) -> ApiServer:
@@ -69,9 +80,12 @@ def outcome(write: Callable[..., Any], *arguments: Any) -> bytes:
 
 
 @given(
-    st.sampled_from(list(OBJECTS)), METADATA, st.lists(STATUSES, min_size=1, max_size=3), st.booleans(),
+    st.sampled_from(list(OBJECTS)),
+    METADATA,
+    st.lists(STATUSES, min_size=1, max_size=3),
+    st.booleans(),
     st.sampled_from(["", "", "deleted", "no namespace", "dry run"]),
-)  # fmt: skip
+)
 def test_a_policy_that_admits_everything_changes_no_write(
     name: str, metadata: Obj, statuses: list[Obj | None], managed_fields: bool, oddity: str
 ) -> None:
@@ -91,15 +105,37 @@ def test_a_policy_that_admits_everything_changes_no_write(
             old = server.store.get(name, namespace, "it")
             if old is not None:
                 found += [
-                    outcome(server.replace, resource, namespace, "it", Body({**old, "status": status}), options, "status"),
-                    outcome(server.patch, resource, namespace, "it", Body({"status": statuses[0]}), "merge", options, "status"),
-                    outcome(server.patch, resource, namespace, "it", Body({"status": status}), "strategic", options, "status"),
+                    outcome(
+                        server.replace, resource, namespace, "it", Body({**old, "status": status}), options, "status"
+                    ),
+                    outcome(
+                        server.patch,
+                        resource,
+                        namespace,
+                        "it",
+                        Body({"status": statuses[0]}),
+                        "merge",
+                        options,
+                        "status",
+                    ),
+                    outcome(
+                        server.patch,
+                        resource,
+                        namespace,
+                        "it",
+                        Body({"status": status}),
+                        "strategic",
+                        options,
+                        "status",
+                    ),
                     *(
-                        outcome(server.replace, resource, namespace, "it", Body({**current, **other}), options, "status")
+                        outcome(
+                            server.replace, resource, namespace, "it", Body({**current, **other}), options, "status"
+                        )
                         for other in ({}, {"spec": 1}, {"kind": "Other"}, {"unknown": 1})
                         if (current := server.store.get(name, namespace, "it"))
                     ),
-                ]  # fmt: skip
+                ]
         return found
 
     assert outcomes(server_with_policy(False, managed_fields)) == outcomes(server_with_policy(True, managed_fields))

@@ -45,10 +45,13 @@ def test_a_name_whose_holder_is_going_is_still_taken(api: ApiClient) -> None:
     [
         (f"{CONFIG_MAPS}/a", config_map("b"), "the name of the object (b) does not match the name on the URL (a)"),
         (f"{CONFIG_MAPS}/a", {}, "the name of the object (a based on URL) was undeterminable: name must be provided"),
-        (f"{CONFIG_MAPS}/a", {"metadata": {"name": "a", "namespace": "other"}},
-         "the namespace of the provided object does not match the namespace sent on the request"),
+        (
+            f"{CONFIG_MAPS}/a",
+            {"metadata": {"name": "a", "namespace": "other"}},
+            "the namespace of the provided object does not match the namespace sent on the request",
+        ),
     ],
-)  # fmt: skip
+)
 def test_a_body_agrees_with_its_path(api: ApiClient, path: str, body: Any, message: str) -> None:
     api.post(CONFIG_MAPS, config_map("a"))
     assert api.error("PUT", path, body) == (400, "BadRequest", message)
@@ -126,8 +129,9 @@ def test_some_kinds_are_made_by_a_put_and_others_not(api: ApiClient) -> None:
 def test_a_new_object_has_no_version(api: ApiClient) -> None:
     body = {"metadata": {"name": "a", "resourceVersion": "5"}}
     assert api.error("POST", CONFIG_MAPS, body)[::2] == (
-        500, "resourceVersion should not be set on objects to be created",
-    )  # fmt: skip
+        500,
+        "resourceVersion should not be set on objects to be created",
+    )
 
 
 def test_nothing_without_a_name(api: ApiClient) -> None:
@@ -252,19 +256,33 @@ def test_patches(api: ApiClient, type: str, body: Any, data: dict[str, str]) -> 
 @pytest.mark.parametrize(
     ("type", "body", "code", "message"),
     [
-        ("application/json", {}, 415, "accepted media types include: application/json-patch+json, application/merge-patch+json, "
-         "application/strategic-merge-patch+json, application/apply-patch+yaml"),
+        (
+            "application/json",
+            {},
+            415,
+            "accepted media types include: application/json-patch+json, application/merge-patch+json, "
+            "application/strategic-merge-patch+json, application/apply-patch+yaml",
+        ),
         (MERGE, b"{", 400, "error decoding patch: unexpected end of JSON input"),
         (STRATEGIC, b"{", 400, "unexpected end of JSON input"),
-        (JSON_PATCH, [{"op": "test", "path": "/data/a", "value": "2"}], 422,
-         "the server rejected our request due to an error in our request"),
+        (
+            JSON_PATCH,
+            [{"op": "test", "path": "/data/a", "value": "2"}],
+            422,
+            "the server rejected our request due to an error in our request",
+        ),
         (JSON_PATCH, {"op": "add"}, 400, "cannot unmarshal object into Go value of type []handlers.jsonPatchOp"),
-        (MERGE, {"metadata": {"name": "other"}}, 400, "the name of the object (other) does not match the name on the URL (m)"),
+        (
+            MERGE,
+            {"metadata": {"name": "other"}},
+            400,
+            "the name of the object (other) does not match the name on the URL (m)",
+        ),
         (STRATEGIC, {"data": [1]}, 422, ' "" is invalid: patch: Invalid value: "map[data:[1]]": '),
         (APPLY, b"a: [", 400, "error decoding YAML: error converting YAML to JSON: yaml: "),
         (APPLY, [], 400, "error decoding YAML"),
     ],
-)  # fmt: skip
+)
 def test_patches_that_are_refused(api: ApiClient, type: str, body: Any, code: int, message: str) -> None:
     api.post(CONFIG_MAPS, config_map("m", a="1"))
     found, _, text = api.error("PATCH", f"{CONFIG_MAPS}/m", body, {"fieldManager": "m"}, content_type=type)
@@ -285,10 +303,12 @@ def test_patches_that_are_refused(api: ApiClient, type: str, body: Any, code: in
         ({"spec": {"restartPolicy": True}}, "unrecognized type: string"),
         ({"spec": {"activeDeadlineSeconds": "a"}}, "unrecognized type: int64"),
         ({"spec": {"activeDeadlineSeconds": 1.5}}, "cannot convert float64 to int64"),
-        ({"spec": {"priority": 2**32}},
-         "json: cannot unmarshal number 4294967296 into Go struct field PodSpec.spec.priority of type int32"),
+        (
+            {"spec": {"priority": 2**32}},
+            "json: cannot unmarshal number 4294967296 into Go struct field PodSpec.spec.priority of type int32",
+        ),
     ],
-)  # fmt: skip
+)
 def test_wrong_types_in_strategic_merge_patches(api: ApiClient, patch: Any, message: str) -> None:
     api.post("/api/v1/namespaces/default/pods", pod("p"))
     found, _, text = api.error("PATCH", "/api/v1/namespaces/default/pods/p", patch, content_type=STRATEGIC)
@@ -352,16 +372,30 @@ def test_what_another_owns_is_a_conflict_unless_forced(api: ApiClient) -> None:
     ("body", "code", "message"),
     [
         ({"metadata": {"name": "a"}}, 400, "invalid object type: /, Kind="),
-        ({"kind": "Secret", "apiVersion": "v1", "metadata": {"name": "a"}}, 400, "invalid object type: /v1, Kind=Secret"),
+        (
+            {"kind": "Secret", "apiVersion": "v1", "metadata": {"name": "a"}},
+            400,
+            "invalid object type: /v1, Kind=Secret",
+        ),
         ({"kind": ["x"], "apiVersion": ["v1"], "metadata": {"name": "a"}}, 400, "invalid object type: /, Kind="),
-        ({**config_map("a"), "metadata": {"name": "a", "managedFields": [{}]}}, 400, "metadata.managedFields must be nil"),
+        (
+            {**config_map("a"), "metadata": {"name": "a", "managedFields": [{}]}},
+            400,
+            "metadata.managedFields must be nil",
+        ),
         ({**config_map("a"), "metadata": {"generateName": "a"}}, 400, "was undeterminable: name must be provided"),
-        ({**config_map("a"), "dta": 1}, 500, "failed to create typed patch object (/a; /v1, Kind=ConfigMap): .dta: field not "
-         "declared in schema"),
-        ({**config_map("a"), "metadata": {"name": "a", "uid": "u"}}, 409, 'configmaps "a": uid mismatch: the provided object '
-         "specified uid u, and no existing object was found"),
+        (
+            {**config_map("a"), "dta": 1},
+            500,
+            "failed to create typed patch object (/a; /v1, Kind=ConfigMap): .dta: field not declared in schema",
+        ),
+        (
+            {**config_map("a"), "metadata": {"name": "a", "uid": "u"}},
+            409,
+            'configmaps "a": uid mismatch: the provided object specified uid u, and no existing object was found',
+        ),
     ],
-)  # fmt: skip
+)
 def test_applies_that_are_refused(api: ApiClient, body: Any, code: int, message: str) -> None:
     found, _, text = api.error(
         "PATCH", f"{CONFIG_MAPS}/a", body, {"fieldManager": "m"}, content_type="application/apply-patch+yaml"
@@ -401,10 +435,13 @@ def test_a_gated_pod_is_born_waiting(api: ApiClient) -> None:
     made = api.post(PODS, pod(schedulingGates=[{"name": "example.com/g"}]))
     (condition,) = made["status"]["conditions"]
     assert condition == {
-        "type": "PodScheduled", "status": "False", "lastProbeTime": None,
-        "lastTransitionTime": made["metadata"]["creationTimestamp"], "reason": "SchedulingGated",
+        "type": "PodScheduled",
+        "status": "False",
+        "lastProbeTime": None,
+        "lastTransitionTime": made["metadata"]["creationTimestamp"],
+        "reason": "SchedulingGated",
         "message": "Scheduling is blocked due to non-empty scheduling gates",
-    }  # fmt: skip
+    }
     assert "conditions" not in api.post(PODS, pod("q"))["status"]
 
 
@@ -413,9 +450,16 @@ def test_a_status_keeps_what_older_kubelets_leave_out(api: ApiClient) -> None:
     path = f"{PODS}/p/status"
     first = {"type": "Ready", "status": "False", "observedGeneration": 1}
     api.patch(path, {"status": {"observedGeneration": 1, "conditions": [first]}})
-    made = api.patch(path, {"status": {"observedGeneration": None, "qosClass": None, "conditions": [
-        {"type": "Ready", "status": "True"}, {"type": "Mine", "status": "True"},
-    ]}})  # fmt: skip
+    made = api.patch(
+        path,
+        {
+            "status": {
+                "observedGeneration": None,
+                "qosClass": None,
+                "conditions": [{"type": "Ready", "status": "True"}, {"type": "Mine", "status": "True"}],
+            }
+        },
+    )
     status = made["status"]
     assert (status["observedGeneration"], status["qosClass"]) == (1, "BestEffort")
     assert [c.get("observedGeneration") for c in status["conditions"]] == [1, None]
@@ -437,8 +481,10 @@ def test_a_put_that_means_another_object_is_a_conflict(api: ApiClient) -> None:
     message = f"Precondition failed: UID in precondition: other, UID in object meta: {uid}"
     stored = "StorageError: invalid object, Code: 4, Key: /registry/configmaps/default/a, ResourceVersion: 0"
     assert error == (
-        409, "Conflict", f'Operation cannot be fulfilled on configmaps "a": {stored}, AdditionalErrorMsg: {message}',
-    )  # fmt: skip
+        409,
+        "Conflict",
+        f'Operation cannot be fulfilled on configmaps "a": {stored}, AdditionalErrorMsg: {message}',
+    )
 
 
 @pytest.mark.parametrize(
@@ -446,10 +492,12 @@ def test_a_put_that_means_another_object_is_a_conflict(api: ApiClient) -> None:
     [
         ({"kind": "Secret"}, "converting (v1.Secret) to (core.ConfigMap): unknown conversion"),
         ({"kind": "Foo"}, 'no kind "Foo" is registered for version "v1" in scheme "pkg/api/legacyscheme/scheme.go:30"'),
-        ({"apiVersion": "v2"},
-         'no kind "ConfigMap" is registered for version "v2" in scheme "pkg/api/legacyscheme/scheme.go:30"'),
+        (
+            {"apiVersion": "v2"},
+            'no kind "ConfigMap" is registered for version "v2" in scheme "pkg/api/legacyscheme/scheme.go:30"',
+        ),
     ],
-)  # fmt: skip
+)
 def test_a_patch_does_not_change_the_kind(api: ApiClient, patch: Any, message: str) -> None:
     api.post(CONFIG_MAPS, config_map("a"))
     code, status = api.request("PATCH", f"{CONFIG_MAPS}/a", patch, content_type="application/merge-patch+json")

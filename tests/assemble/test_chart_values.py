@@ -70,11 +70,12 @@ def test_the_values_of_a_subchart_stand_under_its_alias(tmp_path: Path) -> None:
     [
         pytest.param(NO_BUDGET.read_text(), id="nothing reads the value"),
         pytest.param(
-            NO_BUDGET.read_text().replace("replicas: 3", "replicas: {{ if .Values.pdb.create }}1{{ else }}3{{ end }}") + BUDGET,
+            NO_BUDGET.read_text().replace("replicas: 3", "replicas: {{ if .Values.pdb.create }}1{{ else }}3{{ end }}")
+            + BUDGET,
             id="the drill still fails",
         ),
     ],
-)  # fmt: skip
+)
 def test_a_value_that_does_not_help_is_not_offered(tmp_path: Path, template: str) -> None:
     fix = fix_of(Chart(str(write_chart(tmp_path / "db", "db", template))))
     assert fix.values.values == {} and fix.patches == fix.fix.changes

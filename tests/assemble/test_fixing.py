@@ -34,9 +34,16 @@ def question(target: str) -> DiagnosisRequest:
 
 
 def repair(
-    play: ScenarioCluster, target: str, remedy: str = "", *, yes: bool = True, within: int = 5 * MINUTE, dry_run: bool = False,
-    meanwhile: Callable[[], object] | None = None, **values: str,
-) -> FixResult:  # fmt: skip
+    play: ScenarioCluster,
+    target: str,
+    remedy: str = "",
+    *,
+    yes: bool = True,
+    within: int = 5 * MINUTE,
+    dry_run: bool = False,
+    meanwhile: Callable[[], object] | None = None,
+    **values: str,
+) -> FixResult:
     """`meanwhile` runs between the plan and its execution."""
 
     def agree(shown: FixResult) -> bool:
@@ -110,7 +117,9 @@ def full_of_revisions(play: ScenarioCluster) -> str:
 
 REPAIRED = [
     FixCase("broken rollback", of_cause("broken-rollback"), "delete-pod", "broken-rollback", ["delete"]),
-    FixCase("bad update of an ordered set", bad_update, "fix-then-delete", "crash-application", ["patch", "watch", "delete"]),
+    FixCase(
+        "bad update of an ordered set", bad_update, "fix-then-delete", "crash-application", ["patch", "watch", "delete"]
+    ),
     FixCase("bad update of a parallel set", bad_parallel, "undo", "crash-application", ["patch"]),
     FixCase("bad update of a Deployment", bad_deployment, "undo", "image-not-found", ["patch"]),
     FixCase("forgotten partition", of_cause("partition-forgotten"), "partition", "partition-forgotten", ["patch"]),
@@ -120,10 +129,15 @@ REPAIRED = [
     FixCase("quota of revisions", full_of_revisions, "quota", "writes-rejected", ["patch"]),
     FixCase("budget", of_cause("budget-blocks"), "budget", "budget-blocks", ["patch"]),
     FixCase("cordoned", of_cause("nodes-cordoned"), "uncordon", "nodes-cordoned", ["patch"]),
-    FixCase("bootstrap deadlock", of_cause("bootstrap-deadlock"), "start-together", "bootstrap-deadlock",
-           ["patch", "delete", "watch", "create"]),
+    FixCase(
+        "bootstrap deadlock",
+        of_cause("bootstrap-deadlock"),
+        "start-together",
+        "bootstrap-deadlock",
+        ["patch", "delete", "watch", "create"],
+    ),
     FixCase("anti-affinity", of_cause("anti-affinity"), "scale", "anti-affinity", ["patch"]),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize("case", REPAIRED, ids=lambda c: c.id)
@@ -141,9 +155,13 @@ def test_the_workload_is_healthy_afterwards(play: ScenarioCluster, case: FixCase
 
 def test_drain(play: ScenarioCluster) -> None:
     name = play.statefulset(claims=False)
-    play.create("poddisruptionbudgets.policy", "policy/v1", "PodDisruptionBudget", name, {
-        "maxUnavailable": 1, "selector": {"matchLabels": {"app": name}},
-    })  # fmt: skip
+    play.create(
+        "poddisruptionbudgets.policy",
+        "policy/v1",
+        "PodDisruptionBudget",
+        name,
+        {"maxUnavailable": 1, "selector": {"matchLabels": {"app": name}}},
+    )
     play.run(5 * SECOND)
     node = play.pods(name)[0]["spec"]["nodeName"]
     result = repair(play, f"node/{node}", "drain")
@@ -183,10 +201,11 @@ class Majority:
 
     def on_change(self, change: Any) -> None:
         ready = [
-            p for p in self.play.pods(self.name)
+            p
+            for p in self.play.pods(self.name)
             if not p["metadata"].get("deletionTimestamp")
             and any(c["type"] == "Ready" and c["status"] == "True" for c in p["status"].get("conditions") or ())
-        ]  # fmt: skip
+        ]
         self.least = min(self.least, len(ready))
 
 
@@ -328,9 +347,13 @@ def test_a_claim_of_a_cron_job_is_kept(play: ScenarioCluster) -> None:
     name = scaled_down(play)
     volume = {"name": "data", "persistentVolumeClaim": {"claimName": f"data-{name}-2"}}
     pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "backup"}], "volumes": [volume]}
-    play.create("cronjobs.batch", "batch/v1", "CronJob", "backup", {
-        "schedule": "0 3 * * *", "jobTemplate": {"spec": {"template": {"spec": pod}}},
-    })  # fmt: skip
+    play.create(
+        "cronjobs.batch",
+        "batch/v1",
+        "CronJob",
+        "backup",
+        {"schedule": "0 3 * * *", "jobTemplate": {"spec": {"template": {"spec": pod}}}},
+    )
     assert "CronJob backup mounts it" in repair(play, f"sts/{name}", "remove-claim", claim=f"data-{name}-2").message
 
 
@@ -399,9 +422,13 @@ def test_the_majority(play: ScenarioCluster) -> None:
 
 def test_the_budget(play: ScenarioCluster) -> None:
     name = play.statefulset(replicas=5)
-    play.create("poddisruptionbudgets.policy", "policy/v1", "PodDisruptionBudget", name, {
-        "minAvailable": 5, "selector": {"matchLabels": {"app": name}},
-    })  # fmt: skip
+    play.create(
+        "poddisruptionbudgets.policy",
+        "policy/v1",
+        "PodDisruptionBudget",
+        name,
+        {"minAvailable": 5, "selector": {"matchLabels": {"app": name}}},
+    )
     play.run(5 * SECOND)
     for remedy in ("delete-pod", "evict-pod"):
         stopped(repair(play, f"sts/{name}", remedy, pod=f"{name}-0"), f"budget {name} allows no disruption now")
@@ -449,9 +476,17 @@ def test_an_autoscaler(play: ScenarioCluster) -> None:
     play.run(20 * SECOND)
     stopped(repair(play, f"deploy/{name}", "scale", to="6"), "an autoscaler sets")
     other = play.deployment()
-    play.create("horizontalpodautoscalers.autoscaling", "autoscaling/v2", "HorizontalPodAutoscaler", "scaler", {
-        "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": other}, "minReplicas": 2, "maxReplicas": 6,
-    })  # fmt: skip
+    play.create(
+        "horizontalpodautoscalers.autoscaling",
+        "autoscaling/v2",
+        "HorizontalPodAutoscaler",
+        "scaler",
+        {
+            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": other},
+            "minReplicas": 2,
+            "maxReplicas": 6,
+        },
+    )
     stopped(repair(play, f"deploy/{other}", "scale", to="6"), "autoscaler scaler sets")
 
 

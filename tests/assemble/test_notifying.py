@@ -133,10 +133,16 @@ def test_one_alert_from_three_sources_is_one_page_and_leaves_nothing_behind(stac
 def test_the_page_does_not_wait_for_a_slow_diagnosis(stack: ExitStack, tmp_path: Path) -> None:
     hook, began, may_end = serve(stack), threading.Event(), threading.Event()
     claim = {
-        "apiVersion": "v1", "kind": "PersistentVolumeClaim", "status": {"phase": "Pending"},
+        "apiVersion": "v1",
+        "kind": "PersistentVolumeClaim",
+        "status": {"phase": "Pending"},
         "metadata": {"name": "cache", "namespace": "prod", "uid": "1", "creationTimestamp": "2025-12-31T00:00:00Z"},
-        "spec": {"storageClassName": "fast", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
-    }  # fmt: skip
+        "spec": {
+            "storageClassName": "fast",
+            "accessModes": ["ReadWriteOnce"],
+            "resources": {"requests": {"storage": "1Gi"}},
+        },
+    }
 
     def diagnose(request: DiagnosisRequest) -> DiagnosisResult:
         began.set()
@@ -249,9 +255,12 @@ def mail_server(stack: ExitStack, folder: Path, monkeypatch: pytest.MonkeyPatch,
 
     def session() -> SMTP:
         return SMTP(
-            Handler(), hostname="mail", tls_context=context if scheme == "smtp" else None, auth_require_tls=scheme == "smtp",
+            Handler(),
+            hostname="mail",
+            tls_context=context if scheme == "smtp" else None,
+            auth_require_tls=scheme == "smtp",
             authenticator=lambda *given: AuthResult(success=given[-1].password == b"s3cret", handled=False),
-        )  # fmt: skip
+        )
 
     ports, done = [], threading.Event()
 

@@ -12,16 +12,26 @@ TEMPLATE = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"na
 
 
 def web(client: LocalClient) -> None:
-    client.create("statefulsets.apps", {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "web", "namespace": "default"},
-        "spec": {
-            "replicas": 2, "serviceName": "web", "selector": {"matchLabels": {"app": "web"}}, "template": TEMPLATE,
-            "volumeClaimTemplates": [{
-                "metadata": {"name": "data"},
-                "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
-            }],
+    client.create(
+        "statefulsets.apps",
+        {
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet",
+            "metadata": {"name": "web", "namespace": "default"},
+            "spec": {
+                "replicas": 2,
+                "serviceName": "web",
+                "selector": {"matchLabels": {"app": "web"}},
+                "template": TEMPLATE,
+                "volumeClaimTemplates": [
+                    {
+                        "metadata": {"name": "data"},
+                        "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+                    }
+                ],
+            },
         },
-    })  # fmt: skip
+    )
 
 
 def objects(made: World) -> dict:

@@ -29,10 +29,12 @@ def database(image: str = "postgres:17", replicas: int = 1, name: str = "db", **
     }
     main = {"name": "main", "image": image, "volumeMounts": [{"name": "data", "mountPath": "/data"}], **container}
     spec = {
-        "replicas": replicas, "serviceName": name, "selector": {"matchLabels": {"app": name}},
+        "replicas": replicas,
+        "serviceName": name,
+        "selector": {"matchLabels": {"app": name}},
         "template": {"metadata": {"labels": {"app": name}}, "spec": {"containers": [main]}},
         "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
-    }  # fmt: skip
+    }
     return obj("apps/v1", "StatefulSet", name, spec=spec)
 
 

@@ -15,22 +15,30 @@ PLAYED = AuditProof("played", "a drain stops writes for 32s", "node-drain", "fai
 def stateful_set(name: str = "db", namespace: str = "prod", **metadata: Any) -> Obj:
     template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [{"name": "main", "image": "etcd:3"}]}}
     claim = {
-        "metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
-    }  # fmt: skip
+        "metadata": {"name": "data"},
+        "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+    }
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": namespace, **metadata},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": name, "namespace": namespace, **metadata},
         "spec": {
-            "serviceName": name, "replicas": 3, "selector": {"matchLabels": {"app": name}}, "template": template,
+            "serviceName": name,
+            "replicas": 3,
+            "selector": {"matchLabels": {"app": name}},
+            "template": template,
             "volumeClaimTemplates": [claim],
         },
-    }  # fmt: skip
+    }
 
 
 def budget(name: str = "db", namespace: str = "prod") -> Obj:
     return {
-        "apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name, "namespace": namespace},
+        "apiVersion": "policy/v1",
+        "kind": "PodDisruptionBudget",
+        "metadata": {"name": name, "namespace": namespace},
         "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": name}}},
-    }  # fmt: skip
+    }
 
 
 def finding(name: str = "db", namespace: str = "prod", place: str = "k8s/db.yaml:12", **fields: Any) -> Finding:

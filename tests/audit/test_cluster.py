@@ -28,11 +28,13 @@ def cluster() -> Iterator[Cluster]:
             {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "reader"}},
             {"apiVersion": f"{RBAC}/v1", "kind": "Role", "metadata": {"name": "reader"}, "rules": [rule]},
             {
-                "apiVersion": f"{RBAC}/v1", "kind": "RoleBinding", "metadata": {"name": "reader"},
+                "apiVersion": f"{RBAC}/v1",
+                "kind": "RoleBinding",
+                "metadata": {"name": "reader"},
                 "roleRef": {"apiGroup": RBAC, "kind": "Role", "name": "reader"},
                 "subjects": [{"kind": "ServiceAccount", "name": "reader", "namespace": "prod"}],
             },
-        ]  # fmt: skip
+        ]
         made.apply([*example("budget-missing"), *reader], "prod")
         made.advance("2m")
         yield made

@@ -27,12 +27,15 @@ def only(check: str, *objects: Obj) -> Finding:
 
 
 UNJUDGED = {
-    "an invalid annotation": {**etcd(), "metadata": {"name": "etcd", "annotations": {"quorate.dev/quorum": "majority"}}},
+    "an invalid annotation": {
+        **etcd(),
+        "metadata": {"name": "etcd", "annotations": {"quorate.dev/quorum": "majority"}},
+    },
     "a placeholder for replicas": etcd(replicas="${COUNT}"),
     "a placeholder for the namespace": {**etcd(), "metadata": {"name": "etcd", "namespace": "${NAMESPACE}"}},
     "no selector": etcd(selector=None),
     "two billion members": etcd(replicas=2**31 - 1),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("case", UNJUDGED)

@@ -51,11 +51,18 @@ def test_a_wrong_annotation_ignores_nothing_and_is_reported(key: str, value: Any
 @pytest.mark.parametrize(
     ("rule", "applies"),
     [
-        (f"check: [{OTHER}, {CHECK}]", True), (f"check: {OTHER}", False), ("kind: statefulset", True), ("kind: Service", False),
-        ("namespace: 'pr*'", True), ("namespace: pr", False), ("name: [x, 'd?']", True), ("name: db, namespace: dev", False),
-        ("labels: {tier: cache}", True), ("labels: {tier: cache, app: x}", False),
+        (f"check: [{OTHER}, {CHECK}]", True),
+        (f"check: {OTHER}", False),
+        ("kind: statefulset", True),
+        ("kind: Service", False),
+        ("namespace: 'pr*'", True),
+        ("namespace: pr", False),
+        ("name: [x, 'd?']", True),
+        ("name: db, namespace: dev", False),
+        ("labels: {tier: cache}", True),
+        ("labels: {tier: cache, app: x}", False),
     ],
-)  # fmt: skip
+)
 def test_a_rule_applies_if_all_its_conditions_hold(rule: str, applies: bool) -> None:
     after = configured(result(finding()), manifests([stateful_set(labels={"tier": "cache"})]), ignoring(rule))
     assert [i.by for i in after.ignored] == ["c.yaml:3"] * applies and len(after.findings) == 1 - applies

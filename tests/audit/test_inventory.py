@@ -30,8 +30,19 @@ def test_a_row_of_a_cluster() -> None:
     budget = obj("policy/v1", "PodDisruptionBudget", "db", spec={"minAvailable": 2, "selector": {}})
     objects = [database("etcd:3", 2), *volumes(0), *volumes(1, "Retain"), budget, volume_snapshot(3 * HOUR)]
     assert report(cluster(objects, NOW)).rows == [
-        ["shop", "statefulset/db", "etcd", "0/2", "ssd", "10Gi", "Delete, Retain", "minAvailable 2", "none", "3h (VolumeSnapshot)"]
-    ]  # fmt: skip
+        [
+            "shop",
+            "statefulset/db",
+            "etcd",
+            "0/2",
+            "ssd",
+            "10Gi",
+            "Delete, Retain",
+            "minAvailable 2",
+            "none",
+            "3h (VolumeSnapshot)",
+        ]
+    ]
     assert report(cluster([database(), volume_snapshot(20 * DAY)], NOW)).rows[0][-1] == "20d (VolumeSnapshot, stale)"
 
 

@@ -94,10 +94,14 @@ def test_a_policy_finds_the_example_of_its_check_and_lets_the_other_pass(api: Ap
 @pytest.mark.parametrize(
     ("operator", "key", "values", "selects"),
     [
-        ("In", "app", ["etcd"], True), ("In", "app", ["etdc"], False), ("NotIn", "app", ["etcd"], False),
-        ("NotIn", "role", ["a"], True), ("Exists", "role", None, False), ("DoesNotExist", "role", None, True),
+        ("In", "app", ["etcd"], True),
+        ("In", "app", ["etdc"], False),
+        ("NotIn", "app", ["etcd"], False),
+        ("NotIn", "role", ["a"], True),
+        ("Exists", "role", None, False),
+        ("DoesNotExist", "role", None, True),
     ],
-)  # fmt: skip
+)
 def test_expressions_of_selectors(api: Api, operator: str, key: str, values: list[str] | None, selects: bool) -> None:
     selector = {"matchExpressions": [{"key": key, "operator": operator, **({"values": values} if values else {})}]}
     term = {"weight": 1, "podAffinityTerm": {"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}}
@@ -126,11 +130,14 @@ CREATIONS = {
     "an empty reason": (etcd(annotations={IGNORE: " "}), 422),
     "true is no reason": (etcd(annotations={IGNORE: "True"}), 422),
     "a reason": (etcd(annotations={IGNORE: "one node"}), 201),
-    "a reason in the template": (patched(etcd(), {"spec": {"template": {"metadata": {"annotations": {IGNORE: "a"}}}}}).new, 201),
+    "a reason in the template": (
+        patched(etcd(), {"spec": {"template": {"metadata": {"annotations": {IGNORE: "a"}}}}}).new,
+        201,
+    ),
     "an operator": (etcd(ownerReferences=[OWNER]), 201),
     "a restore": (etcd(labels={"velero.io/restore-name": "monday"}), 201),
     "a resize": (frozen(etcd()), 201),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize(("obj", "code"), CREATIONS.values(), ids=CREATIONS)
@@ -179,8 +186,9 @@ def test_the_command_warns_unless_it_is_told_to_deny_errors(capsys: pytest.Captu
         capsys, "--policies", "--enforce", "-n", "prod", "--check", "spread-missing,members-even", "-o", "json"
     )
     assert {o["metadata"]["name"]: o["spec"]["validationActions"][0] for o in objects[1::2]} == {
-        "quorate-members-even.prod": "Warn", "quorate-spread-missing.prod": "Deny",
-    }  # fmt: skip
+        "quorate-members-even.prod": "Warn",
+        "quorate-spread-missing.prod": "Deny",
+    }
 
 
 @pytest.mark.parametrize(

@@ -74,13 +74,18 @@ def statefulset(**spec: Any) -> Obj:
     container = {"name": "db", "image": "db:1", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": NAME, "namespace": NAMESPACE},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": NAME, "namespace": NAMESPACE},
         "spec": {
-            "replicas": 3, "serviceName": NAME, "selector": {"matchLabels": {"app": NAME}},
+            "replicas": 3,
+            "serviceName": NAME,
+            "selector": {"matchLabels": {"app": NAME}},
             "template": {"metadata": {"labels": {"app": NAME}}, "spec": {"containers": [container]}},
-            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}], **spec,
+            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
+            **spec,
         },
-    }  # fmt: skip
+    }
 
 
 def world_with_set(**spec: Any) -> World:

@@ -245,9 +245,7 @@ def test_an_interrupt_while_the_server_refuses_the_new_set_waits_for_its_creatio
 
 
 @pytest.mark.parametrize(
-    "damage",
-    [{"old": None}, {"new": {}}, {"reached": 3}, {"plan": {"dwell": "30s"}}, {"plan": {"pace": 1}}],
-    ids=str,
+    "damage", [{"old": None}, {"new": {}}, {"reached": 3}, {"plan": {"dwell": "30s"}}, {"plan": {"pace": 1}}], ids=str
 )
 def test_a_damaged_record_is_named(damage: Obj) -> None:
     world = led_by()

@@ -44,18 +44,29 @@ def settled() -> bytes:
     client.create("statefulsets.apps", cache)
     for name, suspend in (("nightly", False), ("yearly", True)):
         resources = {"requests": {"storage": "2Gi"}}
-        client.create(CLAIMS, {
-            "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name, "namespace": NAMESPACE},
-            "spec": {"accessModes": ["ReadWriteOnce"], "resources": resources},
-        })  # fmt: skip
+        client.create(
+            CLAIMS,
+            {
+                "apiVersion": "v1",
+                "kind": "PersistentVolumeClaim",
+                "metadata": {"name": name, "namespace": NAMESPACE},
+                "spec": {"accessModes": ["ReadWriteOnce"], "resources": resources},
+            },
+        )
         spec = {
             "schedule": "0 3 1 1 *",
             "suspend": suspend,
             "jobTemplate": {"spec": {"template": {"spec": pod_spec(name)}}},
         }
-        client.create("cronjobs.batch", {
-            "apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": name, "namespace": NAMESPACE}, "spec": spec,
-        })  # fmt: skip
+        client.create(
+            "cronjobs.batch",
+            {
+                "apiVersion": "batch/v1",
+                "kind": "CronJob",
+                "metadata": {"name": name, "namespace": NAMESPACE},
+                "spec": spec,
+            },
+        )
     world.run_for(3 * MINUTE)
     client.patch("statefulsets.apps", NAMESPACE, "db", {"spec": {"replicas": 2}})
     client.delete("statefulsets.apps", NAMESPACE, "my-cache")
@@ -119,9 +130,12 @@ def test_the_condition_unused_and_the_backups_of_velero_are_believed() -> None:
 
     unused = {"type": "Unused", "status": "True", "lastTransitionTime": time_text(5 * HOUR)}
     uploads = [
-        {"metadata": {"creationTimestamp": time_text(at * HOUR), "labels": {"velero.io/pvc-uid": "a"}}, "status": {"phase": phase}}
+        {
+            "metadata": {"creationTimestamp": time_text(at * HOUR), "labels": {"velero.io/pvc-uid": "a"}},
+            "status": {"phase": phase},
+        }
         for at, phase in ((6, "Completed"), (7, "Failed"))
-    ]  # fmt: skip
+    ]
     seen = Inventory(
         {CLAIMS: [claim("a", conditions=[unused]), claim("b")], "datauploads.velero.io": uploads}, (), 9 * HOUR
     )

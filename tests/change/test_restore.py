@@ -200,14 +200,22 @@ def test_the_newest_result_is_a_metric_and_a_failure_keeps_the_time_of_the_last_
     good = Result(100 * SECOND, "restorable", taken=40 * SECOND, ready=7 * SECOND, verified=9 * SECOND, size=1024)
     note_result(Writer(world), NAMESPACE, NAME, good, lambda _: None)
     assert metrics() == {
-        'seconds{,until="ready"}': 7, 'seconds{,until="verified"}': 9, 'verdict{,verdict="restorable"}': 1,
-        'verdict{,verdict="starts"}': 0, 'verdict{,verdict="failed"}': 0, "time_seconds{}": 100,
-        "success_time_seconds{}": 100, "data_age_seconds{}": 60, "size_bytes{}": 1024,
-    }  # fmt: skip
+        'seconds{,until="ready"}': 7,
+        'seconds{,until="verified"}': 9,
+        'verdict{,verdict="restorable"}': 1,
+        'verdict{,verdict="starts"}': 0,
+        'verdict{,verdict="failed"}': 0,
+        "time_seconds{}": 100,
+        "success_time_seconds{}": 100,
+        "data_age_seconds{}": 60,
+        "size_bytes{}": 1024,
+    }
     note_result(Writer(world), NAMESPACE, NAME, Result(200 * SECOND, "failed", "no backup"), lambda _: None)
     assert {k: v for k, v in metrics().items() if v} == {
-        'verdict{,verdict="failed"}': 1, "time_seconds{}": 200, "success_time_seconds{}": 100,
-    }  # fmt: skip
+        'verdict{,verdict="failed"}': 1,
+        "time_seconds{}": 200,
+        "success_time_seconds{}": 100,
+    }
     edited = {"metadata": {"annotations": {"restore-drill.quorate.dev/db": "see the wiki"}}}
     world.client().patch("configmaps", NAMESPACE, "quorate-restore-drills", edited)
     assert metrics() == {}
@@ -286,10 +294,12 @@ def test_the_copy_starts_like_a_member_and_touches_nothing_else(backed_up: bytes
         "lifecycle": {"postStart": {"exec": {"command": ["join"]}}},
     }
     spec = {
-        **template["spec"], "containers": [{"name": "uploader", "image": "s3:1"}, main], "hostNetwork": True,
+        **template["spec"],
+        "containers": [{"name": "uploader", "image": "s3:1"}, main],
+        "hostNetwork": True,
         "priorityClassName": "system-cluster-critical",
         "volumes": [{"name": "shared", "nfs": {"server": "files", "path": "/"}}],
-    }  # fmt: skip
+    }
     client.patch("statefulsets.apps", NAMESPACE, NAME, {"spec": {"template": {**template, "spec": spec}}})
     drill, _ = plan(world, secrets=["password"])
     objects = {ref.label: obj for ref, obj in drill.objects}
@@ -343,10 +353,18 @@ class Velero(Writer):
             ref = {"name": "generated", "namespace": namespace}
             for kind, resource, meta, content in (
                 ("VolumeSnapshot", SNAPSHOTS, ref, {"source": {"volumeSnapshotContentName": "generated"}}),
-                ("VolumeSnapshotContent", CONTENTS, {"name": "generated"}, {
-                    "deletionPolicy": "Delete", "driver": DRIVER, "source": {"snapshotHandle": "1"}, "volumeSnapshotRef": ref,
-                }),
-            ):  # fmt: skip
+                (
+                    "VolumeSnapshotContent",
+                    CONTENTS,
+                    {"name": "generated"},
+                    {
+                        "deletionPolicy": "Delete",
+                        "driver": DRIVER,
+                        "source": {"snapshotHandle": "1"},
+                        "volumeSnapshotRef": ref,
+                    },
+                ),
+            ):
                 self.client.create(
                     resource, {"apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": meta, "spec": content}
                 )
@@ -366,9 +384,11 @@ def velero_crd(kind: str) -> Obj:
     plural = f"{kind.lower()}s"
     schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
     spec = {
-        "group": "velero.io", "scope": "Namespaced", "names": {"kind": kind, "plural": plural, "singular": kind.lower()},
+        "group": "velero.io",
+        "scope": "Namespaced",
+        "names": {"kind": kind, "plural": plural, "singular": kind.lower()},
         "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
-    }  # fmt: skip
+    }
     meta = {"name": f"{plural}.velero.io"}
     return {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": meta, "spec": spec}
 

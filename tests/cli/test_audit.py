@@ -56,15 +56,23 @@ def test_exit_codes_and_reports(audit: Audit) -> None:
 @pytest.mark.parametrize(
     ("arguments", "error"),
     [
-        ("k8s --skip budget-mising", "did you mean budget-missing"), (f"k8s --skip {CHECK}", "no check to run"),
-        ("k8s -o pdf", "no such output format"), ("k8s --fail-on fail", "choose error"), ("k8s -A", "-A is for a cluster"),
-        ("-f db.yaml", "quorate audit db.yaml"), ("k8s --kubernetes-version new", "like 1.36"), ("--changed", "changed files"),
-        ("k8s --report k8s/db.yaml", "must end in"), ("k8s --config none.yaml", "No such file"),
-        ("k8s --baseline none.json", "--write-baseline none.json"), ("k8s --write-baseline k8s/db.yaml", "not overwritten"),
+        ("k8s --skip budget-mising", "did you mean budget-missing"),
+        (f"k8s --skip {CHECK}", "no check to run"),
+        ("k8s -o pdf", "no such output format"),
+        ("k8s --fail-on fail", "choose error"),
+        ("k8s -A", "-A is for a cluster"),
+        ("-f db.yaml", "quorate audit db.yaml"),
+        ("k8s --kubernetes-version new", "like 1.36"),
+        ("--changed", "changed files"),
+        ("k8s --report k8s/db.yaml", "must end in"),
+        ("k8s --config none.yaml", "No such file"),
+        ("k8s --baseline none.json", "--write-baseline none.json"),
+        ("k8s --write-baseline k8s/db.yaml", "not overwritten"),
         ("k8s --write-baseline none/known.json", "cannot write the baseline"),
-        ("statefulset/db -n prod", "quorate audit -n NAMESPACE"), ("k8s --set a=1", "belong to --chart"),
+        ("statefulset/db -n prod", "quorate audit -n NAMESPACE"),
+        ("k8s --set a=1", "belong to --chart"),
     ],
-)  # fmt: skip
+)
 def test_a_wrong_command_line_is_one_line(audit: Audit, arguments: str, error: str) -> None:
     code, out, err = audit(arguments)
     assert (code, out, err.count("\n")) == (2, "", 1) and error in err

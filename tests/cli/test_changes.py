@@ -151,8 +151,11 @@ def test_what_to_commit_is_printed(
     assert code == 1, out
     assert how in reason
     assert yaml.safe_load(manifest) == {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": NAMESPACE}, "spec": spec,
-    }  # fmt: skip
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": "db", "namespace": NAMESPACE},
+        "spec": spec,
+    }
 
 
 def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Cluster, run: Run) -> None:

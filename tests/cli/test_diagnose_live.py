@@ -36,27 +36,47 @@ def workload(kind: str, name: str, pod: dict[str, Any], **spec: Any) -> dict[str
 CRASH = {FAULT: "CrashLoopBackOff"}
 HUGE = {"resources": {"requests": {"cpu": "1000"}}}
 CLAIM = [
-    {"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "absent",
-     "resources": {"requests": {"storage": "1Gi"}}}},
-]  # fmt: skip
+    {
+        "metadata": {"name": "data"},
+        "spec": {
+            "accessModes": ["ReadWriteOnce"],
+            "storageClassName": "absent",
+            "resources": {"requests": {"storage": "1Gi"}},
+        },
+    }
+]
 HELD = [{"name": "conf", "configMap": {"name": "absent"}}]
 ILL = [
     workload("StatefulSet", "claims", {}, serviceName="claims", replicas=3, volumeClaimTemplates=CLAIM),
-    workload("StatefulSet", "crashes", {"annotations": CRASH}, serviceName="none", replicas=3, podManagementPolicy="Parallel"),
+    workload(
+        "StatefulSet", "crashes", {"annotations": CRASH}, serviceName="none", replicas=3, podManagementPolicy="Parallel"
+    ),
     workload("Deployment", "huge", {"container": HUGE}, replicas=3),
     workload("Deployment", "image", {"annotations": {FAULT: "ImagePullBackOff"}}, replicas=2),
     workload("DaemonSet", "config", {"annotations": {FAULT: "CreateContainerConfigError"}, "volumes": HELD}),
     workload("ReplicaSet", "alone", {"serviceAccountName": "absent"}, replicas=2),
     workload("ReplicationController", "old", {"annotations": CRASH}, replicas=2),
     workload("Job", "job", {"annotations": {FAULT: "Failed"}, "restartPolicy": "Never"}, backoffLimit=1),
-    {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pod"},
-     "spec": {"nodeSelector": {"no": "where"}, "containers": [{"name": "c", "image": "i"}]}},
+    {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "pod"},
+        "spec": {"nodeSelector": {"no": "where"}, "containers": [{"name": "c", "image": "i"}]},
+    },
     {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "claim"}, "spec": CLAIM[0]["spec"]},
-    {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "service"},
-     "spec": {"selector": {"app": "crashes"}, "ports": [{"port": 80}]}},
-    {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "budget"},
-     "spec": {"minAvailable": 3, "selector": {"matchLabels": {"app": "crashes"}}}},
-]  # fmt: skip
+    {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": "service"},
+        "spec": {"selector": {"app": "crashes"}, "ports": [{"port": 80}]},
+    },
+    {
+        "apiVersion": "policy/v1",
+        "kind": "PodDisruptionBudget",
+        "metadata": {"name": "budget"},
+        "spec": {"minAvailable": 3, "selector": {"matchLabels": {"app": "crashes"}}},
+    },
+]
 
 
 @pytest.fixture(scope="module")
@@ -93,9 +113,7 @@ def requests(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
     return out
 
 
-TARGETS = [
-    *(f"{o['kind'].lower()}/{o['metadata']['name']}" for o in ILL), "node/node-0", "-A",
-]  # fmt: skip
+TARGETS = [*(f"{o['kind'].lower()}/{o['metadata']['name']}" for o in ILL), "node/node-0", "-A"]
 
 
 @pytest.mark.parametrize("target", TARGETS)
@@ -264,18 +282,26 @@ def robot(ill: Cluster) -> Path:
     """A service account that may list pods and sets, and nothing else."""
     ill.apply(
         yaml.safe_dump_all(
-            [
-                {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name}} for name in ("robot", "nobody")
-            ]
+            [{"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name}} for name in ("robot", "nobody")]
             + [
-                {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "some"}, "rules": [
-                    {"apiGroups": ["", "apps"], "resources": ["pods", "statefulsets"], "verbs": ["get", "list"]}]},
-                {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding", "metadata": {"name": "some"},
-                 "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "some"},
-                 "subjects": [{"kind": "ServiceAccount", "name": "robot", "namespace": "default"}]},
+                {
+                    "apiVersion": "rbac.authorization.k8s.io/v1",
+                    "kind": "Role",
+                    "metadata": {"name": "some"},
+                    "rules": [
+                        {"apiGroups": ["", "apps"], "resources": ["pods", "statefulsets"], "verbs": ["get", "list"]}
+                    ],
+                },
+                {
+                    "apiVersion": "rbac.authorization.k8s.io/v1",
+                    "kind": "RoleBinding",
+                    "metadata": {"name": "some"},
+                    "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "some"},
+                    "subjects": [{"kind": "ServiceAccount", "name": "robot", "namespace": "default"}],
+                },
             ]
         )
-    )  # fmt: skip
+    )
     return ill.kubeconfig_of("robot")
 
 
@@ -310,17 +336,23 @@ def test_no_permission_at_all(ill: Cluster, robot: Path, run: Run) -> None:
     ("words", "message"),
     [
         (("sts/crashs",), "no statefulset crashs in namespace default (did you mean crashes?)"),
-        (("sts/crashes", "-n", "elsewhere"), "no statefulset crashes in namespace elsewhere; there is statefulset/crashes -n d"),
+        (
+            ("sts/crashes", "-n", "elsewhere"),
+            "no statefulset crashes in namespace elsewhere; there is statefulset/crashes -n d",
+        ),
         (("deploy/crashes",), "no deployment crashes in namespace default; there is statefulset/crashes"),
         (("stateful/crashes",), "no such kind: stateful (did you mean statefulset, statefulsets, statefulsets.apps?)"),
-        (("kafkas.kafka.strimzi.io/x",), "no such kind: kafkas.kafka.strimzi.io (neither built in nor among what was read)"),
+        (
+            ("kafkas.kafka.strimzi.io/x",),
+            "no such kind: kafkas.kafka.strimzi.io (neither built in nor among what was read)",
+        ),
         (("cm/absent",), "no configmap absent in namespace default"),
         (("-n", "defualt"), "there is no namespace defualt (did you mean default?)"),
         (("ns/elsewhere",), "there is no namespace elsewhere"),
         (("web", "-n", "elsewhere"), "there is no namespace elsewhere"),
         (("--context", "quorat"), "no context quorat (did you mean quorate, quorate-certificate?)"),
     ],
-)  # fmt: skip
+)
 def test_missing_objects(ill: Cluster, run: Run, words: tuple[str, ...], message: str) -> None:
     code, out, err = run(ill.kubeconfig, *words)
     assert (code, out) == (2, "") and err.startswith("quorate: ") and err.count("\n") == 1
@@ -342,27 +374,55 @@ def free_port() -> int:
 
 
 UNREACHABLE: list[tuple[str, Change, str]] = [
-    ("nobody", lambda c, u: c.update(server=f"https://127.0.0.1:{free_port()}"),
-     "connection refused: is the cluster up"),
-    ("unknown host", lambda c, u: c.update(server="https://nowhere.invalid:1"), "its name cannot be resolved: is the VPN up"),
-    ("other authority", lambda c, u: c.pop("certificate-authority-data"),
-     "its certificate is not trusted by this kubeconfig: fetch a new"),
-    ("authority of rubbish", lambda c, u: c.update({"certificate-authority-data": "aGVsbG8="}),
-     "a certificate in the kubeconfig is invalid"),
-    ("plain http", lambda c, u: c.update(server=c["server"].replace("https", "http")),
-     "it closes the connection: is it restarting, or does it speak"),
+    (
+        "nobody",
+        lambda c, u: c.update(server=f"https://127.0.0.1:{free_port()}"),
+        "connection refused: is the cluster up",
+    ),
+    (
+        "unknown host",
+        lambda c, u: c.update(server="https://nowhere.invalid:1"),
+        "its name cannot be resolved: is the VPN up",
+    ),
+    (
+        "other authority",
+        lambda c, u: c.pop("certificate-authority-data"),
+        "its certificate is not trusted by this kubeconfig: fetch a new",
+    ),
+    (
+        "authority of rubbish",
+        lambda c, u: c.update({"certificate-authority-data": "aGVsbG8="}),
+        "a certificate in the kubeconfig is invalid",
+    ),
+    (
+        "plain http",
+        lambda c, u: c.update(server=c["server"].replace("https", "http")),
+        "it closes the connection: is it restarting, or does it speak",
+    ),
     ("a port that cannot be", lambda c, u: c.update(server="https://127.0.0.1:99999"), "Port out of range"),
-    ("a proxy without a scheme", lambda c, u: c.update({"proxy-url": "nonsense"}),
-     "the proxy has no usable address: correct proxy-url"),
-    ("a proxy that is not there", lambda c, u: c.update({"proxy-url": f"http://127.0.0.1:{free_port()}"}),
-     "the proxy does not connect: check proxy-url and HTTPS_PROXY (Failed to establish a new connection: [Errno "),
+    (
+        "a proxy without a scheme",
+        lambda c, u: c.update({"proxy-url": "nonsense"}),
+        "the proxy has no usable address: correct proxy-url",
+    ),
+    (
+        "a proxy that is not there",
+        lambda c, u: c.update({"proxy-url": f"http://127.0.0.1:{free_port()}"}),
+        "the proxy does not connect: check proxy-url and HTTPS_PROXY (Failed to establish a new connection: [Errno ",
+    ),
     ("no credentials", lambda c, u: u.clear(), "your request had no credentials that the server knows: log in again"),
     ("a wrong token", lambda c, u: u.update(token="x"), "the server does not accept your credentials (401)"),
-    ("no plugin", lambda c, u: (u.clear(), u.update(exec={**EXEC, "command": "no-such-plugin"})),
-     "cannot get its credentials: no-such-plugin is not installed; install it"),
-    ("a plugin that fails", lambda c, u: (u.clear(), u.update(exec={**EXEC, "command": "sh", "args": ["-c", FAILS]})),
-     "cannot get its credentials: sh failed with exit code 7: log in first; log in again"),
-]  # fmt: skip
+    (
+        "no plugin",
+        lambda c, u: (u.clear(), u.update(exec={**EXEC, "command": "no-such-plugin"})),
+        "cannot get its credentials: no-such-plugin is not installed; install it",
+    ),
+    (
+        "a plugin that fails",
+        lambda c, u: (u.clear(), u.update(exec={**EXEC, "command": "sh", "args": ["-c", FAILS]})),
+        "cannot get its credentials: sh failed with exit code 7: log in first; log in again",
+    ),
+]
 
 
 @pytest.mark.parametrize(("change", "message"), [c[1:] for c in UNREACHABLE], ids=[c[0] for c in UNREACHABLE])
@@ -395,5 +455,7 @@ def test_an_invalid_kubeconfig(run: Run, tmp_path: Path, text: str, message: str
     assert message in err
     assert run(Path("~no-such-user/config"))[2].startswith("quorate: no kubeconfig at ~no-such-user/config: ")
     assert run(tmp_path / "absent") == (
-        2, "", f"quorate: no kubeconfig at {tmp_path}/absent: set KUBECONFIG, or give --kubeconfig FILE\n"
-    )  # fmt: skip
+        2,
+        "",
+        f"quorate: no kubeconfig at {tmp_path}/absent: set KUBECONFIG, or give --kubeconfig FILE\n",
+    )

@@ -73,11 +73,7 @@ def test_changes_are_printed() -> None:
     play = ScenarioCluster(1)
     db = play.statefulset("db")
     well = look(play, f"sts/{db}")
-    play.edit(
-        "statefulsets.apps",
-        db,
-        lambda o: o["spec"]["template"]["metadata"].update(annotations=CRASH),
-    )
+    play.edit("statefulsets.apps", db, lambda o: o["spec"]["template"]["metadata"].update(annotations=CRASH))
     play.run(5 * MINUTE)
     ill = look(play, f"sts/{db}")
     assert list(changes(well, well)) == list(changes(ill, ill)) == []

@@ -148,8 +148,11 @@ def test_the_catalogue_needs_no_running_world(quorate: Run, tmp_path: Path) -> N
 )
 def test_the_shell_completes_names(words: str, found: list[str]) -> None:
     environment = {
-        "_QUORATE_COMPLETE": "complete_bash", "COMP_WORDS": words, "COMP_CWORD": str(len(words.split()) - 1), "PATH": "",
-    }  # fmt: skip
+        "_QUORATE_COMPLETE": "complete_bash",
+        "COMP_WORDS": words,
+        "COMP_CWORD": str(len(words.split()) - 1),
+        "PATH": "",
+    }
     code = "import sys; sys.argv[0] = 'quorate'; from quorate.cli.main import main; main()"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, env=environment, timeout=300)
     assert done.stdout.split() == found

@@ -6,9 +6,19 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
 NEVER = {
-    "asyncio", "cryptography", "httptools", "jwt", "pydantic", "regex", "rich", "ssl", "subprocess", "typer", "urllib3",
+    "asyncio",
+    "cryptography",
+    "httptools",
+    "jwt",
+    "pydantic",
+    "regex",
+    "rich",
+    "ssl",
+    "subprocess",
+    "typer",
+    "urllib3",
     "zoneinfo",
-}  # fmt: skip
+}
 
 
 def imported_by(*arguments: str) -> set[str]:
@@ -26,9 +36,14 @@ def test_a_diagnosis_of_a_dump_loads_nothing_for_live_clusters_or_pasted_text() 
 
 def test_a_rehearsal_loads_neither_http_nor_the_controllers_of_absent_kinds() -> None:
     unused = {
-        "multiprocessing", "quorate.apiserver.handler", "quorate.apiserver.custom.object_validation", "quorate.diagnosis",
-        "quorate.controllers.cronjob.decide", "quorate.controllers.job.decide", "quorate.observe.metrics",
-    }  # fmt: skip
+        "multiprocessing",
+        "quorate.apiserver.handler",
+        "quorate.apiserver.custom.object_validation",
+        "quorate.diagnosis",
+        "quorate.controllers.cronjob.decide",
+        "quorate.controllers.job.decide",
+        "quorate.observe.metrics",
+    }
     imported = imported_by("rehearse", "examples/etcd.yaml", "--drill", "pod-delete", "--no-fixes")
     assert not (NEVER | unused) & imported
 

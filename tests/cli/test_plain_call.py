@@ -57,10 +57,12 @@ def test_any_words(data: st.DataObject) -> None:
 @pytest.mark.parametrize(
     "line",
     [
-        "diagnose sts/db -n a -n b --dump - --dump . -v --requests=30", "rehearse a --alerts --seed 3 b --drill x --drill y",
-        "audit . -o json", "version",
+        "diagnose sts/db -n a -n b --dump - --dump . -v --requests=30",
+        "rehearse a --alerts --seed 3 b --drill x --drill y",
+        "audit . -o json",
+        "version",
     ],
-)  # fmt: skip
+)
 def test_usual_lines_need_no_typer(line: str) -> None:
     name, *words = line.split()
     assert is_read_alike(name, words)

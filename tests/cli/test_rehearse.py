@@ -143,25 +143,48 @@ def test_the_cluster_s_size(rehearse) -> None:
         (["-"], "- 1\n", "<stdin>:1: expected a Kubernetes object, found a list"),
         (["-"], "--- {b: 2}\n", "<stdin>:1: invalid document separator: write a line break between --- and {b: 2}"),
         (["-"], "", "nothing to rehearse: these manifests contain no StatefulSet with replicas"),
-        (["-"], "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {prots: []}\n",
-         '<stdin>:1: Service a: unknown field "spec.prots"'),
+        (
+            ["-"],
+            "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {prots: []}\n",
+            '<stdin>:1: Service a: unknown field "spec.prots"',
+        ),
         ([ETCD, "--drill", "nap"], None, "no such drill: nap (there are node-drain, node-crash, "),
         ([ETCD, "-o", "xml"], None, "no such output format: xml (table, json, yaml, markdown, junit, sarif)"),
         (["--list", "-o", "xml"], None, "no such output format: xml"),
-        ([ETCD, "--quorum", "9"], None, "examples/etcd.yaml:27: StatefulSet etcd: a quorum of 9 is not possible with 3 replicas"),
+        (
+            [ETCD, "--quorum", "9"],
+            None,
+            "examples/etcd.yaml:27: StatefulSet etcd: a quorum of 9 is not possible with 3 replicas",
+        ),
         ([ETCD, "--trace", "/nowhere/trace"], None, "cannot write the trace /nowhere/trace: No such file or directory"),
         ([ETCD, "--trace", "/"], None, "cannot write the trace /: Is a directory"),
-        ([ETCD, "--report", "/nowhere/a.html"], None, "cannot write the report /nowhere/a.html: No such file or directory"),
+        (
+            [ETCD, "--report", "/nowhere/a.html"],
+            None,
+            "cannot write the report /nowhere/a.html: No such file or directory",
+        ),
         ([ETCD, "--report", "a", "--trace", "a"], None, "--report and --trace are the same file: a"),
         ([ETCD, "--trace", ETCD], None, "--trace examples/etcd.yaml: it exists already and is no earlier output"),
         ([ETCD, "--report", "examples/kafka.yaml"], None, "--report examples/kafka.yaml: it exists already"),
         ([ETCD, "--set", "takeover=soon"], None, 'takeover="soon": expected a duration such as 30s'),
-        ([ETCD, "--replicas", "2000000000"], None, "StatefulSet etcd has 2000000000 replicas: a rehearsal takes at most "),
-        ([ETCD, "--zones", "2000"], None, "the cluster would have 10000 nodes in 2000 zones: at most 5000 are possible"),
-        (["examples/kafka.yaml", "--drills", "examples/experiments", "--drill", "friday"], None, "chooses no StatefulSet"),
+        (
+            [ETCD, "--replicas", "2000000000"],
+            None,
+            "StatefulSet etcd has 2000000000 replicas: a rehearsal takes at most ",
+        ),
+        (
+            [ETCD, "--zones", "2000"],
+            None,
+            "the cluster would have 10000 nodes in 2000 zones: at most 5000 are possible",
+        ),
+        (
+            ["examples/kafka.yaml", "--drills", "examples/experiments", "--drill", "friday"],
+            None,
+            "chooses no StatefulSet",
+        ),
         ([ETCD, "--nodes", "1"], None, "(0 of 3 after 30m): Pod etcd-1: FailedScheduling: 0/1 nodes are available"),
     ],
-)  # fmt: skip
+)
 def test_bad_input_is_one_clear_line_and_exit_code_2(
     rehearse, arguments: list[str], stdin: str | None, message: str
 ) -> None:
@@ -209,9 +232,13 @@ def on_a_terminal(*arguments: str, **env: str) -> tuple[int, str]:
     leader, follower = pty.openpty()
     subprocess.run(["stty", "cols", "100", "rows", "40"], stdin=follower, check=True)
     process = subprocess.Popen(
-        [*QUORATE, "rehearse", *arguments], cwd=ROOT, stdin=follower, stdout=follower, stderr=follower,
+        [*QUORATE, "rehearse", *arguments],
+        cwd=ROOT,
+        stdin=follower,
+        stdout=follower,
+        stderr=follower,
         env={**CLEAN, "TERM": "xterm", **env},
-    )  # fmt: skip
+    )
     os.close(follower)
     shown = b""
     while True:
@@ -292,9 +319,12 @@ program.main()
 """
     for wait in (0, 0.02, 0.05, 0.1, 0.2, 0.4):
         with subprocess.Popen(
-            [sys.executable, "-c", program, "rehearse", ETCD, "--drill", "pod-delete"], stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE, cwd=ROOT, env=CLEAN,
-        ) as process:  # fmt: skip
+            [sys.executable, "-c", program, "rehearse", ETCD, "--drill", "pod-delete"],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            cwd=ROOT,
+            env=CLEAN,
+        ) as process:
             assert process.stdout is not None
             process.stdout.readline()
             time.sleep(wait)
@@ -319,9 +349,14 @@ def long_one(tmp_path_factory: pytest.TempPathFactory) -> str:
 @pytest.mark.parametrize(("sent", "code"), [(signal.SIGINT, 130), (signal.SIGTERM, 143)])
 def test_signals_end_it_at_once(long_one: str, tmp_path: Path, sent: int, code: int, wait: float) -> None:
     with subprocess.Popen(
-        [*QUORATE, "rehearse", long_one, "--trace", str(tmp_path / "t")], stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-        text=True, cwd=ROOT, env=CLEAN, start_new_session=True,
-    ) as process:  # fmt: skip
+        [*QUORATE, "rehearse", long_one, "--trace", str(tmp_path / "t")],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+        cwd=ROOT,
+        env=CLEAN,
+        start_new_session=True,
+    ) as process:
         try:
             while not list(tmp_path.iterdir()):  # the trace is opened before anything is played
                 time.sleep(0.01)
@@ -343,9 +378,13 @@ def test_signals_end_it_at_once(long_one: str, tmp_path: Path, sent: int, code: 
 @pytest.mark.skipif(shutil.which("pgrep") is None, reason="no pgrep here")
 def test_workers_end_with_a_killed_parent(long_one: str, tmp_path: Path) -> None:
     with subprocess.Popen(
-        [*QUORATE, "rehearse", long_one, "--trace", str(tmp_path / "t")], stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-        cwd=ROOT, env=CLEAN, start_new_session=True,
-    ) as process:  # fmt: skip
+        [*QUORATE, "rehearse", long_one, "--trace", str(tmp_path / "t")],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        cwd=ROOT,
+        env=CLEAN,
+        start_new_session=True,
+    ) as process:
         while not (found := processes_of(process.pid)[1:]) and process.poll() is None:
             time.sleep(0.01)
         process.kill()
@@ -361,9 +400,14 @@ def processes_of(group: int) -> list[int]:
 def test_many_manifests_are_read(rehearse, tmp_path: Path) -> None:
     """As a chart of charts renders them: a thousand objects around the one set."""
     made = [
-        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"c{i}"}, "data": {f"k{j}": "v" * 50 for j in range(20)}}
+        {
+            "apiVersion": "v1",
+            "kind": "ConfigMap",
+            "metadata": {"name": f"c{i}"},
+            "data": {f"k{j}": "v" * 50 for j in range(20)},
+        }
         for i in range(1000)
-    ]  # fmt: skip
+    ]
     (tmp_path / "all.yaml").write_text(yaml.safe_dump_all(made))
     (tmp_path / "etcd.yaml").write_text((ROOT / ETCD).read_text())
     assert rehearse(str(tmp_path), "--drill", "pod-delete").returncode == 0

@@ -31,12 +31,15 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
     [
         (["-f", "prod.yaml"], "nothing to rehearse: -f is for the values of a chart. Give manifests without it"),
         ([], "nothing to rehearse: give YAML files or folders"),
-        (["k8s", "-f", "prod.yaml"], "--values, --set-values and --release belong to --chart, e.g. --chart ./my-chart -f"),
+        (
+            ["k8s", "-f", "prod.yaml"],
+            "--values, --set-values and --release belong to --chart, e.g. --chart ./my-chart -f",
+        ),
         (["k8s", "--release", "a"], "--values, --set-values and --release belong to --chart\n"),
         (["k8s", "-n", "prod"], "--namespace, --context and --kubeconfig belong to --from-cluster"),
         (["--from-cluster", "--kubeconfig", "/nowhere"], "no kubeconfig at /nowhere"),
     ],
-)  # fmt: skip
+)
 def test_options_that_do_not_fit(run: Run, arguments: list[str], message: str) -> None:
     code, out, err = run(*arguments)
     assert (code, out) == (2, "") and err.startswith(f"quorate: {message}")
@@ -65,8 +68,14 @@ def live() -> Iterator[Cluster]:
         more += [
             {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": account}},
             {"apiVersion": rbac, "kind": "Role", "metadata": {"name": account}, "rules": rules},
-            {"apiVersion": rbac, "kind": "RoleBinding", "metadata": {"name": account}, "roleRef": role, "subjects": [subject]},
-        ]  # fmt: skip
+            {
+                "apiVersion": rbac,
+                "kind": "RoleBinding",
+                "metadata": {"name": account},
+                "roleRef": role,
+                "subjects": [subject],
+            },
+        ]
     with Cluster(nodes=3, authorization="rbac") as made:
         made.apply(yaml.safe_dump({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db"}}))
         made.apply(yaml.safe_dump_all(copy.deepcopy([*more, *documents])), namespace="db")

@@ -57,9 +57,14 @@ def test_the_terminal_is_restored(trace: Path, key: str, code: int) -> None:
     before = termios.tcgetattr(terminal)
     env = {**os.environ, "TERM": "xterm"}
     process = subprocess.Popen(
-        [*QUORATE, "replay", str(trace)], stdin=terminal, stdout=terminal, stderr=terminal, env=env, start_new_session=True,
+        [*QUORATE, "replay", str(trace)],
+        stdin=terminal,
+        stdout=terminal,
+        stderr=terminal,
+        env=env,
+        start_new_session=True,
         preexec_fn=lambda: os.close(os.open(os.ttyname(0), os.O_RDWR)),  # makes it the controlling terminal: Ctrl-C
-    )  # fmt: skip
+    )
     try:
         read_until(keyboard, "q quit")
         os.write(keyboard, b"\x1b[C")

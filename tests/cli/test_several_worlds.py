@@ -24,9 +24,13 @@ def quorate(tmp_path: Path) -> Iterator[Quorate]:
 
     def run(*words: str, kubeconfig: str = "") -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [*QUORATE, *words], capture_output=True, text=True, cwd=tmp_path, env={**env, "KUBECONFIG": kubeconfig},
+            [*QUORATE, *words],
+            capture_output=True,
+            text=True,
+            cwd=tmp_path,
+            env={**env, "KUBECONFIG": kubeconfig},
             timeout=120,
-        )  # fmt: skip
+        )
 
     yield run
     assert run("down", "--all").returncode == 0

@@ -61,7 +61,10 @@ def test_no_running_world(tmp_path: Path) -> None:
     env = {**os.environ, "KUBECONFIG": "", "XDG_STATE_HOME": str(tmp_path)}
     done = subprocess.run(
         [sys.executable, "-m", "quorate.cli.main", "snapshot", "save", "x.snap"],
-        cwd=tmp_path, env=env, capture_output=True, text=True,
-    )  # fmt: skip
+        cwd=tmp_path,
+        env=env,
+        capture_output=True,
+        text=True,
+    )
     assert done.returncode == 2 and done.stderr.count("\n") == 1
     assert "no world is running" in done.stderr

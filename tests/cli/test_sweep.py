@@ -35,15 +35,18 @@ def test_the_same_report_in_one_process_and_in_two() -> None:
     one, two = (run(*options, "--jobs", jobs) for jobs in ("1", "2"))
     assert one.returncode == two.returncode == 1 and one.stdout == two.stdout
     assert [line.split()[:4] for line in one.stdout.splitlines()[1:4]] == [
-        ["REPLICAS", "PASS", "DEGRADED", "FAIL"], ["1", "-", "4", "-"], ["3", "-", "-", "4"],
-    ]  # fmt: skip
+        ["REPLICAS", "PASS", "DEGRADED", "FAIL"],
+        ["1", "-", "4", "-"],
+        ["3", "-", "-", "4"],
+    ]
 
 
 def test_the_command_of_a_bad_seed_gives_the_same_row() -> None:
     sweep = report_of(ETCD, "--drill", "leader-hangs", "--seeds", "5", "--set", "takeover=4s,9s", "--zones", "1")
     assert [row["parameters"] for row in sweep["rows"]] == [
-        {"takeover": "4s", "zones": "1"}, {"takeover": "9s", "zones": "1"},
-    ]  # fmt: skip
+        {"takeover": "4s", "zones": "1"},
+        {"takeover": "9s", "zones": "1"},
+    ]
     worst = sweep["rows"][1]["worst"][0]
     _, *words = shlex.split(worst["command"])
     (drill,) = json.loads(run(*words, "-o", "json").stdout)["drills"]
@@ -72,8 +75,12 @@ def test_an_interrupted_sweep_goes_on(tmp_path: Path) -> None:
     journal = tmp_path / "sweep.jsonl"
     options = ("sweep", ETCD, "--drill", "pod-delete", "--seeds", "10", "-o", "csv")
     with subprocess.Popen(
-        [*QUORATE, *options, "--journal", str(journal)], cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
-    ) as process:  # fmt: skip
+        [*QUORATE, *options, "--journal", str(journal)],
+        cwd=ROOT,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+    ) as process:
         while not journal.exists() or journal.read_bytes().count(b"\n") < 4:
             assert process.poll() is None
             time.sleep(0.01)

@@ -30,8 +30,11 @@ class Up:
         self.kubeconfig = folder / "kubeconfig"
         self.process = subprocess.Popen(
             [*UP, "--kubeconfig", str(self.kubeconfig), *options],
-            stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, cwd=folder,
-        )  # fmt: skip
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            text=True,
+            cwd=folder,
+        )
         assert self.process.stdout is not None
         self.serving, self.export = self.process.stdout.readline(), self.process.stdout.readline()
         found = re.search(r"https?://\S+", self.serving)

@@ -26,11 +26,26 @@ def show(
 @pytest.mark.parametrize(
     "line",
     [
-        "", "a b", "--text x --number 4", "--number 0", "--number 10", "--number four", "--seed -7", "--seed 1_0", "--seed ٣",
-        "--speed 0.5", "--speed fast", "--file /", "--file /dev/null", "--file /missing", "--folders / --folders /tmp",
-        "--folders /dev/null", "--folders /missing", "--text",
+        "",
+        "a b",
+        "--text x --number 4",
+        "--number 0",
+        "--number 10",
+        "--number four",
+        "--seed -7",
+        "--seed 1_0",
+        "--seed ٣",
+        "--speed 0.5",
+        "--speed fast",
+        "--file /",
+        "--file /dev/null",
+        "--file /missing",
+        "--folders / --folders /tmp",
+        "--folders /dev/null",
+        "--folders /missing",
+        "--text",
     ],
-)  # fmt: skip
+)
 def test_values_are_those_of_typer(line: str) -> None:
     def run(kind: type[TyperCommand]) -> tuple[int, str]:
         app = typer.Typer(add_completion=False, rich_markup_mode=None)

@@ -78,15 +78,22 @@ def test_queries_of_the_user_replace_two(schema: str) -> None:
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        ([], "name a folder"), (["oncall"], "Write on-call, or ./oncall"), (["out", "-o", "yaml"], "no such output format"),
-        (["out", "--schema", "v3"], "no such schema"), (["out", "-n", "prod"], "are for -o configmap"),
-        (["debug", "--mounted-at", "/x"], "is for the provisioning file"), (["-o", "configmap", "--label", "a"], "KEY=VALUE"),
-        (["out", "--lag-query", 'lag{namespace=""}'], "single quotes"), (["out", "--leader-query", " "], "is empty"),
+        ([], "name a folder"),
+        (["oncall"], "Write on-call, or ./oncall"),
+        (["out", "-o", "yaml"], "no such output format"),
+        (["out", "--schema", "v3"], "no such schema"),
+        (["out", "-n", "prod"], "are for -o configmap"),
+        (["debug", "--mounted-at", "/x"], "is for the provisioning file"),
+        (["-o", "configmap", "--label", "a"], "KEY=VALUE"),
+        (["out", "--lag-query", 'lag{namespace=""}'], "single quotes"),
+        (["out", "--leader-query", " "], "is empty"),
         (["file"], "cannot write to file: it is a file"),
         pytest.param(["out", "--lag-query", "max(lag"], "refuses it: unclosed left parenthesis", marks=needs_promtool),
-        pytest.param(["out", "--lag-query", "lag[5m]"], "expected type instant vector, got range", marks=needs_promtool),
+        pytest.param(
+            ["out", "--lag-query", "lag[5m]"], "expected type instant vector, got range", marks=needs_promtool
+        ),
     ],
-)  # fmt: skip
+)
 def test_unusable_input_writes_nothing(words: list[str], message: str, tmp_path: Path) -> None:
     (tmp_path / "file").touch()
     with pytest.raises(UsageError, match=message):

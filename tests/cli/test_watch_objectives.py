@@ -24,10 +24,12 @@ EXAMPLES = str(ROOT / "examples" / "slos")
 Run = Callable[..., tuple[int, str, str]]
 needs_promtool = pytest.mark.skipif(program("promtool") is None, reason="no promtool here")
 SETS = [  # namespace, name, image, replicas; what it needs, its target
-    ("a", "b-c", "etcd:3", 3, "majority", 99.9), ("a-b", "c", "app:1", 2, "majority", 99.5),
-    ("no", "pg", "postgres:16", 2, "one", 99.9), ("no", "x" * 52, "postgres:16", 1, "one", 99.5),
+    ("a", "b-c", "etcd:3", 3, "majority", 99.9),
+    ("a-b", "c", "app:1", 2, "majority", 99.5),
+    ("no", "pg", "postgres:16", 2, "one", 99.9),
+    ("no", "x" * 52, "postgres:16", 1, "one", 99.5),
     ("no", "z", "app:1", 0, "majority", 99.9),
-]  # fmt: skip
+]
 
 
 @pytest.fixture
@@ -49,9 +51,11 @@ def run(capsys: pytest.CaptureFixture[str], tmp_path: Path, monkeypatch: pytest.
 def stateful_set(namespace: str, name: str, image: str, replicas: int) -> dict[str, Any]:
     template = {"spec": {"containers": [{"name": "main", "image": image}]}}
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": namespace},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": name, "namespace": namespace},
         "spec": {"replicas": replicas, "template": template},
-    }  # fmt: skip
+    }
 
 
 @pytest.mark.parametrize("form", ["sloth", "openslo"])

@@ -20,9 +20,14 @@ WATCH = "--watch http://quorate:9747 --watch-token-file /etc/token"
 MAIL = "--ticket mailto:a@example.com,b@example.com --smtp mail:587 --smtp-from c@example.com"
 TIMES = "--mute 'fri-mon 23:30-0:00 Europe/Berlin' --mute sat,sun --quiet-nights '22:00-07:00 UTC'"
 VARIANTS = (
-    "", BOTH, WATCH, MAIL, f"{MAIL} --smtp-user me --smtp-password-file /etc/password", f"{BOTH} {WATCH} {TIMES}",
+    "",
+    BOTH,
+    WATCH,
+    MAIL,
+    f"{MAIL} --smtp-user me --smtp-password-file /etc/password",
+    f"{BOTH} {WATCH} {TIMES}",
     "--page pagerduty:/etc/key --page slack:/etc/hook --ticket slack:/etc/hook#ops --quiet-nights sun",
-)  # fmt: skip
+)
 
 
 @pytest.fixture

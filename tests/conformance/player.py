@@ -20,8 +20,15 @@ from quorate.kernel.clock import DAY, EPOCH, SECOND, Duration
 HERE = Path(__file__).parent
 SCENARIOS = HERE / "scenarios"
 FOLLOWED = (
-    "Pod", "StatefulSet", "Deployment", "ReplicaSet", "PersistentVolumeClaim", "Job", "DaemonSet", "ControllerRevision",
-)  # fmt: skip
+    "Pod",
+    "StatefulSet",
+    "Deployment",
+    "ReplicaSet",
+    "PersistentVolumeClaim",
+    "Job",
+    "DaemonSet",
+    "ControllerRevision",
+)
 
 
 WITHOUT = {"api-field-selectors": ("ServiceAccount",)}

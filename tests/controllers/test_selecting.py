@@ -20,10 +20,13 @@ class Budgets(Selectors):
 
 
 LABELS = st.dictionaries(st.sampled_from("ab"), st.sampled_from("xy"), max_size=2)
-TERM = st.fixed_dictionaries({
-    "key": st.sampled_from("ab"), "operator": st.sampled_from(["In", "NotIn", "Exists", "DoesNotExist"]),
-    "values": st.lists(st.sampled_from("xy"), min_size=1, max_size=2),
-})  # fmt: skip
+TERM = st.fixed_dictionaries(
+    {
+        "key": st.sampled_from("ab"),
+        "operator": st.sampled_from(["In", "NotIn", "Exists", "DoesNotExist"]),
+        "values": st.lists(st.sampled_from("xy"), min_size=1, max_size=2),
+    }
+)
 SPEC = st.none() | st.fixed_dictionaries({"matchLabels": LABELS, "matchExpressions": st.lists(TERM, max_size=2)})
 STEP = st.tuples(
     st.sampled_from(["pods", "budgets"]), st.sampled_from(["n", "m"]), st.sampled_from("pqr"), st.none() | LABELS, SPEC

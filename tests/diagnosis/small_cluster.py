@@ -12,9 +12,13 @@ from quorate.objects.times import parse_time
 Obj = dict[str, Any]
 NOW, EARLIER, LONG_AGO = "2026-03-01T12:00:00Z", "2026-03-01T11:20:00Z", "2026-02-01T00:00:00Z"
 GROUPS = {
-    "StatefulSet": "apps/v1", "Deployment": "apps/v1", "ReplicaSet": "apps/v1",
-    "PodDisruptionBudget": "policy/v1", "Ingress": "networking.k8s.io/v1", "Ledger": "books.example/v1",
-}  # fmt: skip
+    "StatefulSet": "apps/v1",
+    "Deployment": "apps/v1",
+    "ReplicaSet": "apps/v1",
+    "PodDisruptionBudget": "policy/v1",
+    "Ingress": "networking.k8s.io/v1",
+    "Ledger": "books.example/v1",
+}
 RUNS = {"running": {"startedAt": EARLIER}}
 
 
@@ -128,9 +132,14 @@ class Cluster:
 
     def event(self, about: Obj, reason: str, message: str) -> None:
         self.add("Event", f"e{len(self.objects)}", {}).update(
-            involvedObject={**self.reference(about), "namespace": "shop"}, reason=reason, message=message, type="Warning", count=9,
-            firstTimestamp=EARLIER, lastTimestamp=NOW,
-        )  # fmt: skip
+            involvedObject={**self.reference(about), "namespace": "shop"},
+            reason=reason,
+            message=message,
+            type="Warning",
+            count=9,
+            firstTimestamp=EARLIER,
+            lastTimestamp=NOW,
+        )
 
     def claim(self, name: str, **volume: Any) -> Obj:
         self.add(

@@ -25,23 +25,52 @@ from quorate.kernel.clock import MINUTE, WallClock
 pytestmark = pytest.mark.skipif(shutil.which("kubectl") is None, reason="needs kubectl")
 
 BY_COMMANDS = (
-    "quota-exceeded.quota_exceeded", "limit-range-refused.limit_range", "service-account-missing.service_account",
-    "image-not-found.image_missing", "image-name-invalid.image_name", "config-map-missing.config_map",
-    "config-map-missing.config_map_mounted", "secret-missing.secret", "config-key-missing.key",
-    "config-error.config_refused", "crash-command.command", "crash-signal.signal", "crash-application.application",
-    "slow-start.slow_start", "not-ready.never_ready", "insufficient-cpu.cpu_full", "anti-affinity.anti_affinity",
-    "nodes-cordoned.cordoned", "storage-class-missing.class_missing", "volume-resize-pending.resize_fails",
-    "broken-rollback.broken_rollback", "partition-forgotten.partition", "deployment-paused.paused",
-    "progress-deadline.deadline", "unhealthy-surge.surge", "bootstrap-deadlock.deadlock",
-    "headless-service-missing.service_missing", "service-not-headless.service_with_address",
-    "service-selector-mismatch.service_mismatch", "budget-blocks.budget", "budgets-overlap.budget_of_a_namespace",
-    "insufficient-memory.memory", "taints-untolerated.taints", "storage-class-unset.class_unset",
-    "storage-class-missing.second_template", "storage-class-missing.class_of_a_deployment",
-    "no-matching-volume.released", "no-matching-volume.no_class_wanted", "broken-rollback.with_a_partition",
-    "target-port-unserved.target_port_of_nobody", "target-port-name-missing.target_port_with_another_name",
-    "called-workload-at-zero.database_scaled_to_zero", "network-policy-blocks.policy_between_members",
-    "resize-pending.resize_without_room", "cronjob-run-unfinished.run_that_hangs",
-)  # fmt: skip
+    "quota-exceeded.quota_exceeded",
+    "limit-range-refused.limit_range",
+    "service-account-missing.service_account",
+    "image-not-found.image_missing",
+    "image-name-invalid.image_name",
+    "config-map-missing.config_map",
+    "config-map-missing.config_map_mounted",
+    "secret-missing.secret",
+    "config-key-missing.key",
+    "config-error.config_refused",
+    "crash-command.command",
+    "crash-signal.signal",
+    "crash-application.application",
+    "slow-start.slow_start",
+    "not-ready.never_ready",
+    "insufficient-cpu.cpu_full",
+    "anti-affinity.anti_affinity",
+    "nodes-cordoned.cordoned",
+    "storage-class-missing.class_missing",
+    "volume-resize-pending.resize_fails",
+    "broken-rollback.broken_rollback",
+    "partition-forgotten.partition",
+    "deployment-paused.paused",
+    "progress-deadline.deadline",
+    "unhealthy-surge.surge",
+    "bootstrap-deadlock.deadlock",
+    "headless-service-missing.service_missing",
+    "service-not-headless.service_with_address",
+    "service-selector-mismatch.service_mismatch",
+    "budget-blocks.budget",
+    "budgets-overlap.budget_of_a_namespace",
+    "insufficient-memory.memory",
+    "taints-untolerated.taints",
+    "storage-class-unset.class_unset",
+    "storage-class-missing.second_template",
+    "storage-class-missing.class_of_a_deployment",
+    "no-matching-volume.released",
+    "no-matching-volume.no_class_wanted",
+    "broken-rollback.with_a_partition",
+    "target-port-unserved.target_port_of_nobody",
+    "target-port-name-missing.target_port_with_another_name",
+    "called-workload-at-zero.database_scaled_to_zero",
+    "network-policy-blocks.policy_between_members",
+    "resize-pending.resize_without_room",
+    "cronjob-run-unfinished.run_that_hangs",
+)
 """Faults that commands can end; variants that get the same commands are left out.
 
 The others need a value, a machine or a decision that only a person has, or end by themselves. Or an annotation stages
@@ -103,8 +132,12 @@ def _follow_advice(cluster: ScenarioCluster, target: str, tmp_path: Path) -> Non
         for command in filter(is_complete, advised.commands):
             done = subprocess.run(
                 ["bash", "-c", f"set -o pipefail; {command}"],
-                env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=60,
-            )  # fmt: skip
+                env=environment,
+                stdin=subprocess.DEVNULL,
+                capture_output=True,
+                text=True,
+                timeout=60,
+            )
             assert done.returncode == 0, f"{command}\n{done.stderr}"
         server.do(lambda: cluster.run(10 * MINUTE))
         after = server.do(lambda: _answer(cluster, target))

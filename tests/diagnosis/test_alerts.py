@@ -78,16 +78,32 @@ def test_an_unknown_alert() -> None:
 
 
 LABELS: list[tuple[str, dict[str, str], Target]] = [
-    ("KubeStatefulSetReplicasMismatch", {"namespace": "prod", "statefulset": "db", "pod": "ksm-1", "service": "ksm"}, Target("StatefulSet", "db", "prod")),
+    (
+        "KubeStatefulSetReplicasMismatch",
+        {"namespace": "prod", "statefulset": "db", "pod": "ksm-1", "service": "ksm"},
+        Target("StatefulSet", "db", "prod"),
+    ),
     ("KubePodNotReady", {"namespace": "prod", "pod": "db-0"}, Target("Pod", "db-0", "prod")),
-    ("KubePodCrashLooping", {"namespace": "monitoring", "exported_namespace": "prod", "pod": "ksm-1", "exported_pod": "db-0"}, Target("Pod", "db-0", "prod")),
-    ("KubePersistentVolumeFillingUp", {"namespace": "prod", "persistentvolumeclaim": "data-db-0", "node": "n"}, Target("PersistentVolumeClaim", "data-db-0", "prod")),
+    (
+        "KubePodCrashLooping",
+        {"namespace": "monitoring", "exported_namespace": "prod", "pod": "ksm-1", "exported_pod": "db-0"},
+        Target("Pod", "db-0", "prod"),
+    ),
+    (
+        "KubePersistentVolumeFillingUp",
+        {"namespace": "prod", "persistentvolumeclaim": "data-db-0", "node": "n"},
+        Target("PersistentVolumeClaim", "data-db-0", "prod"),
+    ),
     ("KubePersistentVolumeErrors", {"persistentvolume": "pv-1", "phase": "Failed"}, Target("PersistentVolume", "pv-1")),
-    ("KubePdbNotEnoughHealthyPods", {"namespace": "prod", "poddisruptionbudget": "db"}, Target("PodDisruptionBudget", "db", "prod")),
+    (
+        "KubePdbNotEnoughHealthyPods",
+        {"namespace": "prod", "poddisruptionbudget": "db"},
+        Target("PodDisruptionBudget", "db", "prod"),
+    ),
     ("KubeNodeNotReady", {"node": "n-1", "condition": "Ready"}, Target("Node", "n-1")),
     ("KubeJobFailed", {"namespace": "prod", "job_name": "j", "job": "kube-state-metrics"}, Target("Job", "j", "prod")),
     ("KubeDaemonSetRolloutStuck", {"namespace": "prod", "daemonset": "d"}, Target("DaemonSet", "d", "prod")),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("name", "labels", "target"), LABELS, ids=[n for n, _, _ in LABELS])
@@ -100,22 +116,67 @@ FIRING = {"alertname": "KubeStatefulSetReplicasMismatch", "namespace": "prod", "
 ANNOTATED = {"labels": FIRING, "annotations": {"summary": "s"}}
 DOCUMENTS: dict[str, Any] = {
     "webhook": {
-        "version": "4", "groupKey": "{}:{}", "status": "firing", "receiver": "r", "groupLabels": {}, "commonLabels": FIRING,
+        "version": "4",
+        "groupKey": "{}:{}",
+        "status": "firing",
+        "receiver": "r",
+        "groupLabels": {},
+        "commonLabels": FIRING,
         "alerts": [
             {**ANNOTATED, "status": "firing", "startsAt": "2026-01-01T00:00:00Z", "endsAt": "0001-01-01T00:00:00Z"},
             {"labels": {**FIRING, "statefulset": "gone"}, "status": "resolved"},
         ],
     },
-    "prometheus alerts": {"status": "success", "data": {"alerts": [{**ANNOTATED, "state": "firing", "activeAt": "2026-01-01T00:00:00Z", "value": "1"},
-        {**ANNOTATED, "labels": {**FIRING, "statefulset": "not-yet"}, "state": "pending"}]}},
-    "prometheus rules": {"status": "success", "data": {"groups": [{"name": "g", "rules": [
-        {"name": "KubeStatefulSetReplicasMismatch", "type": "alerting", "alerts": [{**ANNOTATED, "state": "firing"}]}, {"name": "r", "type": "recording"}]}]}},
-    "prometheus query": {"status": "success", "data": {"resultType": "vector", "result": [
-        {"metric": {"__name__": "ALERTS", "alertstate": "firing", **FIRING}, "value": [1, "1"]},
-        {"metric": {"__name__": "ALERTS", "alertstate": "pending", **FIRING, "statefulset": "not-yet"}, "value": [1, "1"]}]}},
-    "alertmanager alerts": [{**ANNOTATED, "startsAt": "2026-01-01T00:00:00.000Z", "status": {"state": "active", "silencedBy": [], "inhibitedBy": []}}],
-    "one": ANNOTATED, "labels only": {"labels": FIRING},
-}  # fmt: skip
+    "prometheus alerts": {
+        "status": "success",
+        "data": {
+            "alerts": [
+                {**ANNOTATED, "state": "firing", "activeAt": "2026-01-01T00:00:00Z", "value": "1"},
+                {**ANNOTATED, "labels": {**FIRING, "statefulset": "not-yet"}, "state": "pending"},
+            ]
+        },
+    },
+    "prometheus rules": {
+        "status": "success",
+        "data": {
+            "groups": [
+                {
+                    "name": "g",
+                    "rules": [
+                        {
+                            "name": "KubeStatefulSetReplicasMismatch",
+                            "type": "alerting",
+                            "alerts": [{**ANNOTATED, "state": "firing"}],
+                        },
+                        {"name": "r", "type": "recording"},
+                    ],
+                }
+            ]
+        },
+    },
+    "prometheus query": {
+        "status": "success",
+        "data": {
+            "resultType": "vector",
+            "result": [
+                {"metric": {"__name__": "ALERTS", "alertstate": "firing", **FIRING}, "value": [1, "1"]},
+                {
+                    "metric": {"__name__": "ALERTS", "alertstate": "pending", **FIRING, "statefulset": "not-yet"},
+                    "value": [1, "1"],
+                },
+            ],
+        },
+    },
+    "alertmanager alerts": [
+        {
+            **ANNOTATED,
+            "startsAt": "2026-01-01T00:00:00.000Z",
+            "status": {"state": "active", "silencedBy": [], "inhibitedBy": []},
+        }
+    ],
+    "one": ANNOTATED,
+    "labels only": {"labels": FIRING},
+}
 
 
 @pytest.mark.parametrize("name", DOCUMENTS)

@@ -23,10 +23,18 @@ def workload(name: str, image: str = "registry.example.com/web:2", **container: 
     meta = {"namespace": "shop", "creationTimestamp": "2026-03-01T10:00:00Z", "labels": {"app": name}}
     template = {"metadata": {"labels": {"app": name}}, "spec": spec}
     group = {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {**meta, "name": name, "uid": name, "generation": 1},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {**meta, "name": name, "uid": name, "generation": 1},
         "spec": {"replicas": 1, "selector": {"matchLabels": {"app": name}}, "template": template},
-        "status": {"replicas": 1, "readyReplicas": 1, "availableReplicas": 1, "updatedReplicas": 1, "observedGeneration": 1},
-    }  # fmt: skip
+        "status": {
+            "replicas": 1,
+            "readyReplicas": 1,
+            "availableReplicas": 1,
+            "updatedReplicas": 1,
+            "observedGeneration": 1,
+        },
+    }
     owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": name, "controller": True}
     state = {
         "name": name,
@@ -35,11 +43,16 @@ def workload(name: str, image: str = "registry.example.com/web:2", **container: 
         "state": {"running": {"startedAt": "2026-03-01T10:00:05Z"}},
     }
     pod = {
-        "apiVersion": "v1", "kind": "Pod",
+        "apiVersion": "v1",
+        "kind": "Pod",
         "metadata": {**meta, "name": f"{name}-1", "uid": f"{name}-1", "ownerReferences": [owner]},
         "spec": {**spec, "nodeName": "node-1"},
-        "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}], "containerStatuses": [state]},
-    }  # fmt: skip
+        "status": {
+            "phase": "Running",
+            "conditions": [{"type": "Ready", "status": "True"}],
+            "containerStatuses": [state],
+        },
+    }
     return group, pod
 
 
@@ -76,9 +89,11 @@ def test_a_client_outside_of_the_mesh_is_reset(mode: str, found: bool) -> None:
     client, server = workload("web"), workload("prices")
     server[1]["spec"] = {**server[1]["spec"], "containers": [*server[1]["spec"]["containers"], {"name": "istio-proxy"}]}
     policy = {
-        "apiVersion": "security.istio.io/v1", "kind": "PeerAuthentication", "metadata": {"name": "default", "namespace": "shop"},
+        "apiVersion": "security.istio.io/v1",
+        "kind": "PeerAuthentication",
+        "metadata": {"name": "default", "namespace": "shop"},
         "spec": {"mtls": {"mode": mode}},
-    }  # fmt: skip
+    }
     lines = [
         at(i, "ERROR cannot load prices: read tcp 10.1.0.4:40112->10.1.0.9:80: connection reset by peer")
         for i in range(8)
@@ -96,9 +111,11 @@ def test_a_password_of_another_server_is_named_with_the_right_one() -> None:
     address = {"name": "DB_HOST", "value": "accounts-db:27017"}
     client = workload("accounts", env=[address, *password("stock-db", "DB_PASSWORD")])
     service = {
-        "apiVersion": "v1", "kind": "Service", "metadata": {"name": "accounts-db", "namespace": "shop", "uid": "service"},
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": "accounts-db", "namespace": "shop", "uid": "service"},
         "spec": {"selector": {"app": "accounts-db"}, "clusterIP": "10.96.0.9", "ports": [{"port": 27017}]},
-    }  # fmt: skip
+    }
     lines = [at(i, "ERROR accounts-db:27017: MongoServerError: Authentication failed.") for i in range(8)]
     first = findings("accounts", lines, *client, *(o for s in servers for o in s), service)[0]
     assert first.cause == "login-refused"

@@ -41,9 +41,10 @@ def answer(evidence: Evidence, target: str) -> Diagnosis:
 def blamed(found: Diagnosis) -> list[str]:
     """Return the causes that are not only consequences of another one."""
     return [
-        f.cause for f in found.findings
+        f.cause
+        for f in found.findings
         if f.severity != "progress" and f.confidence >= MIN_PROBLEM_CONFIDENCE and not f.explained_by
-    ]  # fmt: skip
+    ]
 
 
 def check_command(command: str) -> None:
@@ -64,9 +65,25 @@ def check_command(command: str) -> None:
 PROSE = {"", "?", "None", "a", "an", "the", "its", "some", "no", "not", "unknown"}
 """Words that stand in for a name that is not known, and belong in sentences only."""
 VERBS = (
-    "annotate", "cordon", "create", "debug", "delete", "describe", "drain", "exec", "get", "label", "logs", "patch",
-    "replace", "rollout", "scale", "set", "taint", "uncordon",
-)  # fmt: skip
+    "annotate",
+    "cordon",
+    "create",
+    "debug",
+    "delete",
+    "describe",
+    "drain",
+    "exec",
+    "get",
+    "label",
+    "logs",
+    "patch",
+    "replace",
+    "rollout",
+    "scale",
+    "set",
+    "taint",
+    "uncordon",
+)
 
 by_id = pytest.mark.parametrize("case", SCENARIOS, ids=lambda c: c.id)
 played = pytest.mark.parametrize("case", (*SCENARIOS, *VARIANTS), ids=lambda c: c.id)

@@ -11,10 +11,12 @@ from quorate.diagnosis.evidence import Evidence, collect
 def evicted(name: str, used: str, request: str) -> dict[str, Any]:
     message = f"The node was low on resource: memory. Container main was using {used}, {request}"
     return {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "shop"},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": name, "namespace": "shop"},
         "spec": {"nodeName": "node-1", "containers": []},
         "status": {"phase": "Failed", "reason": "Evicted", "message": message},
-    }  # fmt: skip
+    }
 
 
 @pytest.mark.parametrize(

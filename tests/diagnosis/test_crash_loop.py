@@ -16,9 +16,11 @@ FIRST, ENDED = NOW - 19 * MINUTE, NOW - 4 * MINUTE
 def crashing(restarts: int) -> Any:
     ended = {"exitCode": 3, "startedAt": "2026-01-01T11:55:59Z", "finishedAt": "2026-01-01T11:56:00Z"}
     status = {
-        "name": "etcd", "restartCount": restarts, "state": {"waiting": {"reason": "CrashLoopBackOff"}},
+        "name": "etcd",
+        "restartCount": restarts,
+        "state": {"waiting": {"reason": "CrashLoopBackOff"}},
         "lastState": {"terminated": ended},
-    }  # fmt: skip
+    }
     ready = {"type": "Ready", "status": "False", "lastTransitionTime": "2026-01-01T11:56:00Z"}
     return {
         "metadata": {"name": "etcd-0", "namespace": "default", "uid": "u", "creationTimestamp": "2026-01-01T11:40:00Z"},

@@ -27,50 +27,69 @@ def running(*objects: Obj) -> tuple[Experiment, ...]:
 def event(reason: str, minutes_ago: int, kind: str = "NetworkChaos") -> Obj:
     verb = {"Applied": "apply", "Recovered": "recover"}[reason]
     return {
-        "apiVersion": "v1", "kind": "Event", "metadata": {"name": f"loss.{reason}", "namespace": "shop"}, "reason": reason,
+        "apiVersion": "v1",
+        "kind": "Event",
+        "metadata": {"name": f"loss.{reason}", "namespace": "shop"},
+        "reason": reason,
         "involvedObject": {"kind": kind, "name": "loss", "namespace": "shop"},
         "message": f"Successfully {verb} chaos for shop/cart-1",
         "lastTimestamp": time_text(NOW - minutes_ago * MINUTE),
-    }  # fmt: skip
+    }
 
 
 def engine(status: str, state: str = "active") -> Obj:
     return {
-        "apiVersion": "litmuschaos.io/v1alpha1", "kind": "ChaosEngine", "metadata": {"name": "hog", "namespace": "litmus"},
-        "spec": {"engineState": state, "appinfo": {"appns": "shop", "applabel": "app=cart"},
-                 "experiments": [{"name": "pod-cpu-hog"}]},
+        "apiVersion": "litmuschaos.io/v1alpha1",
+        "kind": "ChaosEngine",
+        "metadata": {"name": "hog", "namespace": "litmus"},
+        "spec": {
+            "engineState": state,
+            "appinfo": {"appns": "shop", "applabel": "app=cart"},
+            "experiments": [{"name": "pod-cpu-hog"}],
+        },
         "status": {"engineStatus": status},
-    }  # fmt: skip
+    }
 
 
 def blade(phase: str) -> Obj:
     done = {"identifier": "shop/node-1/cart-1/cart/8b47d74b8d5e/containerd", "state": "Success"}
     return {
-        "apiVersion": "chaosblade.io/v1alpha1", "kind": "ChaosBlade", "metadata": {"name": "hog"},
+        "apiVersion": "chaosblade.io/v1alpha1",
+        "kind": "ChaosBlade",
+        "metadata": {"name": "hog"},
         "spec": {"experiments": [{"scope": "container", "target": "cpu", "action": "fullload"}]},
         "status": {"phase": phase, "expStatuses": [{"resStatuses": [done]}]},
-    }  # fmt: skip
+    }
 
 
 def disruption(status: str) -> Obj:
     return {
-        "apiVersion": "chaos.datadoghq.com/v1beta1", "kind": "Disruption", "metadata": {"name": "loss", "namespace": "shop"},
+        "apiVersion": "chaos.datadoghq.com/v1beta1",
+        "kind": "Disruption",
+        "metadata": {"name": "loss", "namespace": "shop"},
         "spec": {"level": "pod", "selector": {"app": "cart"}, "count": "100%", "network": {"drop": 100}},
         "status": {"injectionStatus": status},
-    }  # fmt: skip
+    }
 
 
 def routes(**match: Obj) -> list[Obj]:
     fault = {"abort": {"httpStatus": 503, "percentage": {"value": 50}}}
     route: Obj = {"fault": fault, "route": [{"destination": {"host": "cart"}}]}
     service = {
-        "apiVersion": "v1", "kind": "Service", "metadata": {"name": "cart", "namespace": "shop"},
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": "cart", "namespace": "shop"},
         "spec": {"selector": {"app": "cart"}},
-    }  # fmt: skip
-    return [service, {
-        "apiVersion": "networking.istio.io/v1", "kind": "VirtualService", "metadata": {"name": "cart", "namespace": "shop"},
-        "spec": {"hosts": ["cart"], "http": [{**route, "match": [match]} if match else route]},
-    }]  # fmt: skip
+    }
+    return [
+        service,
+        {
+            "apiVersion": "networking.istio.io/v1",
+            "kind": "VirtualService",
+            "metadata": {"name": "cart", "namespace": "shop"},
+            "spec": {"hosts": ["cart"], "http": [{**route, "match": [match]} if match else route]},
+        },
+    ]
 
 
 @pytest.mark.parametrize(
@@ -118,10 +137,12 @@ KILLED = '2026-03-01T11:5{}:00Z level=info msg="terminating pod" namespace=shop 
 )
 def test_tools_without_objects(lines: list[str], expected: list[str]) -> None:
     tool = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "chaoskube", "namespace": "tools"},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "chaoskube", "namespace": "tools"},
         "spec": {"containers": [{"name": "main", "image": "ghcr.io/linki/chaoskube:v0.33.0"}]},
         "status": {"phase": "Running"},
-    }  # fmt: skip
+    }
     logs = {("tools", "chaoskube", "main", False): lines}
     found = experiments_of(Evidence(collect([POD, tool]), NOW, logs=logs))
     assert [e.subject.label for e in found] == expected

@@ -35,9 +35,14 @@ def objects(text: str) -> list[dict[str, Any]]:
     return [
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "conf", **META}, "data": {"URL": text}},
         {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web", **META}, "spec": {"selector": LABELS}},
-        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "labels": LABELS, **META}, "spec": POD_SPEC,
-         "status": status},
-    ]  # fmt: skip
+        {
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "metadata": {"name": "web", "labels": LABELS, **META},
+            "spec": POD_SPEC,
+            "status": status,
+        },
+    ]
 
 
 def diagnosed(path: Path, items: list[dict[str, Any]]) -> Any:
@@ -66,10 +71,13 @@ def test_values_of_wrong_types_are_left_out(tmp_path: Path, wrong: Any) -> None:
 
 def test_selectors_find_the_same_by_index() -> None:
     pods = [
-        {"apiVersion": "v1", "kind": "Pod",
-         "metadata": {"name": f"p{i}", "namespace": "shop", "labels": {"app": f"a{i % 3}", "i": str(i)}}}
+        {
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "metadata": {"name": f"p{i}", "namespace": "shop", "labels": {"app": f"a{i % 3}", "i": str(i)}},
+        }
         for i in range(9)
-    ]  # fmt: skip
+    ]
     evidence = Evidence(collect(pods), 0)
 
     def named(**spec: Any) -> list[str]:

@@ -20,14 +20,21 @@ def advised(command: str, *, of_cron_job: bool = False, state: str = "waiting") 
     meta = {"name": "load", "namespace": "shop", "uid": "j", "ownerReferences": owners if of_cron_job else []}
     spec = {"nodeName": "node-1", "containers": [{"name": "main", "image": "load:1"}]}
     job: dict[str, Any] = {
-        "apiVersion": "batch/v1", "kind": "Job", "metadata": meta, "spec": {"template": {"spec": spec}}, "status": {"active": 1},
-    }  # fmt: skip
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": meta,
+        "spec": {"template": {"spec": spec}},
+        "status": {"active": 1},
+    }
     owner = {"apiVersion": "batch/v1", "kind": "Job", "name": "load", "uid": "j", "controller": True}
     status = {"name": "main", "state": {state: {"reason": "ImagePullBackOff", "startedAt": "2026-03-01T12:00:00Z"}}}
     pod = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "load-x", "namespace": "shop", "ownerReferences": [owner]},
-        "spec": spec, "status": {"phase": "Running", "containerStatuses": [status]},
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "load-x", "namespace": "shop", "ownerReferences": [owner]},
+        "spec": spec,
+        "status": {"phase": "Running", "containerStatuses": [status]},
+    }
     evidence = Evidence(collect([job, pod]), 0)
     return for_job(Case(evidence, evidence.list("jobs.batch")[0]), Advice("Correct it", (command,))).commands
 

@@ -23,9 +23,12 @@ def say(
     ended = {"terminated": {"exitCode": 1, "message": message}}
     status = {"name": "app", "ready": ready, "lastState": ended if crashed else {}, "state": {"waiting": {}}}
     pod: dict[str, Any] = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "shop"}, "spec": {},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "a", "namespace": "shop"},
+        "spec": {},
         "status": {"containerStatuses": [status], "conditions": [{"type": "Ready", "status": str(ready)}]},
-    }  # fmt: skip
+    }
     logs = {("shop", "a", "app", False): lines, ("shop", "a", "app", True): previous}
     return messages_of(Evidence(collect([pod]), 0, logs=logs), pod, "app")
 
@@ -111,9 +114,12 @@ def test_a_container_has_recovered_once_it_outlives_the_run_that_crashed(running
     running = {"running": {"startedAt": time_text(now - running_for * SECOND)}}
     status = {"name": "app", "ready": True, "state": running, "lastState": {"terminated": ended}}
     pod = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "shop"}, "spec": {},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "a", "namespace": "shop"},
+        "spec": {},
         "status": {"containerStatuses": [status], "conditions": [{"type": "Ready", "status": "True"}]},
-    }  # fmt: skip
+    }
     logs = {("shop", "a", "app", False): ["starting"], ("shop", "a", "app", True): ["starting", REFUSED]}
     assert [m.kind for m in messages_of(Evidence(collect([pod]), now, logs=logs), pod, "app")] == kinds
 
@@ -158,10 +164,12 @@ def test_what_a_pod_said_before_it_was_ready_is_over(minute: int, kinds: list[st
     ready = {"type": "Ready", "status": "True", "lastTransitionTime": "2026-12-18T02:45:00Z"}
     running = {"name": "app", "ready": True, "state": {"running": {}}}
     pod: dict[str, Any] = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "shop"},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "a", "namespace": "shop"},
         "spec": {"nodeName": "n", "containers": [{"name": "app", "image": "app:1"}]},
         "status": {"phase": "Running", "conditions": [ready], "containerStatuses": [running]},
-    }  # fmt: skip
+    }
     lines = [f"2026-12-18T02:{minute}:{i}0.101234567Z {REFUSED}" for i in range(3)]
     evidence = Evidence(collect([pod]), parse_time("2026-12-18T03:00:00Z"), logs={("shop", "a", "app", False): lines})
     assert [p.message.kind for p in logged_problems(Case(evidence, pod))] == kinds
@@ -195,14 +203,18 @@ def test_archiving_that_failed_some_times_is_over_when_it_is_silent(minutes_ago:
     lines = [f"{at} LOG:  archive command failed with exit code 1" for at in times]
     since = "2026-12-01T09:00:00Z"
     pod: dict[str, Any] = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "shop", "uid": "1"},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "a", "namespace": "shop", "uid": "1"},
         "spec": {"nodeName": "n", "containers": [{"name": "db", "image": "postgres:17"}]},
         "status": {
             "phase": "Running",
             "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": since}],
-            "containerStatuses": [{"name": "db", "ready": True, "restartCount": 0, "state": {"running": {"startedAt": since}}}],
+            "containerStatuses": [
+                {"name": "db", "ready": True, "restartCount": 0, "state": {"running": {"startedAt": since}}}
+            ],
         },
-    }  # fmt: skip
+    }
     evidence = Evidence(collect([pod]), now, logs={("shop", "a", "db", False): lines})
     assert bool(logged_problems(Case(evidence, evidence.list("pods")[0]))) is fails
 

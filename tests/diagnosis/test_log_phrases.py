@@ -80,10 +80,12 @@ def test_the_phrases_of_a_user_are_understood(tmp_path: Path, capsys: pytest.Cap
     ended = {"exitCode": 1, "message": "E42 door stays shut for anna"}
     status = {"name": "app", "state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": ended}}
     pod = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "namespace": "shop"},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "a", "namespace": "shop"},
         "spec": {"nodeName": "n", "containers": [{"name": "app", "image": "app:1"}]},
         "status": {"phase": "Running", "containerStatuses": [{**status, "restartCount": 4, "ready": False}]},
-    }  # fmt: skip
+    }
     (tmp_path / "pod.json").write_text(json.dumps(pod))
     dump = ["diagnose", "pod/a", "-n", "shop", "--dump", str(tmp_path / "pod.json")]
     answers = []

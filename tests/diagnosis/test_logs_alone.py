@@ -12,8 +12,11 @@ from quorate.diagnosis.unseen import UNNAMED_CONTAINER
 
 def diagnose_log(*lines: str, name: str = "db-0") -> Diagnosis:
     pod: dict[str, Any] = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "shop"}, "spec": {"containers": []},
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": name, "namespace": "shop"},
+        "spec": {"containers": []},
+    }
     logs = {("shop", name, UNNAMED_CONTAINER, False): lines}
     return diagnose(Evidence(collect([pod]), 0, logs=logs, read=frozenset()), pod)
 

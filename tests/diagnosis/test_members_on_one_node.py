@@ -15,10 +15,12 @@ Obj = dict[str, Any]
 def disk(name: str) -> Obj:
     here = {"key": "kubernetes.io/hostname", "operator": "In", "values": ["node-0"]}
     return {
-        "capacity": {"storage": "10Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "local",
+        "capacity": {"storage": "10Gi"},
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "local",
         "local": {"path": f"/{name}"},
         "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [here]}]}},
-    }  # fmt: skip
+    }
 
 
 @pytest.mark.parametrize("restored", [False, True])
@@ -41,9 +43,11 @@ def test_only_an_empty_claim_is_deleted(restored: bool) -> None:
         "resources": {"requests": {"storage": "1Gi"}},
     }
     name = play.statefulset(
-        replicas=2, wait=False, volumeClaimTemplates=[{"metadata": {"name": "data"}, "spec": claim}],
+        replicas=2,
+        wait=False,
+        volumeClaimTemplates=[{"metadata": {"name": "data"}, "spec": claim}],
         pod={"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}},
-    )  # fmt: skip
+    )
     play.run(2 * MINUTE)
     if restored:
         labels = {"velero.io/restore-name": "after-the-flood"}

@@ -34,34 +34,70 @@ SILENT = {"start-silent"}
 CLAIM = {"claim-pending"}
 LESS_SPECIFIC: dict[str, set[str]] = {
     "change-unfinished": {"partition-forgotten"},
-    "registry-unreachable": {"image-not-found"}, "registry-refused": {"image-not-found"},
-    "pull-secret-missing": {"image-not-found", "registry-refused"}, "secret-missing": {"config-error"},
-    "config-map-missing": {"config-error", "unhealthy-surge"}, "config-key-missing": {"config-error"},
-    "crash-out-of-memory": CRASH, "crash-command": CRASH, "crash-signal": CRASH, "volume-full": CRASH,
-    "volume-permission": CRASH, "data-corrupt": CRASH, "dns-not-ready": CRASH, "liveness-probe-wrong": CRASH,
-    "readiness-probe-wrong": {"not-ready"}, "slow-start": {"not-ready"}, "broken-rollback": {"not-ready"},
-    "bootstrap-deadlock": {"not-ready"}, "preempted": {"insufficient-cpu"}, "evicted": {"insufficient-cpu"},
-    "sandbox-failed": SILENT, "mount-failed": SILENT, "volume-attach-failed": SILENT, "volume-multi-attach": SILENT,
-    "storage-class-missing": CLAIM, "storage-class-unset": CLAIM, "provisioning-failed": CLAIM, "provisioner-silent": CLAIM,
-    "no-matching-volume": CLAIM, "controller-backlogged": {"controller-down"},
-    "writes-rejected": {"controller-down", "controller-backlogged"}, "spec-rewritten": {"controller-down"},
-    "init-stuck": {"progress-deadline"}, "node-lost": {"terminating-stuck"},
-}  # fmt: skip
+    "registry-unreachable": {"image-not-found"},
+    "registry-refused": {"image-not-found"},
+    "pull-secret-missing": {"image-not-found", "registry-refused"},
+    "secret-missing": {"config-error"},
+    "config-map-missing": {"config-error", "unhealthy-surge"},
+    "config-key-missing": {"config-error"},
+    "crash-out-of-memory": CRASH,
+    "crash-command": CRASH,
+    "crash-signal": CRASH,
+    "volume-full": CRASH,
+    "volume-permission": CRASH,
+    "data-corrupt": CRASH,
+    "dns-not-ready": CRASH,
+    "liveness-probe-wrong": CRASH,
+    "readiness-probe-wrong": {"not-ready"},
+    "slow-start": {"not-ready"},
+    "broken-rollback": {"not-ready"},
+    "bootstrap-deadlock": {"not-ready"},
+    "preempted": {"insufficient-cpu"},
+    "evicted": {"insufficient-cpu"},
+    "sandbox-failed": SILENT,
+    "mount-failed": SILENT,
+    "volume-attach-failed": SILENT,
+    "volume-multi-attach": SILENT,
+    "storage-class-missing": CLAIM,
+    "storage-class-unset": CLAIM,
+    "provisioning-failed": CLAIM,
+    "provisioner-silent": CLAIM,
+    "no-matching-volume": CLAIM,
+    "controller-backlogged": {"controller-down"},
+    "writes-rejected": {"controller-down", "controller-backlogged"},
+    "spec-rewritten": {"controller-down"},
+    "init-stuck": {"progress-deadline"},
+    "node-lost": {"terminating-stuck"},
+}
 """Less specific causes that are also true, for causes whose evidence is missing."""
 
 INVISIBLE = {
-    "owner-fights", "spec-rewritten", "claim-lost", "claim-terminating", "volume-resize-pending", "budget-blocks",
-    "budgets-overlap", "headless-service-missing", "service-not-headless", "service-selector-mismatch",
-}  # fmt: skip
+    "owner-fights",
+    "spec-rewritten",
+    "claim-lost",
+    "claim-terminating",
+    "volume-resize-pending",
+    "budget-blocks",
+    "budgets-overlap",
+    "headless-service-missing",
+    "service-not-headless",
+    "service-selector-mismatch",
+}
 """Causes that cannot be found without certain objects or managedFields: the workload itself is healthy."""
 
 BETWEEN_CRASHES = ("mute nodes", "crash-application.crashes_slowly")
 """A crash loop between two crashes, on a node that reports nothing about earlier ones."""
 
 MIN_CORRECT = {
-    "as kubectl shows it": 92, "mute nodes": 78, "no events": 80, "no nodes": 91, "no revisions": 92, "get all,events": 78,
-    "get all": 64, "workloads and pods": 60,
-}  # fmt: skip
+    "as kubectl shows it": 92,
+    "mute nodes": 78,
+    "no events": 80,
+    "no nodes": 91,
+    "no revisions": 92,
+    "get all,events": 78,
+    "get all": 64,
+    "workloads and pods": 60,
+}
 """How many of the 99 dumps must still give the right cause."""
 
 

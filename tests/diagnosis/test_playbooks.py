@@ -55,8 +55,13 @@ def windows(name: str) -> dict[str, int]:
 
 def test_the_windows_are_the_documents() -> None:
     assert windows("KubeStatefulSetGenerationMismatch") == {
-        "update-or-rollback": 30, "pod-creation-failures": 30, "volume-binding": 10, "persistent-or-transient": 60, "quota": 30, "node-capacity": 30,
-    }  # fmt: skip
+        "update-or-rollback": 30,
+        "pod-creation-failures": 30,
+        "volume-binding": 10,
+        "persistent-or-transient": 60,
+        "quota": 30,
+        "node-capacity": 30,
+    }
     assert len(built_in("KubeDeploymentGenerationMismatch").rules) == 8
     assert all(built_in(name).widen_within == HOUR and built_in(name).widen_checks for name in GENERATION)
     assert [rule.id for rule in built_in("stateful-failure-modes").rules] == [f"F{n}" for n in range(1, 11)]
@@ -69,12 +74,7 @@ def test_the_windows_are_the_documents() -> None:
         ("quota-exceeded", "KubeStatefulSetGenerationMismatch", "quota", "correlated"),
         ("storage-class-missing", "KubeStatefulSetGenerationMismatch", "volume-binding", "correlated"),
         ("storage-class-missing", "stateful-failure-modes", "F1", "correlated"),
-        (
-            "crash-application.application",
-            "KubeStatefulSetGenerationMismatch",
-            "volume-binding",
-            "not correlated",
-        ),
+        ("crash-application.application", "KubeStatefulSetGenerationMismatch", "volume-binding", "not correlated"),
         ("crash-application.application", "stateful-failure-modes", "F8", "no evidence"),
         ("node-lost", "stateful-failure-modes", "F9", "correlated"),
         ("headless-service-missing", "stateful-failure-modes", "F4", "no evidence"),
@@ -89,9 +89,13 @@ def test_rules(dump: str, name: str, rule: str, result: str) -> None:
 
 
 SYMPTOMS = {
-    "insufficient-cpu.cpu": "pod-pending", "terminating-stuck": "pod-terminating", "partition-forgotten": "KubeStatefulSetUpdateNotRolledOut",
-    "volume-multi-attach": "KubeContainerWaiting", "headless-service-missing": "peers-unreachable", "crash-application.application": "KubePodCrashLooping",
-}  # fmt: skip
+    "insufficient-cpu.cpu": "pod-pending",
+    "terminating-stuck": "pod-terminating",
+    "partition-forgotten": "KubeStatefulSetUpdateNotRolledOut",
+    "volume-multi-attach": "KubeContainerWaiting",
+    "headless-service-missing": "peers-unreachable",
+    "crash-application.application": "KubePodCrashLooping",
+}
 """The six symptoms of the debug guide, and the playbooks that they choose."""
 
 
@@ -115,9 +119,12 @@ def test_control_plane_check_reads_the_pods_of_the_manager() -> None:
     db = cluster.statefulset("db")
     stopped = {"running": None, "terminated": {"exitCode": 1, "finishedAt": "2026-01-01T00:00:10Z"}}
     manager = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "kube-controller-manager-cp", "namespace": "kube-system", "uid": "m"},
-        "spec": {"containers": []}, "status": {"phase": "Running", "containerStatuses": [{"name": "m", "restartCount": 7, "lastState": stopped}]},
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "kube-controller-manager-cp", "namespace": "kube-system", "uid": "m"},
+        "spec": {"containers": []},
+        "status": {"phase": "Running", "containerStatuses": [{"name": "m", "restartCount": 7, "lastState": stopped}]},
+    }
     evidence = cluster.evidence()
     objects = [o for r in ("pods", "statefulsets.apps") for o in evidence.list(r)]
     with_manager = Evidence(collect([*objects, manager]), evidence.now)
@@ -152,7 +159,11 @@ rules:
     [
         ("[pods, crashes]", "[pods, crahses]", ":7: no such check: crahses (did you mean crashes?)"),
         ("within: 15m", "within: 15 minutes", ":11: within: "),
-        ("causes: [crash-application]", "causes: [crash-aplication]", ":12: no such cause: crash-aplication (did you mean crash-application"),
+        (
+            "causes: [crash-application]",
+            "causes: [crash-aplication]",
+            ":12: no such cause: crash-aplication (did you mean crash-application",
+        ),
         ("kinds: [StatefulSet]", "kinds: [Statefulset]", ":3: no such kind: Statefulset (did you mean StatefulSet"),
         ("symptoms: [crashing]", "symptoms: [crashloop]", ":4: no such symptom: crashloop ("),
         ("steps:", "step:", ":5: a playbook has no step (did you mean steps?)"),
@@ -161,12 +172,16 @@ rules:
         ("name: mine\n", "", ":1: a playbook needs name"),
         ("alerts: [MineDown]", "alerts: {a: b}", ":2: alerts must be a list"),
         ("alerts: [MineDown]", "alerts: [", ":4: not YAML: "),
-        ("  - does: Look at the pods\n    checks: [pods, crashes]", "  - pods", ":6: a step is a mapping with does, checks"),
+        (
+            "  - does: Look at the pods\n    checks: [pods, crashes]",
+            "  - pods",
+            ":6: a step is a mapping with does, checks",
+        ),
         ("name: mine", "name: [mine]", ":1: name must be a text"),
         (GOOD, "just a text", ": a playbook is a mapping with name, title,"),
         (GOOD, "name: empty", ":1: a playbook needs steps"),
     ],
-)  # fmt: skip
+)
 def test_a_bad_playbook_is_refused_with_its_line(
     old: str, new: str, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

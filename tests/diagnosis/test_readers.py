@@ -96,9 +96,10 @@ def say_something(cluster: ScenarioCluster) -> None:
 def summary_of(result: DiagnosisResult) -> Obj:
     (diagnosis,) = result.diagnoses
     return {
-        "verdict": diagnosis.verdict, "headline": diagnosis.headline,
+        "verdict": diagnosis.verdict,
+        "headline": diagnosis.headline,
         "findings": [(f.cause, round(f.confidence, 6), f.sentence, f.explained_by) for f in diagnosis.findings],
-    }  # fmt: skip
+    }
 
 
 @pytest.mark.parametrize("case", SCENARIOS, ids=lambda c: c.id)

@@ -75,9 +75,12 @@ def test_access_fault(account: Obj, group: str, verbs: list[str], expected: tupl
         "rules": rules,
     }
     binding = {
-        "apiVersion": f"{GROUP}/v1", "kind": "RoleBinding", "metadata": {"name": "reader", "namespace": "shop"},
-        "subjects": [{"kind": "ServiceAccount", **account}], "roleRef": {"kind": "Role", "name": "reader"},
-    }  # fmt: skip
+        "apiVersion": f"{GROUP}/v1",
+        "kind": "RoleBinding",
+        "metadata": {"name": "reader", "namespace": "shop"},
+        "subjects": [{"kind": "ServiceAccount", **account}],
+        "roleRef": {"kind": "Role", "name": "reader"},
+    }
     others = [
         {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": n, "namespace": "shop"}}
         for n in ("app", "other")

@@ -32,11 +32,12 @@ def pod(name: str, image: str = "registry.example.com/app:1", env: tuple[Obj, ..
     state = {"name": "main", "ready": True, "restartCount": 0, "state": {"running": {"startedAt": ago(900)}}}
     ready = {"type": "Ready", "status": "True", "lastTransitionTime": ago(900)}
     return {
-        "apiVersion": "v1", "kind": "Pod",
+        "apiVersion": "v1",
+        "kind": "Pod",
         "metadata": {"name": name, "namespace": PLACE, "labels": {"app": name}, "creationTimestamp": ago(901)},
         "spec": {"nodeName": "node-1", "containers": [{"name": "main", "image": image, "env": list(env)}]},
         "status": {"phase": "Running", "conditions": [ready], "containerStatuses": [state]},
-    }  # fmt: skip
+    }
 
 
 def service(name: str, port: int) -> Obj:
@@ -69,10 +70,11 @@ def test_the_holder_of_a_lock_is_found_by_its_process() -> None:
 )
 def test_a_policy_closes_the_way_out(peers: list[Obj], is_closed: bool) -> None:
     policy = {
-        "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "NetworkPolicy",
         "metadata": {"name": "lockdown", "namespace": PLACE, "creationTimestamp": ago(12)},
         "spec": {"podSelector": {}, "policyTypes": ["Egress"], "egress": [{"to": peers}]},
-    }  # fmt: skip
+    }
     line = 'ERROR Get "https://rates.example.com/v1": dial tcp 93.184.215.14:443: i/o timeout'
     case = case_of("web", {"web": [f"{ago(m)} {line}" for m in range(9, 0, -1)]}, pod("web"), policy)
     found = network_policy_blocks.detect(case)
@@ -148,13 +150,16 @@ def test_only_a_record_that_is_tried_again_holds_up_a_consumer(step: int, is_stu
 def test_paths_fit_their_rewriting(path: str, kind: str, notes: dict[str, str], message: str) -> None:
     paths = {"path": path, "pathType": kind, "backend": {"service": {"name": "web", "port": {"number": 80}}}}
     ingress = {
-        "apiVersion": "networking.k8s.io/v1", "kind": "Ingress",
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "Ingress",
         "metadata": {
-            "name": "shop", "namespace": PLACE, "uid": "1",
+            "name": "shop",
+            "namespace": PLACE,
+            "uid": "1",
             "annotations": {f"nginx.ingress.kubernetes.io/{k}": v for k, v in notes.items()},
         },
         "spec": {"ingressClassName": "nginx", "rules": [{"http": {"paths": [paths]}}]},
-    }  # fmt: skip
+    }
     controller = pod("ingress", "registry.k8s.io/ingress-nginx/controller:v1.12.1")
     evidence = Evidence(collect([ingress, controller, pod("web"), service("web", 80)]), NOW)
     (obj,) = evidence.list("ingresses.networking.k8s.io")

@@ -122,9 +122,11 @@ def test_a_namespace_that_cannot_be_deleted_says_why() -> None:
     message = "Some content has finalizers remaining: example.com/hold in 1 resource instances"
     condition = {"type": "NamespaceFinalizersRemaining", "status": "True", "message": message}
     ending = {
-        "apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "deletionTimestamp": "2026-03-01T12:00:00Z"},
+        "apiVersion": "v1",
+        "kind": "Namespace",
+        "metadata": {"name": "shop", "deletionTimestamp": "2026-03-01T12:00:00Z"},
         "status": {"phase": "Terminating", "conditions": [condition]},
-    }  # fmt: skip
+    }
     evidence = Evidence(collect([ending]), parse_time("2026-03-01T12:30:00Z"))
     for request in (DiagnosisRequest(namespace="shop"), DiagnosisRequest(((Target("Namespace", "shop"), None),))):
         (diagnosis,) = diagnose_evidence(evidence, request).diagnoses

@@ -41,11 +41,16 @@ OBJECTS = [
     deployment("caller", "caller"),
     deployment("made", "made", GADGET),
     obj("Service", "front", spec={"selector": LABELS}),
-    obj("HorizontalPodAutoscaler", "scaler", "autoscaling/v2", spec={"scaleTargetRef": {"kind": "Deployment", "name": "web"}}),
+    obj(
+        "HorizontalPodAutoscaler",
+        "scaler",
+        "autoscaling/v2",
+        spec={"scaleTargetRef": {"kind": "Deployment", "name": "web"}},
+    ),
     obj("Ingress", "door", "networking.k8s.io/v1", spec={"defaultBackend": {"service": {"name": "front"}}}),
     obj("CronJob", "nightly", "batch/v1", spec={"schedule": "0 1 * * *"}),
     obj("ConfigMap", "settings", data={}),
-]  # fmt: skip
+]
 
 
 @pytest.fixture
@@ -94,8 +99,12 @@ def test_healthy_objects_without_pods_are_not_listed(evidence: Evidence) -> None
     assert {d.label for d in shown} == workloads
     everything = diagnose_evidence(evidence, DiagnosisRequest(namespace="shop", healthy=True)).diagnoses
     assert {d.label for d in everything} == workloads | {
-        "Gadget/spinner", "Service/front", "HorizontalPodAutoscaler/scaler", "Ingress/door", "CronJob/nightly",
-    }  # fmt: skip
+        "Gadget/spinner",
+        "Service/front",
+        "HorizontalPodAutoscaler/scaler",
+        "Ingress/door",
+        "CronJob/nightly",
+    }
 
 
 def _detect(case: Case) -> Finding | None:
@@ -114,8 +123,10 @@ def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch
     service = Subject("Service", "shop", "front")
     result = diagnose_evidence(evidence, DiagnosisRequest(namespace="shop"))
     assert [(d.label, d.caused_by) for d in result.diagnoses if d.verdict == "problem"] == [
-        ("Service/front", None), ("Deployment/caller", service), ("Deployment/web", service),
-    ]  # fmt: skip
+        ("Service/front", None),
+        ("Deployment/caller", service),
+        ("Deployment/web", service),
+    ]
     (caller,) = diagnose_evidence(
         evidence, DiagnosisRequest(((Target("Deployment", "caller", "shop"), None),))
     ).diagnoses

@@ -17,15 +17,20 @@ from quorate.diagnosis.evidence import Evidence, collect
 )
 def test_a_toleration_is_advised_only_for_reserved_nodes(key: str, may_be_tolerated: bool) -> None:
     node = {
-        "apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-1"},
-        "spec": {"taints": [{"key": key, "effect": "NoSchedule"}]}, "status": {"allocatable": {"pods": "110"}},
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "Node",
+        "metadata": {"name": "node-1"},
+        "spec": {"taints": [{"key": key, "effect": "NoSchedule"}]},
+        "status": {"allocatable": {"pods": "110"}},
+    }
     message = "0/1 nodes are available: 1 node(s) had untolerated taint(s)."
     pod = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "namespace": "shop"},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "web", "namespace": "shop"},
         "spec": {"containers": [{"name": "main"}]},
         "status": {"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": "False", "message": message}]},
-    }  # fmt: skip
+    }
     evidence = Evidence(collect([node, pod]), 0)
     found = taints_untolerated.detect(Case(evidence, evidence.list("pods")[0]))
     assert found is not None

@@ -22,14 +22,20 @@ def texts(old: Obj, new: Obj) -> list[str]:
     owner = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "d", "controller": True}
     sets = [
         {
-            "apiVersion": "apps/v1", "kind": "ReplicaSet", "spec": {"template": template(container)},
+            "apiVersion": "apps/v1",
+            "kind": "ReplicaSet",
+            "spec": {"template": template(container)},
             "metadata": {
-                "name": f"web-{i}", "namespace": "shop", "uid": f"r{i}", "labels": {"pod-template-hash": str(i)},
-                "ownerReferences": [owner], "annotations": {"deployment.kubernetes.io/revision": str(i)},
+                "name": f"web-{i}",
+                "namespace": "shop",
+                "uid": f"r{i}",
+                "labels": {"pod-template-hash": str(i)},
+                "ownerReferences": [owner],
+                "annotations": {"deployment.kubernetes.io/revision": str(i)},
             },
         }
         for i, container in enumerate((old, new), 1)
-    ]  # fmt: skip
+    ]
     return [c.text for c in latest_changes(Case(Evidence(collect([deployment, *sets]), 0), deployment))]
 
 
@@ -37,12 +43,20 @@ def texts(old: Obj, new: Obj) -> list[str]:
     ("old", "new", "expected"),
     [
         ({"env": [{"name": "A", "value": "1"}]}, {"env": [{"name": "A", "value": "1"}]}, []),
-        ({"env": [{"name": "A", "value": "1"}]}, {"env": [{"name": "A", "value": "2"}]}, ["changed variable A from 1 to 2"]),
+        (
+            {"env": [{"name": "A", "value": "1"}]},
+            {"env": [{"name": "A", "value": "2"}]},
+            ["changed variable A from 1 to 2"],
+        ),
         ({"volumeMounts": [{"name": "t", "mountPath": "/tmp"}]}, {}, ["removed the mount at /tmp (volume t)"]),
         ({}, {"resources": {"limits": {"cpu": "1"}}}, ["added resources.limits.cpu (1)"]),
-        ({"env": [{"name": "PASSWD", "value": "x"}]}, {"env": [{"name": "PASSWD", "value": "y"}]}, ["changed variable PASSWD"]),
+        (
+            {"env": [{"name": "PASSWD", "value": "x"}]},
+            {"env": [{"name": "PASSWD", "value": "y"}]},
+            ["changed variable PASSWD"],
+        ),
     ],
-)  # fmt: skip
+)
 def test_changes(old: Obj, new: Obj, expected: list[str]) -> None:
     assert texts(old, new) == expected
 

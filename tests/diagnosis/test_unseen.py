@@ -18,10 +18,15 @@ NOW = parse_time("2026-03-01T12:00:00Z")
 CRASHING = {
     "phase": "Running",
     "containerStatuses": [
-        {"name": "db", "ready": False, "restartCount": 4, "state": {"waiting": {"reason": "CrashLoopBackOff"}},
-         "lastState": {"terminated": {"exitCode": 1, "reason": "Error"}}}
+        {
+            "name": "db",
+            "ready": False,
+            "restartCount": 4,
+            "state": {"waiting": {"reason": "CrashLoopBackOff"}},
+            "lastState": {"terminated": {"exitCode": 1, "reason": "Error"}},
+        }
     ],
-}  # fmt: skip
+}
 
 
 def diagnosis(tmp_path: Path, status: Obj | None, ready: int) -> Diagnosis:
@@ -30,12 +35,19 @@ def diagnosis(tmp_path: Path, status: Obj | None, ready: int) -> Diagnosis:
     owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "1", "controller": True}
     spec = {"containers": [{"name": "db", "image": "db:1"}]}
     stateful_set = {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {**meta, "name": "db", "uid": "1", "generation": 1},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {**meta, "name": "db", "uid": "1", "generation": 1},
         "spec": {"replicas": 3, "template": {"spec": spec}},
         "status": {"observedGeneration": 1, "replicas": 3, "readyReplicas": ready},
-    }  # fmt: skip
-    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {**meta, "name": "db-0", "ownerReferences": [owner]},
-           "spec": {**spec, "nodeName": "n1"}, **({"status": status} if status else {})}  # fmt: skip
+    }
+    pod = {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {**meta, "name": "db-0", "ownerReferences": [owner]},
+        "spec": {**spec, "nodeName": "n1"},
+        **({"status": status} if status else {}),
+    }
     (tmp_path / "dump.json").write_bytes(
         orjson.dumps({"kind": "List", "apiVersion": "v1", "items": [stateful_set, pod]})
     )

@@ -68,15 +68,20 @@ def _advised(tmp_path: Path, *others: Obj, template: Obj, status: Obj, owner: Ob
     items = [
         *others,
         {
-            "apiVersion": "apps/v1", "kind": "StatefulSet", "status": {"replicas": 1},
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet",
+            "status": {"replicas": 1},
             "metadata": meta | ({"ownerReferences": [owner | {"controller": True}]} if owner else {}),
             "spec": spec | {"template": {"metadata": {"labels": {"app": "ledger"}}, "spec": template}},
         },
         {
-            "apiVersion": "v1", "kind": "Pod", "spec": template, "status": status,
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "spec": template,
+            "status": status,
             "metadata": meta | {"name": "ledger-0", "uid": "2", "ownerReferences": [set_]},
         },
-    ]  # fmt: skip
+    ]
     dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
     answer = json.loads(CliRunner().invoke(app, ["diagnose", "-n", "books", "--dump", str(dump), "-o", "json"]).stdout)
     commands: list[str] = answer["diagnoses"][0]["findings"][0]["remedy"]["commands"]
@@ -99,9 +104,11 @@ def test_a_misspelt_node_label_is_patched(tmp_path: Path) -> None:
 def test_a_setting_that_an_operator_passes_on_is_patched_in_its_custom_resource(tmp_path: Path) -> None:
     owner = {"apiVersion": "db.example.com/v1", "kind": "Ledger", "name": "main", "uid": "9"}
     ledger = {
-        "apiVersion": "db.example.com/v1", "kind": "Ledger", "metadata": {"name": "main", "namespace": "books", "uid": "9"},
+        "apiVersion": "db.example.com/v1",
+        "kind": "Ledger",
+        "metadata": {"name": "main", "namespace": "books", "uid": "9"},
         "spec": {"pods": [{"nodeSelector": MISSPELT["nodeSelector"]}]},
-    }  # fmt: skip
+    }
     commands = _advised(tmp_path, NODE, ledger, template=MISSPELT, status=PENDING, owner=owner)
     patch = '[{"op": "replace", "path": "/spec/pods/0/nodeSelector", "value": {"pool": "databases"}}]'
     assert f"kubectl patch ledger.db.example.com/main -n books --type=json -p '{patch}'" in commands
@@ -111,10 +118,11 @@ def test_a_vertical_autoscaler_gets_larger_requests_as_its_minimum(tmp_path: Pat
     memory = {"memory": "256Mi"}
     template = {"nodeName": "n1", "containers": [{"name": "a", "resources": {"limits": memory, "requests": memory}}]}
     scaler = {
-        "apiVersion": "autoscaling.k8s.io/v1", "kind": "VerticalPodAutoscaler",
+        "apiVersion": "autoscaling.k8s.io/v1",
+        "kind": "VerticalPodAutoscaler",
         "metadata": {"name": "v", "namespace": "books", "uid": "8"},
         "spec": {"targetRef": {"kind": "StatefulSet", "name": "ledger"}},
-    }  # fmt: skip
+    }
     killed = {"terminated": {"reason": "OOMKilled", "exitCode": 137}}
     waiting = {"waiting": {"reason": "CrashLoopBackOff"}}
     container = {"name": "a", "ready": False, "restartCount": 9, "state": waiting, "lastState": killed}

@@ -54,10 +54,17 @@ def deployment(name: str, replicas: int, labels: Obj, namespace: str = PLACE) ->
 
 def event(name: str, reason: str, message: str) -> Obj:
     return {
-        "apiVersion": "v1", "kind": "Event", "metadata": {"name": f"{name}.{reason}", "namespace": PLACE},
-        "involvedObject": {"kind": "Pod", "namespace": PLACE, "name": name}, "type": "Warning",
-        "reason": reason, "message": message, "firstTimestamp": ago(9), "lastTimestamp": ago(1), "count": 9,
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "Event",
+        "metadata": {"name": f"{name}.{reason}", "namespace": PLACE},
+        "involvedObject": {"kind": "Pod", "namespace": PLACE, "name": name},
+        "type": "Warning",
+        "reason": reason,
+        "message": message,
+        "firstTimestamp": ago(9),
+        "lastTimestamp": ago(1),
+        "count": 9,
+    }
 
 
 def test_traces_that_are_not_sent_make_no_pod_unready() -> None:
@@ -83,9 +90,12 @@ def test_the_name_of_an_exception_is_no_error_number() -> None:
 
 def test_a_claim_that_nobody_uses_comes_last() -> None:
     claim = {
-        "apiVersion": "v1", "kind": "PersistentVolumeClaim", "status": {"phase": "Pending"},
-        "metadata": {"name": "old", "namespace": PLACE, "creationTimestamp": ago(900)}, "spec": {"storageClassName": "gone"},
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "PersistentVolumeClaim",
+        "status": {"phase": "Pending"},
+        "metadata": {"name": "old", "namespace": PLACE, "creationTimestamp": ago(900)},
+        "spec": {"storageClassName": "gone"},
+    }
     assert cause({}, claim, pod("web")) == "storage-class-missing"
     assert cause({}, claim, unready(pod("web"))) == "not-ready"
 
@@ -118,9 +128,14 @@ def test_a_throttled_server_still_accepts_connections(error: str, is_blamed: boo
 def test_a_pod_that_asks_for_the_control_plane_gets_no_taint_removed() -> None:
     taint = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
     nodes = [
-        {"apiVersion": "v1", "kind": "Node", "metadata": {"name": n, "uid": n, "labels": {"host": n}}, "spec": {"taints": t}}
+        {
+            "apiVersion": "v1",
+            "kind": "Node",
+            "metadata": {"name": n, "uid": n, "labels": {"host": n}},
+            "spec": {"taints": t},
+        }
         for n, t in (("head", [taint]), ("hand", []))
-    ]  # fmt: skip
+    ]
     web = pod("web")
     web["spec"].update(nodeName="", nodeSelector={"host": "head"})
     message = "0/2 nodes are available: 1 node(s) had untolerated taint(s), 1 node(s) didn't match Pod's node affinity/selector."

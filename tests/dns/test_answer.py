@@ -38,21 +38,40 @@ PG = ports(("pg", 5432), ("metrics", 9187))
 OBJECTS: list[tuple[str, Obj]] = [
     ("namespaces", {"metadata": {"name": "default", "uid": "n1"}}),
     ("namespaces", {"metadata": {"name": "empty", "uid": "n2"}}),
-    ("services", service("web", type="ClusterIP", clusterIP="10.96.0.10", clusterIPs=["10.96.0.10"],
-                         ports=ports(("http", 80), ("dns", 53, "UDP"), ("", 9000)))),
+    (
+        "services",
+        service(
+            "web",
+            type="ClusterIP",
+            clusterIP="10.96.0.10",
+            clusterIPs=["10.96.0.10"],
+            ports=ports(("http", 80), ("dns", 53, "UDP"), ("", 9000)),
+        ),
+    ),
     ("services", service("dual", clusterIP="10.96.0.11", clusterIPs=["10.96.0.11", "fd00::11"], ports=ports(("", 80)))),
     ("services", service("db", clusterIP="None", clusterIPs=["None"], ports=PG)),
-    ("endpointslices.discovery.k8s.io", slice_of("db", [
-        endpoint("10.244.0.2", "db-0"), endpoint("10.244.1.2", "db-1", None), endpoint("10.244.2.2", "db-2", False),
-        endpoint("10.244.2.3"),
-    ], PG)),
-    ("endpointslices.discovery.k8s.io", slice_of("db", [
-        endpoint("10.244.0.2", "db-0"), endpoint("10.244.0.9", "db-9"),
-    ], PG, suffix="b")),
+    (
+        "endpointslices.discovery.k8s.io",
+        slice_of(
+            "db",
+            [
+                endpoint("10.244.0.2", "db-0"),
+                endpoint("10.244.1.2", "db-1", None),
+                endpoint("10.244.2.2", "db-2", False),
+                endpoint("10.244.2.3"),
+            ],
+            PG,
+        ),
+    ),
+    (
+        "endpointslices.discovery.k8s.io",
+        slice_of("db", [endpoint("10.244.0.2", "db-0"), endpoint("10.244.0.9", "db-9")], PG, suffix="b"),
+    ),
     ("endpointslices.discovery.k8s.io", slice_of("db", [endpoint("fd00::2", "db-0")], PG, "IPv6", "c")),
-    ("endpointslices.discovery.k8s.io", slice_of("web", [
-        endpoint("10.244.0.5"), endpoint("10.244.0.6", "named"),
-    ], ports(("http", 8080)))),
+    (
+        "endpointslices.discovery.k8s.io",
+        slice_of("web", [endpoint("10.244.0.5"), endpoint("10.244.0.6", "named")], ports(("http", 8080))),
+    ),
     ("services", service("quiet", clusterIP="None", clusterIPs=["None"], ports=PG)),
     ("endpointslices.discovery.k8s.io", slice_of("quiet", [endpoint("10.244.0.7", "q-0", False)], PG)),
     ("services", service("portless", clusterIP="None", clusterIPs=["None"])),
@@ -64,7 +83,7 @@ OBJECTS: list[tuple[str, Obj]] = [
     ("services", service("pool", type="ExternalName", externalName="loop.default.svc.cluster.local")),
     ("services", service("nowhere", type="ExternalName", externalName="none.default.svc.cluster.local")),
     ("services", service("address", type="ExternalName", externalName="192.0.2.1")),
-]  # fmt: skip
+]
 
 
 def reader(*more: tuple[str, Obj]) -> Indexer:
@@ -110,24 +129,27 @@ def ask(name: str, type: str = "A", using: Indexer = READER) -> Answer:
         ("named.web.default.svc.cluster.local", "A", ["A 10.244.0.6"]),
         ("10-244-0-5.web.default.svc.cluster.local", "A", ["A 10.244.0.5"]),
         # A headless Service: its ready endpoints, each address once, over all slices. An absent condition means ready.
-        (
-            "db.default.svc.cluster.local", "A",
-            ["A 10.244.0.2", "A 10.244.1.2", "A 10.244.2.3", "A 10.244.0.9"],
-        ),
+        ("db.default.svc.cluster.local", "A", ["A 10.244.0.2", "A 10.244.1.2", "A 10.244.2.3", "A 10.244.0.9"]),
         ("db.default.svc.cluster.local", "AAAA", ["AAAA fd00::2"]),
         ("db-0.db.default.svc.cluster.local", "A", ["A 10.244.0.2"]),
         ("db-0.db.default.svc.cluster.local", "AAAA", ["AAAA fd00::2"]),
         ("db-1.db.default.svc.cluster.local", "A", ["A 10.244.1.2"]),
         ("10-244-2-3.db.default.svc.cluster.local", "A", ["A 10.244.2.3"]),
-        ("db-9.db.default.svc.cluster.local", "SRV", [
-            "SRV 0 50 5432 db-9.db.default.svc.cluster.local", "SRV 0 50 9187 db-9.db.default.svc.cluster.local",
-        ]),
-        ("_pg._tcp.db.default.svc.cluster.local", "SRV", [
-            "SRV 0 16 5432 db-0.db.default.svc.cluster.local",
-            "SRV 0 16 5432 db-1.db.default.svc.cluster.local",
-            "SRV 0 16 5432 10-244-2-3.db.default.svc.cluster.local",
-            "SRV 0 16 5432 db-9.db.default.svc.cluster.local",
-        ]),
+        (
+            "db-9.db.default.svc.cluster.local",
+            "SRV",
+            ["SRV 0 50 5432 db-9.db.default.svc.cluster.local", "SRV 0 50 9187 db-9.db.default.svc.cluster.local"],
+        ),
+        (
+            "_pg._tcp.db.default.svc.cluster.local",
+            "SRV",
+            [
+                "SRV 0 16 5432 db-0.db.default.svc.cluster.local",
+                "SRV 0 16 5432 db-1.db.default.svc.cluster.local",
+                "SRV 0 16 5432 10-244-2-3.db.default.svc.cluster.local",
+                "SRV 0 16 5432 db-9.db.default.svc.cluster.local",
+            ],
+        ),
         ("portless.default.svc.cluster.local", "A", ["A 10.244.0.8"]),
         ("p-0.portless.default.svc.cluster.local", "A", ["A 10.244.0.8"]),
         # Case does not matter.
@@ -137,9 +159,11 @@ def ask(name: str, type: str = "A", using: Indexer = READER) -> Answer:
         ("out.default.svc.cluster.local", "CNAME", ["CNAME www.Example.com"]),
         ("out.default.svc.cluster.local", "A", ["CNAME www.Example.com"]),
         ("in.default.svc.cluster.local", "A", ["CNAME web.default.svc.cluster.local", "A 10.96.0.10"]),
-        ("twice.default.svc.cluster.local", "A", [
-            "CNAME in.default.svc.cluster.local", "CNAME web.default.svc.cluster.local", "A 10.96.0.10",
-        ]),
+        (
+            "twice.default.svc.cluster.local",
+            "A",
+            ["CNAME in.default.svc.cluster.local", "CNAME web.default.svc.cluster.local", "A 10.96.0.10"],
+        ),
         # Pods by their address, deprecated and required.
         ("10-244-0-2.default.pod.cluster.local", "A", ["A 10.244.0.2"]),
         ("1-2-3-4.empty.pod.cluster.local", "A", ["A 1.2.3.4"]),
@@ -149,17 +173,23 @@ def ask(name: str, type: str = "A", using: Indexer = READER) -> Answer:
         ("2.0.244.10.in-addr.arpa", "PTR", ["PTR db-0.db.default.svc.cluster.local"]),
         ("3.2.244.10.IN-ADDR.arpa.", "PTR", ["PTR 10-244-2-3.db.default.svc.cluster.local"]),
         ("5.0.244.10.in-addr.arpa", "PTR", ["PTR 10-244-0-5.web.default.svc.cluster.local"]),
-        ("2.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.d.f.ip6.arpa", "PTR",
-         ["PTR db-0.db.default.svc.cluster.local"]),
-        ("1.1.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.d.f.ip6.arpa", "PTR",
-         ["PTR dual.default.svc.cluster.local"]),
+        (
+            "2.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.d.f.ip6.arpa",
+            "PTR",
+            ["PTR db-0.db.default.svc.cluster.local"],
+        ),
+        (
+            "1.1.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.d.f.ip6.arpa",
+            "PTR",
+            ["PTR dual.default.svc.cluster.local"],
+        ),
         # The zone itself.
         ("dns-version.cluster.local", "TXT", ["TXT 1.1.0"]),
         ("cluster.local", "NS", ["NS ns.dns.cluster.local"]),
         ("ns.dns.cluster.local", "A", ["A 127.0.0.1"]),
         ("cluster.local", "SOA", ["SOA ns.dns.cluster.local hostmaster.cluster.local 7 7200 1800 86400 30"]),
     ],
-)  # fmt: skip
+)
 def test_records(name: str, type: str, expected: list[str]) -> None:
     assert data(ask(name, type)) == expected
 
@@ -266,8 +296,12 @@ def test_the_answer_keeps_the_case_of_the_query() -> None:
 def test_srv_has_the_addresses_of_its_targets() -> None:
     result = ask("_pg._tcp.db.default.svc.cluster.local", "SRV")
     assert [f"{r.name.partition('.')[0]} {r.type} {r.data}" for r in result.additional] == [
-        "db-0 A 10.244.0.2", "db-1 A 10.244.1.2", "10-244-2-3 A 10.244.2.3", "db-9 A 10.244.0.9", "db-0 AAAA fd00::2",
-    ]  # fmt: skip
+        "db-0 A 10.244.0.2",
+        "db-1 A 10.244.1.2",
+        "10-244-2-3 A 10.244.2.3",
+        "db-9 A 10.244.0.9",
+        "db-0 AAAA fd00::2",
+    ]
 
 
 def test_each_endpoint_times_each_named_port() -> None:
@@ -292,8 +326,9 @@ def test_a_pod_behind_two_services_has_two_names() -> None:
         ("endpointslices.discovery.k8s.io", slice_of("db2", [endpoint("10.244.0.2")], PG)),
     )
     assert data(ask("2.0.244.10.in-addr.arpa", "PTR", using)) == [
-        "PTR db-0.db.default.svc.cluster.local", "PTR 10-244-0-2.db2.default.svc.cluster.local",
-    ]  # fmt: skip
+        "PTR db-0.db.default.svc.cluster.local",
+        "PTR 10-244-0-2.db2.default.svc.cluster.local",
+    ]
 
 
 def test_the_name_server_is_the_dns_service() -> None:

@@ -38,10 +38,15 @@ def reader(pods: int = 3) -> Indexer:
     ]
     found = {
         "metadata": {
-            "name": "db-a", "namespace": "default", "uid": "e", "labels": {"kubernetes.io/service-name": "db"},
+            "name": "db-a",
+            "namespace": "default",
+            "uid": "e",
+            "labels": {"kubernetes.io/service-name": "db"},
         },
-        "addressType": "IPv4", "endpoints": endpoints, "ports": [{"name": "pg", "port": 5432, "protocol": "TCP"}],
-    }  # fmt: skip
+        "addressType": "IPv4",
+        "endpoints": endpoints,
+        "ports": [{"name": "pg", "port": 5432, "protocol": "TCP"}],
+    }
     indexer.apply("services", None, service, 1)
     indexer.apply("services", None, external, 2)
     indexer.apply("endpointslices.discovery.k8s.io", None, found, 3)

@@ -59,9 +59,13 @@ def alertmanager_with(
     file.write_text(yaml.safe_dump(configuration))
     address = f"127.0.0.1:{port or free_port()}"
     command = [
-        ALERTMANAGER, f"--config.file={file}", f"--storage.path={folder / 'am'}", f"--web.listen-address={address}",
-        "--cluster.listen-address=", "--log.level=warn",
-    ]  # fmt: skip
+        ALERTMANAGER,
+        f"--config.file={file}",
+        f"--storage.path={folder / 'am'}",
+        f"--web.listen-address={address}",
+        "--cluster.listen-address=",
+        "--log.level=warn",
+    ]
     with running(command, folder / "alertmanager.log", f"http://{address}/-/ready"):
         yield RunningAlertmanager(f"http://{address}")
 

@@ -12,9 +12,12 @@ from .serving import served
 
 GIVEN = os.environ.get("QUORATE_TEST_KUBECTL", "").split(os.pathsep)
 """Those that are to be used instead of the oldest and the newest that are here."""
-FOUND = [*filter(None, GIVEN)] or sorted({
-    *(str(p) for p in Path("/usr/lib/google-cloud-sdk/bin").glob("kubectl.1.*")), *filter(None, [shutil.which("kubectl")]),
-})  # fmt: skip
+FOUND = [*filter(None, GIVEN)] or sorted(
+    {
+        *(str(p) for p in Path("/usr/lib/google-cloud-sdk/bin").glob("kubectl.1.*")),
+        *filter(None, [shutil.which("kubectl")]),
+    }
+)
 NEWEST = FOUND[-1:] if not any("1.33" in f for f in FOUND) else [f for f in FOUND if "1.33" in f]
 OLDEST = [f for f in FOUND if "1.27" in f]
 

@@ -21,9 +21,11 @@ def login(**kwargs: Any) -> Any:
 
 def wanted(name: str, spec: Any) -> dict[str, Any]:
     return {
-        "apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"{name}-flock"},
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": f"{name}-flock"},
         "data": {"birds": ",".join(f"{spec['bird']}-{i}" for i in range(spec["size"]))},
-    }  # fmt: skip
+    }
 
 
 @kopf.on.create("birds.example", "v1", "flocks")

@@ -28,9 +28,22 @@ class Server:
             free.bind(("127.0.0.1", 0))
             self.port = free.getsockname()[1]
         self.command = [
-            sys.executable, "-m", "quorate.cli.main", "up", "--http", "--port", str(self.port), "--token", TOKEN,
-            "--nodes", "1", "--data-dir", str(folder / "world"), "--kubeconfig", str(folder / "kubeconfig"),
-        ]  # fmt: skip
+            sys.executable,
+            "-m",
+            "quorate.cli.main",
+            "up",
+            "--http",
+            "--port",
+            str(self.port),
+            "--token",
+            TOKEN,
+            "--nodes",
+            "1",
+            "--data-dir",
+            str(folder / "world"),
+            "--kubeconfig",
+            str(folder / "kubeconfig"),
+        ]
         self.process: asyncio.subprocess.Process | None = None
 
     async def start(self, wait: bool = True) -> None:

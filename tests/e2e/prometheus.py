@@ -122,9 +122,12 @@ def prometheus(
     file.write_text(yaml.safe_dump(config))
     address = f"127.0.0.1:{free_port()}"
     command = [
-        PROMETHEUS, f"--config.file={file}", f"--storage.tsdb.path={folder / 'tsdb'}", f"--web.listen-address={address}",
+        PROMETHEUS,
+        f"--config.file={file}",
+        f"--storage.tsdb.path={folder / 'tsdb'}",
+        f"--web.listen-address={address}",
         "--log.level=warn",
-    ]  # fmt: skip
+    ]
     with running(command, folder / "prometheus.log", f"http://{address}/-/ready"):
         yield Prometheus(f"http://{address}")
 

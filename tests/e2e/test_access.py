@@ -111,13 +111,18 @@ def test_an_approved_request_gives_a_user_a_certificate(cluster: Cluster, tmp_pa
     subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "mine")])
     signing_request = x509.CertificateSigningRequestBuilder().subject_name(subject).sign(key, hashes.SHA256())
     request = signing_request.public_bytes(Encoding.PEM)
-    cluster.apply({
-        "apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": "mine"},
-        "spec": {
-            "request": b64encode(request).decode(), "usages": ["client auth"],
-            "signerName": "kubernetes.io/kube-apiserver-client",
-        },
-    })  # fmt: skip
+    cluster.apply(
+        {
+            "apiVersion": "certificates.k8s.io/v1",
+            "kind": "CertificateSigningRequest",
+            "metadata": {"name": "mine"},
+            "spec": {
+                "request": b64encode(request).decode(),
+                "usages": ["client auth"],
+                "signerName": "kubernetes.io/kube-apiserver-client",
+            },
+        }
+    )
     cluster.kubectl("certificate", "approve", "mine")
     cluster.kubectl("wait", "csr/mine", "--for=jsonpath={.status.certificate}", "--timeout=10s")
     certificate, private = tmp_path / "mine.crt", tmp_path / "mine.key"

@@ -70,9 +70,13 @@ def helm(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Helm]:
 
         def run(*words: str, code: int = 0) -> str:
             done = subprocess.run(
-                [binary, *words], cwd=folder, capture_output=True, text=True, timeout=300,
+                [binary, *words],
+                cwd=folder,
+                capture_output=True,
+                text=True,
+                timeout=300,
                 env={**os.environ, **homes, "KUBECONFIG": str(kubeconfig)},
-            )  # fmt: skip
+            )
             assert done.returncode == code, f"{words}: {done.stdout}\n{done.stderr}"
             return done.stdout + (done.stderr if code else "")
 
@@ -87,8 +91,10 @@ def test_a_release_from_install_to_uninstall(helm: Helm) -> None:
     helm("rollback", "web", "1", "--wait", "--timeout", "60s")
     history = json.loads(helm("history", "web", "-o", "json"))
     assert [(entry["revision"], entry["status"]) for entry in history] == [
-        (1, "superseded"), (2, "superseded"), (3, "deployed"),
-    ]  # fmt: skip
+        (1, "superseded"),
+        (2, "superseded"),
+        (3, "deployed"),
+    ]
     assert json.loads(helm("list", "-o", "json"))[0]["status"] == "deployed"
     refused = helm("upgrade", "web", "chart", "--set", "replicas=-1", code=1)
     assert "spec.replicas: Invalid value: -1: must be greater than or equal to 0" in refused

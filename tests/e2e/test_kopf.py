@@ -21,26 +21,39 @@ HERE = Path(__file__).parent
 PATIENCE = 300.0
 
 FLOCKS: dict[str, Any] = {
-    "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+    "apiVersion": "apiextensions.k8s.io/v1",
+    "kind": "CustomResourceDefinition",
     "metadata": {"name": "flocks.birds.example"},
     "spec": {
-        "group": "birds.example", "scope": "Namespaced",
+        "group": "birds.example",
+        "scope": "Namespaced",
         "names": {"plural": "flocks", "singular": "flock", "kind": "Flock", "shortNames": ["fl"]},
-        "versions": [{
-            "name": "v1", "served": True, "storage": True, "subresources": {"status": {}},
-            "schema": {"openAPIV3Schema": {"type": "object", "properties": {
-                "spec": {
-                    "type": "object", "required": ["bird"],
-                    "properties": {
-                        "bird": {"type": "string", "maxLength": 20},
-                        "size": {"type": "integer", "minimum": 1, "default": 2},
-                    },
+        "versions": [
+            {
+                "name": "v1",
+                "served": True,
+                "storage": True,
+                "subresources": {"status": {}},
+                "schema": {
+                    "openAPIV3Schema": {
+                        "type": "object",
+                        "properties": {
+                            "spec": {
+                                "type": "object",
+                                "required": ["bird"],
+                                "properties": {
+                                    "bird": {"type": "string", "maxLength": 20},
+                                    "size": {"type": "integer", "minimum": 1, "default": 2},
+                                },
+                            },
+                            "status": {"type": "object", "x-kubernetes-preserve-unknown-fields": True},
+                        },
+                    }
                 },
-                "status": {"type": "object", "x-kubernetes-preserve-unknown-fields": True},
-            }}},
-        }],
+            }
+        ],
     },
-}  # fmt: skip
+}
 
 
 def until(holds: Callable[[], Any], what: str) -> Any:
@@ -128,8 +141,15 @@ def flocks(kubeconfig: Path, tmp_path: Path) -> Iterator[Flocks]:
     made = Flocks(kubeconfig)
     made.define()
     command = [
-        sys.executable, "-m", "kopf", "run", "--standalone", "--namespace", "default", str(HERE / "flock_operator.py"),
-    ]  # fmt: skip
+        sys.executable,
+        "-m",
+        "kopf",
+        "run",
+        "--standalone",
+        "--namespace",
+        "default",
+        str(HERE / "flock_operator.py"),
+    ]
     log = (tmp_path / "kopf.log").open("w+")
     env = {**os.environ, "KUBECONFIG": str(kubeconfig)}
     operator = subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, text=True, env=env)

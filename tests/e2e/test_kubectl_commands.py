@@ -156,10 +156,13 @@ def test_logs(kubectl: Kubectl) -> None:
 @pytest.mark.parametrize(
     "words",
     [
-        ("exec", "still", "--", "ls"), ("attach", "still"), ("port-forward", "still", ":80"), ("cp", "still:/etc/hosts", "/tmp/x"),
+        ("exec", "still", "--", "ls"),
+        ("attach", "still"),
+        ("port-forward", "still", ":80"),
+        ("cp", "still:/etc/hosts", "/tmp/x"),
         ("get", "--raw", "/api/v1/namespaces/{}/pods/still/proxy/"),
     ],
-)  # fmt: skip
+)
 def test_commands_that_need_a_process_have_an_error_message(kubectl: Kubectl, words: tuple[str, ...]) -> None:
     kubectl("run", "still", "--image=i:1", code=None)
     kubectl("wait", "--for=condition=Ready", "pod/still", "--timeout=300s")

@@ -49,26 +49,45 @@ def namespace_of(kubectl: Kubectl) -> str:
 @pytest.mark.parametrize(
     ("words", "made"),
     [
-        (("clusterrole", "{}", "--verb=get,list", "--resource=pods,deployments.apps"), "clusterrole.rbac.authorization.k8s.io/{}"),
+        (
+            ("clusterrole", "{}", "--verb=get,list", "--resource=pods,deployments.apps"),
+            "clusterrole.rbac.authorization.k8s.io/{}",
+        ),
         (("clusterrole", "{}", "--aggregation-rule=team=a"), "clusterrole.rbac.authorization.k8s.io/{}"),
         (("clusterrole", "{}", "--verb=get", "--non-resource-url=/logs/*"), "clusterrole.rbac.authorization.k8s.io/{}"),
         (
-            ("clusterrolebinding", "{}", "--clusterrole=view", "--user=jane", "--group=devs", "--serviceaccount=default:default"),
+            (
+                "clusterrolebinding",
+                "{}",
+                "--clusterrole=view",
+                "--user=jane",
+                "--group=devs",
+                "--serviceaccount=default:default",
+            ),
             "clusterrolebinding.rbac.authorization.k8s.io/{}",
         ),
         (("priorityclass", "{}", "--value=1000", "--description=hi"), "priorityclass.scheduling.k8s.io/{}"),
         (("namespace", "{}"), "namespace/{}"),
         (("service", "loadbalancer", "lb", "--tcp=80"), "service/lb"),
         (("service", "clusterip", "headless", "--clusterip=None"), "service/headless"),
-        (("ingress", "i", "--class=nginx", "--rule=example.com/a*=web:80,tls=s", "--default-backend=web:80", "--annotation=a=b"),
-         "ingress.networking.k8s.io/i"),
+        (
+            (
+                "ingress",
+                "i",
+                "--class=nginx",
+                "--rule=example.com/a*=web:80,tls=s",
+                "--default-backend=web:80",
+                "--annotation=a=b",
+            ),
+            "ingress.networking.k8s.io/i",
+        ),
         (("quota", "q", "--hard=pods=9,configmaps=9", "--scopes=BestEffort"), None),
         (("quota", "q", "--hard=pods=9", "--scopes=BestEffort"), "resourcequota/q"),
         (("role", "r", "--verb=get,watch", "--resource=pods", "--resource-name=a"), "role.rbac.authorization.k8s.io/r"),
         (("poddisruptionbudget", "p", "--selector=a=b", "--max-unavailable=50%"), "poddisruptionbudget.policy/p"),
     ],
     ids=lambda value: value[0] if isinstance(value, tuple) else "-",
-)  # fmt: skip
+)
 def test_the_other_generators(kubectl: Kubectl, words: tuple[str, ...], made: str | None) -> None:
     own = namespace_of(kubectl) + "-own"
     words = tuple(word.replace("{}", own) for word in words)
@@ -114,8 +133,11 @@ def test_certificates_are_signed_or_denied(kubectl: Kubectl) -> None:
     name = namespace_of(kubectl) + "-jane"
     kubectl("apply", "-f", "-", stdin=CSR.format(name=name))
     assert kubectl("get", "csr", name, "--no-headers").split()[2:] == [
-        "kubernetes.io/kube-apiserver-client", "system:admin", "<none>", "Pending",
-    ]  # fmt: skip
+        "kubernetes.io/kube-apiserver-client",
+        "system:admin",
+        "<none>",
+        "Pending",
+    ]
     assert "approved" in kubectl("certificate", "approve", name)
     kubectl("wait", "--for=condition=Approved", f"csr/{name}", "--timeout=60s")
     kubectl("delete", "csr", name)

@@ -57,8 +57,10 @@ def scrapes(cluster: Cluster) -> list[dict[str, Any]]:
     """
     text = "".join(re.findall(r"```yaml\nscrape_configs:\n(.*?)```", (DOCS / "metrics.md").read_text(), re.S))
     for placeholder, name in (
-        ("TOKEN", cluster.token), ("127.0.0.1:6443", urlsplit(cluster.url).netloc), ("quorate.kubeconfig", str(cluster.kubeconfig)),
-    ):  # fmt: skip
+        ("TOKEN", cluster.token),
+        ("127.0.0.1:6443", urlsplit(cluster.url).netloc),
+        ("quorate.kubeconfig", str(cluster.kubeconfig)),
+    ):
         assert placeholder in text
         text = text.replace(placeholder, name)
     state, *found = yaml.safe_load(text)
@@ -66,11 +68,7 @@ def scrapes(cluster: Cluster) -> list[dict[str, Any]]:
     if not DISCOVERS:
         return [state]
     more = {"kubeconfig_file": str(cluster.kubeconfig)}
-    return [
-        state,
-        *found,
-        *({"job_name": role, "kubernetes_sd_configs": [{"role": role, **more}]} for role in LOOKED),
-    ]
+    return [state, *found, *({"job_name": role, "kubernetes_sd_configs": [{"role": role, **more}]} for role in LOOKED)]
 
 
 @pytest.fixture(scope="module")

@@ -31,16 +31,22 @@ def api(kubeconfig: Path) -> Iterator[Any]:
 
 def stateful_set(name: str, replicas: int = 3) -> dict[str, Any]:
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": name},
         "spec": {
-            "serviceName": name, "replicas": replicas, "selector": {"matchLabels": LABELS},
+            "serviceName": name,
+            "replicas": replicas,
+            "selector": {"matchLabels": LABELS},
             "template": {"metadata": {"labels": LABELS}, "spec": {"containers": [{"name": "main", "image": "app:1"}]}},
-            "volumeClaimTemplates": [{
-                "metadata": {"name": "data"},
-                "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
-            }],
+            "volumeClaimTemplates": [
+                {
+                    "metadata": {"name": "data"},
+                    "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+                }
+            ],
         },
-    }  # fmt: skip
+    }
 
 
 def test_a_set_is_created_watched_patched_evicted_and_deleted(api: Any) -> None:
@@ -181,9 +187,13 @@ def test_an_informer_keeps_a_cache(api: Any) -> None:
     core.patch_namespaced_config_map("kept-2", "default", {"metadata": {"labels": {"kept": None}}})
     types = []
     for event in watch.Watch().stream(
-        core.list_namespaced_config_map, "default", label_selector="kept=yes", resource_version=version,
-        allow_watch_bookmarks=True, timeout_seconds=4,
-    ):  # fmt: skip
+        core.list_namespaced_config_map,
+        "default",
+        label_selector="kept=yes",
+        resource_version=version,
+        allow_watch_bookmarks=True,
+        timeout_seconds=4,
+    ):
         types.append(event["type"])
         if event["type"] == "BOOKMARK":
             continue

@@ -47,8 +47,12 @@ def template(*, pod: Obj | None = None, container: Obj | None = None, **annotati
 
 def stateful(cluster: Cluster, space: str, template: Obj, service: bool = True, **spec: Any) -> None:
     body = {
-        "replicas": 3, "serviceName": "db", "selector": {"matchLabels": {"app": "db"}}, "template": template, **spec,
-    }  # fmt: skip
+        "replicas": 3,
+        "serviceName": "db",
+        "selector": {"matchLabels": {"app": "db"}},
+        "template": template,
+        **spec,
+    }
     meta = {"name": "db", "namespace": space}
     made: list[Obj] = [{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": body}]
     if service:
@@ -183,13 +187,18 @@ def budget(cluster: Cluster, space: str) -> None:
 def hand_made_volume(cluster: Cluster, space: str) -> None:
     """No provisioner deletes a volume that was created by hand."""
     volume = {
-        "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "persistentVolumeReclaimPolicy": "Delete",
-        "storageClassName": "by-hand", "nfs": {"server": "nfs.example.com", "path": "/db"},
-    }  # fmt: skip
+        "capacity": {"storage": "1Gi"},
+        "accessModes": ["ReadWriteOnce"],
+        "persistentVolumeReclaimPolicy": "Delete",
+        "storageClassName": "by-hand",
+        "nfs": {"server": "nfs.example.com", "path": "/db"},
+    }
     claim = {
-        "accessModes": ["ReadWriteOnce"], "storageClassName": "by-hand", "volumeName": "by-hand",
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "by-hand",
+        "volumeName": "by-hand",
         "resources": {"requests": {"storage": "1Gi"}},
-    }  # fmt: skip
+    }
     cluster.apply(
         [
             {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "by-hand"}, "spec": volume},
@@ -208,47 +217,129 @@ def claim_deleted(cluster: Cluster, space: str) -> None:
 
 
 TROUBLES = (
-    Trouble("generation", ("KubeStatefulSetGenerationMismatch",), ("writes-rejected",), healthy, no_more_revisions, remedy="quota"),
-    Trouble("generation-web", ("KubeDeploymentGenerationMismatch", "KubernetesDeploymentGenerationMismatch"), ("writes-rejected",),
-            healthy_deployment, replica_sets_refused),
-    Trouble("quota", ("QuorateStatefulSetCreationRefused", "KubeStatefulSetReplicasMismatch"), ("quota-exceeded",), short_of_quota,
-            remedy="quota"),
-    Trouble("quota-web", ("QuorateDeploymentCreationRefused", "KubeDeploymentReplicasMismatch"), ("quota-exceeded",),
-            deployment_short_of_quota, remedy="quota"),
-    Trouble("bad-update", ("KubeStatefulSetUpdateNotRolledOut", "QuorateQuorumAtRisk", "QuorateMemberMissing"),
-            ("image-not-found",), healthy, retemplated(STS, fault="ImagePullBackOff"), remedy="fix-then-delete"),
-    Trouble("bad-update-web", ("KubeDeploymentRolloutStuck", "KubeContainerWaiting"), ("image-not-found", "unhealthy-surge"),
-            healthy_deployment, retemplated(DEPLOY, fault="ImagePullBackOff"), remedy="undo"),
-    Trouble("rollback", ("QuorateStatefulSetRolloutBlocked",), ("broken-rollback",),
-            healthy, retemplated(STS, fault="NeverReady"), retemplated(STS, fault=None), remedy="delete-pod"),
-    Trouble("crash", ("KubePodCrashLooping", "QuorateQuorumLost"), ("crash-out-of-memory",),
-            lambda cluster, space: stateful(cluster, space, template(fault="CrashLoopBackOff", exit_code="137"))),
+    Trouble(
+        "generation",
+        ("KubeStatefulSetGenerationMismatch",),
+        ("writes-rejected",),
+        healthy,
+        no_more_revisions,
+        remedy="quota",
+    ),
+    Trouble(
+        "generation-web",
+        ("KubeDeploymentGenerationMismatch", "KubernetesDeploymentGenerationMismatch"),
+        ("writes-rejected",),
+        healthy_deployment,
+        replica_sets_refused,
+    ),
+    Trouble(
+        "quota",
+        ("QuorateStatefulSetCreationRefused", "KubeStatefulSetReplicasMismatch"),
+        ("quota-exceeded",),
+        short_of_quota,
+        remedy="quota",
+    ),
+    Trouble(
+        "quota-web",
+        ("QuorateDeploymentCreationRefused", "KubeDeploymentReplicasMismatch"),
+        ("quota-exceeded",),
+        deployment_short_of_quota,
+        remedy="quota",
+    ),
+    Trouble(
+        "bad-update",
+        ("KubeStatefulSetUpdateNotRolledOut", "QuorateQuorumAtRisk", "QuorateMemberMissing"),
+        ("image-not-found",),
+        healthy,
+        retemplated(STS, fault="ImagePullBackOff"),
+        remedy="fix-then-delete",
+    ),
+    Trouble(
+        "bad-update-web",
+        ("KubeDeploymentRolloutStuck", "KubeContainerWaiting"),
+        ("image-not-found", "unhealthy-surge"),
+        healthy_deployment,
+        retemplated(DEPLOY, fault="ImagePullBackOff"),
+        remedy="undo",
+    ),
+    Trouble(
+        "rollback",
+        ("QuorateStatefulSetRolloutBlocked",),
+        ("broken-rollback",),
+        healthy,
+        retemplated(STS, fault="NeverReady"),
+        retemplated(STS, fault=None),
+        remedy="delete-pod",
+    ),
+    Trouble(
+        "crash",
+        ("KubePodCrashLooping", "QuorateQuorumLost"),
+        ("crash-out-of-memory",),
+        lambda cluster, space: stateful(cluster, space, template(fault="CrashLoopBackOff", exit_code="137")),
+    ),
     Trouble("no-room", ("KubePodNotReady",), ("insufficient-cpu",), too_large),
     Trouble("config", ("KubeContainerWaiting", "QuorateQuorumLost"), ("config-map-missing",), config_missing),
     Trouble("class", ("QuorateClaimNotBound", "KubePodNotReady"), ("storage-class-missing",), class_missing),
-    Trouble("lost-volume", ("QuorateClaimLost",), ("claim-lost",), with_claims,
-            lambda cluster, space: cluster.faults.inject("volume-lost", claim="data-db-1", namespace=space)),
+    Trouble(
+        "lost-volume",
+        ("QuorateClaimLost",),
+        ("claim-lost",),
+        with_claims,
+        lambda cluster, space: cluster.faults.inject("volume-lost", claim="data-db-1", namespace=space),
+    ),
     Trouble("attach", ("QuorateVolumeNotAttached",), ("volume-attach-failed",), attaching_fails),
-    Trouble("lost-node", ("QuorateMemberOnLostNode", "QuoratePodStuckTerminating"), ("node-lost",), on_a_node_of_its_own,
-            lambda cluster, space: cluster.faults.inject("node-down", node=LOST)),
-    Trouble("unhealthy", ("KubePdbNotEnoughHealthyPods",), ("not-ready", "budget-blocks"), budget,
-            lambda cluster, space: cluster.world.client().patch(
-                "pods", space, "db-1", {"metadata": {"annotations": sim(ready="false")}})),
+    Trouble(
+        "lost-node",
+        ("QuorateMemberOnLostNode", "QuoratePodStuckTerminating"),
+        ("node-lost",),
+        on_a_node_of_its_own,
+        lambda cluster, space: cluster.faults.inject("node-down", node=LOST),
+    ),
+    Trouble(
+        "unhealthy",
+        ("KubePdbNotEnoughHealthyPods",),
+        ("not-ready", "budget-blocks"),
+        budget,
+        lambda cluster, space: cluster.world.client().patch(
+            "pods", space, "db-1", {"metadata": {"annotations": sim(ready="false")}}
+        ),
+    ),
     Trouble("tight-budget", ("QuorateBudgetNeverAllows",), ("budget-blocks",), budget, remedy="budget"),
-    Trouble("partition", ("QuorateStatefulSetPartitionForgotten", "KubeStatefulSetUpdateNotRolledOut"), ("partition-forgotten",),
-            healthy, reimaged(STS, updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}),
-            remedy="partition"),
-    Trouble("on-delete", ("QuorateStatefulSetOnDeleteDrift",), ("on-delete-drift",),
-            lambda cluster, space: stateful(cluster, space, template(), updateStrategy={"type": "OnDelete"}), reimaged(STS),
-            remedy="delete-pod"),
-    Trouble("paused", ("QuorateDeploymentPausedForgotten",), ("deployment-paused",),
-            healthy_deployment, patched(DEPLOY, {"spec": {"paused": True}}), reimaged(DEPLOY), remedy="resume"),
-    Trouble("no-service", ("QuorateHeadlessServiceMissing",), ("headless-service-missing",),
-            lambda cluster, space: stateful(cluster, space, template(), service=False)),
+    Trouble(
+        "partition",
+        ("QuorateStatefulSetPartitionForgotten", "KubeStatefulSetUpdateNotRolledOut"),
+        ("partition-forgotten",),
+        healthy,
+        reimaged(STS, updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}),
+        remedy="partition",
+    ),
+    Trouble(
+        "on-delete",
+        ("QuorateStatefulSetOnDeleteDrift",),
+        ("on-delete-drift",),
+        lambda cluster, space: stateful(cluster, space, template(), updateStrategy={"type": "OnDelete"}),
+        reimaged(STS),
+        remedy="delete-pod",
+    ),
+    Trouble(
+        "paused",
+        ("QuorateDeploymentPausedForgotten",),
+        ("deployment-paused",),
+        healthy_deployment,
+        patched(DEPLOY, {"spec": {"paused": True}}),
+        reimaged(DEPLOY),
+        remedy="resume",
+    ),
+    Trouble(
+        "no-service",
+        ("QuorateHeadlessServiceMissing",),
+        ("headless-service-missing",),
+        lambda cluster, space: stateful(cluster, space, template(), service=False),
+    ),
     Trouble("volume", ("KubePersistentVolumeErrors",), (), hand_made_volume, claim_deleted),
     Trouble("well", (), (), healthy_with_ingress),
     Trouble("well-web", (), (), healthy_deployment, reimaged(DEPLOY)),
-)  # fmt: skip
+)
 
 
 LASTS = timedelta(minutes=41)

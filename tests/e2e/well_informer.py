@@ -14,20 +14,36 @@ from lightkube.resources.apiextensions_v1 import CustomResourceDefinition
 from lightkube.types import PatchType
 
 WELLS: dict[str, Any] = {
-    "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+    "apiVersion": "apiextensions.k8s.io/v1",
+    "kind": "CustomResourceDefinition",
     "metadata": {"name": "wells.water.example"},
     "spec": {
-        "group": "water.example", "scope": "Namespaced",
+        "group": "water.example",
+        "scope": "Namespaced",
         "names": {"plural": "wells", "singular": "well", "kind": "Well", "listKind": "WellList"},
-        "versions": [{
-            "name": "v1", "served": True, "storage": True,
-            "schema": {"openAPIV3Schema": {"type": "object", "properties": {"spec": {"type": "object", "properties": {
-                "depth": {"type": "integer", "maximum": 100},
-                "lined": {"type": "boolean", "default": False},
-            }}}}},
-        }],
+        "versions": [
+            {
+                "name": "v1",
+                "served": True,
+                "storage": True,
+                "schema": {
+                    "openAPIV3Schema": {
+                        "type": "object",
+                        "properties": {
+                            "spec": {
+                                "type": "object",
+                                "properties": {
+                                    "depth": {"type": "integer", "maximum": 100},
+                                    "lined": {"type": "boolean", "default": False},
+                                },
+                            }
+                        },
+                    }
+                },
+            }
+        ],
     },
-}  # fmt: skip
+}
 
 
 def main(kubeconfig: str) -> None:

@@ -28,9 +28,11 @@ def listed(items: list[Obj], *, typed: bool) -> Obj:
         return {"apiVersion": "v1", "items": items, "kind": "List", "metadata": {"resourceVersion": ""}}
     first = items[0]
     return {
-        "kind": f"{first['kind']}List", "apiVersion": first["apiVersion"], "metadata": {"resourceVersion": "7"},
+        "kind": f"{first['kind']}List",
+        "apiVersion": first["apiVersion"],
+        "metadata": {"resourceVersion": "7"},
         "items": [bare(i) for i in items],
-    }  # fmt: skip
+    }
 
 
 def groups(objects: list[Obj]) -> list[tuple[str, str, list[Obj]]]:
@@ -51,9 +53,14 @@ def written(path: Path, text: str) -> None:
 
 
 CLUSTER_INFO = {
-    "events": "events", "replicationcontrollers": "replication-controllers", "services": "services", "daemonsets": "daemonsets",
-    "deployments": "deployments", "replicasets": "replicasets", "pods": "pods",
-}  # fmt: skip
+    "events": "events",
+    "replicationcontrollers": "replication-controllers",
+    "services": "services",
+    "daemonsets": "daemonsets",
+    "deployments": "deployments",
+    "replicasets": "replicasets",
+    "pods": "pods",
+}
 
 
 def cluster_info(folder: Path, objects: list[Obj], logs: Logs) -> Path:
@@ -132,9 +139,12 @@ def must_gather(folder: Path, objects: list[Obj], logs: Logs) -> Path:
 
 
 BUNDLE = {
-    "poddisruptionbudgets": "pod-disruption-budgets", "resourcequotas": "resource-quota", "storageclasses": "storage-classes",
-    "persistentvolumes": "pvs", "persistentvolumeclaims": "pvcs",
-}  # fmt: skip
+    "poddisruptionbudgets": "pod-disruption-budgets",
+    "resourcequotas": "resource-quota",
+    "storageclasses": "storage-classes",
+    "persistentvolumes": "pvs",
+    "persistentvolumeclaims": "pvcs",
+}
 
 
 def support_bundle(folder: Path, objects: list[Obj], logs: Logs) -> Path:
@@ -154,10 +164,15 @@ def support_bundle(folder: Path, objects: list[Obj], logs: Logs) -> Path:
 
 
 LAYOUTS: dict[str, Layout] = {
-    "cluster-info dump": cluster_info, "cluster-info dump, printed": cluster_info_text, "get -o json": get_json,
-    "get --raw": get_raw, "get -o yaml": get_yaml, "yaml documents": many_documents, "must-gather": must_gather,
+    "cluster-info dump": cluster_info,
+    "cluster-info dump, printed": cluster_info_text,
+    "get -o json": get_json,
+    "get --raw": get_raw,
+    "get -o yaml": get_yaml,
+    "yaml documents": many_documents,
+    "must-gather": must_gather,
     "support bundle": support_bundle,
-}  # fmt: skip
+}
 
 
 def tar(folder: Path, to: Path, mode: str) -> Path:

@@ -30,9 +30,11 @@ class Handler(BaseHTTPRequestHandler):
         certificate = connection.getpeercert() if isinstance(connection, ssl.SSLSocket) else None
         subject = {k: v for part in (certificate or {}).get("subject", ()) for k, v in part}
         request = {
-            "path": self.path, "headers": [[k.lower(), v] for k, v in self.headers.items()],
-            "user": subject.get("commonName"), "form": {k: v[0] for k, v in parse_qs(body.decode()).items()},
-        }  # fmt: skip
+            "path": self.path,
+            "headers": [[k.lower(), v] for k, v in self.headers.items()],
+            "user": subject.get("commonName"),
+            "form": {k: v[0] for k, v in parse_qs(body.decode()).items()},
+        }
         self.server.requests.append(request)
         code, answer = self.server.answers.get(self.path, (200, request))
         raw = json.dumps(answer).encode()

@@ -65,9 +65,7 @@ def review_user(
         (tmp_path / "key").write_bytes(certificate.key)
         context.load_cert_chain(tmp_path / "crt", tmp_path / "key")
     with httpx.Client(verify=context, headers=headers) as client:
-        return client.post(
-            f"{cluster.url}/apis/authentication.k8s.io/v1/selfsubjectreviews", json={},
-        )  # fmt: skip
+        return client.post(f"{cluster.url}/apis/authentication.k8s.io/v1/selfsubjectreviews", json={})
 
 
 def test_a_client_certificate_authenticates(cluster: Cluster, tmp_path: Path) -> None:

@@ -15,14 +15,17 @@ from quorate.edge.compression import MAX_UNCOMPRESSED, compress, should_compress
 from quorate.testing import Cluster
 
 
-@pytest.mark.parametrize(("size", "accept", "wanted"), [
-    (MAX_UNCOMPRESSED + 1, "gzip", True),
-    (MAX_UNCOMPRESSED + 1, "deflate, gzip", True),
-    (MAX_UNCOMPRESSED + 1, "gzip;q=0", False),
-    (MAX_UNCOMPRESSED + 1, "identity", False),
-    (MAX_UNCOMPRESSED + 1, "", False),
-    (MAX_UNCOMPRESSED, "gzip", False),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("size", "accept", "wanted"),
+    [
+        (MAX_UNCOMPRESSED + 1, "gzip", True),
+        (MAX_UNCOMPRESSED + 1, "deflate, gzip", True),
+        (MAX_UNCOMPRESSED + 1, "gzip;q=0", False),
+        (MAX_UNCOMPRESSED + 1, "identity", False),
+        (MAX_UNCOMPRESSED + 1, "", False),
+        (MAX_UNCOMPRESSED, "gzip", False),
+    ],
+)
 def test_when_responses_are_compressed(size: int, accept: str, wanted: bool) -> None:
     assert should_compress(b"x" * size, accept) is wanted
 

@@ -64,8 +64,12 @@ def test_clear_all_and_options_with_hyphens() -> None:
 def test_the_catalogue_lists_parameters(bench: Bench) -> None:
     items = {i["name"]: i for i in bench.call("GET", "faults/catalogue")[1]["items"]}
     assert items["controller-slow"]["parameters"][1] == {
-        "name": "by", "about": "delay of each sync", "type": "duration", "default": "30s", "required": False,
-    }  # fmt: skip
+        "name": "by",
+        "about": "delay of each sync",
+        "type": "duration",
+        "default": "30s",
+        "required": False,
+    }
 
 
 @pytest.mark.parametrize(

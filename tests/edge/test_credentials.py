@@ -53,9 +53,11 @@ class Kubeconfig:
         fields = {"server": self.url, "certificate-authority-data": base64_of(AUTHORITY.certificate)}
         fields |= {name.replace("_", "-"): value for name, value in cluster.items()}
         content = {
-            "current-context": "c", "contexts": [{"name": "c", "context": {"cluster": "c", "user": "u"}}],
-            "clusters": [{"name": "c", "cluster": fields}], "users": [{"name": "u", "user": user}],
-        }  # fmt: skip
+            "current-context": "c",
+            "contexts": [{"name": "c", "context": {"cluster": "c", "user": "u"}}],
+            "clusters": [{"name": "c", "cluster": fields}],
+            "users": [{"name": "u", "user": user}],
+        }
         (self.folder / "config").write_text(yaml.safe_dump(content))
         return connect(self.folder / "config")
 
@@ -121,9 +123,13 @@ def test_impersonation(kubeconfig: Kubeconfig) -> None:
     }
     request = kubeconfig.request(user)
     assert sorted(header for header in request["headers"] if header[0].startswith("impersonate")) == [
-        ["impersonate-extra-some%2fkey", "v"], ["impersonate-extra-some%2fkey", "w"], ["impersonate-group", "g"],
-        ["impersonate-group", "h"], ["impersonate-uid", "1"], ["impersonate-user", "bob"],
-    ]  # fmt: skip
+        ["impersonate-extra-some%2fkey", "v"],
+        ["impersonate-extra-some%2fkey", "w"],
+        ["impersonate-group", "g"],
+        ["impersonate-group", "h"],
+        ["impersonate-uid", "1"],
+        ["impersonate-user", "bob"],
+    ]
 
 
 def test_tls(kubeconfig: Kubeconfig, server: EchoServer, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -185,12 +191,24 @@ def test_an_exec_plugin_returns_a_certificate(kubeconfig: Kubeconfig) -> None:
         ({"command": "no-such", "installHint": "brew install\nit"}, "", "no-such is not installed; brew install it"),
         ({}, "sys.exit('log in first')", r"failed with exit code 1: log in first; log in again"),
         ({}, "print('hello')", "did not print an ExecCredential"),
-        ({}, "print('{\"apiVersion\": \"x/v1\", \"status\": {\"token\": \"t\"}}')", r"answers in x/v1, and the kubeconfig expects"),
-        ({}, "print(json.dumps({'apiVersion': 'client.authentication.k8s.io/v1', 'status': {}}))", "neither a token nor"),
+        (
+            {},
+            'print(\'{"apiVersion": "x/v1", "status": {"token": "t"}}\')',
+            r"answers in x/v1, and the kubeconfig expects",
+        ),
+        (
+            {},
+            "print(json.dumps({'apiVersion': 'client.authentication.k8s.io/v1', 'status': {}}))",
+            "neither a token nor",
+        ),
         ({"interactiveMode": "Always"}, "", "asks for input, and there is no terminal"),
-        ({"apiVersion": "client.authentication.k8s.io/v1alpha1"}, "", r"apiVersion client.authentication.k8s.io/v1alpha1; "),
+        (
+            {"apiVersion": "client.authentication.k8s.io/v1alpha1"},
+            "",
+            r"apiVersion client.authentication.k8s.io/v1alpha1; ",
+        ),
     ],
-)  # fmt: skip
+)
 def test_a_failing_exec_plugin(kubeconfig: Kubeconfig, settings: Obj, lines: str, message: str) -> None:
     with pytest.raises(ClusterError, match=message) as error:
         kubeconfig.request({"exec": {**EXEC, "command": kubeconfig.plugin(lines), **settings}})
@@ -208,9 +226,13 @@ def test_oidc(kubeconfig: Kubeconfig, server: EchoServer, tmp_path: Path) -> Non
     server.answers["/.well-known/openid-configuration"] = (200, {"token_endpoint": f"{server.url}/token"})
     server.answers["/token"] = (200, {"id_token": new, "refresh_token": "refresh-2"})
     config = {
-        "idp-issuer-url": server.url, "client-id": "kubectl", "client-secret": "s", "id-token": id_token(1),
-        "refresh-token": "refresh-1", "idp-certificate-authority-data": base64_of(AUTHORITY.certificate),
-    }  # fmt: skip
+        "idp-issuer-url": server.url,
+        "client-id": "kubectl",
+        "client-secret": "s",
+        "id-token": id_token(1),
+        "refresh-token": "refresh-1",
+        "idp-certificate-authority-data": base64_of(AUTHORITY.certificate),
+    }
     user = {"auth-provider": {"name": "oidc", "config": config}}
     assert headers(kubeconfig.request(user)) == [f"Bearer {new}"]
     (token_request,) = (request for request in server.requests if request["path"] == "/token")
@@ -252,15 +274,25 @@ def test_a_socks_proxy(kubeconfig: Kubeconfig, server: EchoServer) -> None:
 @pytest.mark.parametrize(
     ("no_proxy", "server", "is_used"),
     [
-        ("", "https://api.test:6443", True), ("api.test", "https://api.test:6443", False),
-        ("test", "https://api.test:6443", False), (".test", "https://api.test:6443", False),
-        ("*.test", "https://api.test", False), (".api.test", "https://api.test", True), ("*", "https://api.test", False),
-        ("api.test:6443", "https://api.test:6443", False), ("api.test:1", "https://api.test:6443", True),
-        ("10.0.0.0/8, other", "https://10.1.2.3", False), ("10.0.0.0/8", "https://11.1.2.3", True),
-        ("11.1.2.3", "https://11.1.2.3:6443", False), ("", "https://127.0.0.1:6443", False), ("", "https://localhost", False),
-        ("", "https://[::1]:6443", False), ("fd00::/8", "https://[fd00::1]:6443", False), ("", "http://api.test", False),
+        ("", "https://api.test:6443", True),
+        ("api.test", "https://api.test:6443", False),
+        ("test", "https://api.test:6443", False),
+        (".test", "https://api.test:6443", False),
+        ("*.test", "https://api.test", False),
+        (".api.test", "https://api.test", True),
+        ("*", "https://api.test", False),
+        ("api.test:6443", "https://api.test:6443", False),
+        ("api.test:1", "https://api.test:6443", True),
+        ("10.0.0.0/8, other", "https://10.1.2.3", False),
+        ("10.0.0.0/8", "https://11.1.2.3", True),
+        ("11.1.2.3", "https://11.1.2.3:6443", False),
+        ("", "https://127.0.0.1:6443", False),
+        ("", "https://localhost", False),
+        ("", "https://[::1]:6443", False),
+        ("fd00::/8", "https://[fd00::1]:6443", False),
+        ("", "http://api.test", False),
     ],
-)  # fmt: skip
+)
 def test_no_proxy(monkeypatch: pytest.MonkeyPatch, no_proxy: str, server: str, is_used: bool) -> None:
     monkeypatch.setenv("https_proxy", "proxy:3128")
     monkeypatch.setenv("NO_PROXY", no_proxy)

@@ -91,9 +91,12 @@ def test_a_policy() -> None:
 
 @pytest.mark.parametrize(
     "text",
-    [POLICY[: POLICY.index("    From:")], "$ kubectl get netpol -n mill\nNAME   POD-SELECTOR   AGE\nin     app=vault      3d\n"],
+    [
+        POLICY[: POLICY.index("    From:")],
+        "$ kubectl get netpol -n mill\nNAME   POD-SELECTOR   AGE\nin     app=vault      3d\n",
+    ],
     ids=["cut off", "a row"],
-)  # fmt: skip
+)
 def test_a_policy_without_all_its_rules_is_not_seen(text: str) -> None:
     found = read(text)
     assert not [o for o in found.objects if o["kind"] == "NetworkPolicy"] and not found.listed

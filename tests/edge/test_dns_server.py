@@ -52,24 +52,30 @@ class RunningServer:
 
 def headless(name: str, **spec: Any) -> dict[str, Any]:
     return {
-        "apiVersion": "v1", "kind": "Service", "metadata": {"name": name},
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": name},
         "spec": {"clusterIP": "None", "selector": {"app": name}, "ports": [{"name": "pg", "port": 5432}], **spec},
-    }  # fmt: skip
+    }
 
 
 def stateful_set(name: str, replicas: int, **annotations: str) -> dict[str, Any]:
     container = {"name": "main", "image": "db:1", "ports": [{"containerPort": 5432}]}
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": name},
         "spec": {
-            "replicas": replicas, "serviceName": name, "selector": {"matchLabels": {"app": name}},
+            "replicas": replicas,
+            "serviceName": name,
+            "selector": {"matchLabels": {"app": name}},
             "podManagementPolicy": "Parallel",
             "template": {
                 "metadata": {"labels": {"app": name}, "annotations": annotations},
                 "spec": {"containers": [container]},
             },
         },
-    }  # fmt: skip
+    }
 
 
 @pytest.fixture(scope="module")

@@ -27,10 +27,7 @@ from .dump_layouts import LAYOUTS, cluster_info, get_json, get_raw, get_yaml, mu
 
 Obj = dict[str, Any]
 
-LOGS = {
-    ("prod", "db-0", "app", False): "all is well\n",
-    ("prod", "db-0", "app", True): "panic: no such table\n",
-}
+LOGS = {("prod", "db-0", "app", False): "all is well\n", ("prod", "db-0", "app", True): "panic: no such table\n"}
 
 
 @pytest.fixture(scope="session")
@@ -193,8 +190,10 @@ def test_volumes_of_other_namespaces_are_read_if_a_claim_waits(
 ) -> None:
     volume = next(o for o in objects if o["kind"] == "PersistentVolume")
     theirs = {
-        **volume, "metadata": {"name": "theirs"}, "spec": {**volume["spec"], "claimRef": {"namespace": "other", "name": "a"}},
-    }  # fmt: skip
+        **volume,
+        "metadata": {"name": "theirs"},
+        "spec": {**volume["spec"], "claimRef": {"namespace": "other", "name": "a"}},
+    }
     changed = [{**o, "status": {"phase": phase}} if o["kind"] == "PersistentVolumeClaim" else o for o in objects]
     files = DumpFiles([get_json(tmp_path, [*changed, theirs], {})])
     evidence = evidence_for_targets(files, [parse_target(["sts/db"], "prod")])
@@ -271,9 +270,15 @@ VALUES = st.recursive(
     max_leaves=6,
 )
 POD = st.builds(
-    lambda name, spec: {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "prod"}, "spec": spec},
-    st.sampled_from(["a", "b", "c", "d", "e"]), st.dictionaries(WORDS, VALUES, max_size=3),
-)  # fmt: skip
+    lambda name, spec: {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": name, "namespace": "prod"},
+        "spec": spec,
+    },
+    st.sampled_from(["a", "b", "c", "d", "e"]),
+    st.dictionaries(WORDS, VALUES, max_size=3),
+)
 
 
 @given(st.lists(POD, min_size=1, max_size=5, unique_by=lambda p: p["metadata"]["name"]), st.sampled_from([0, 2, None]))
@@ -392,9 +397,11 @@ def test_missing_objects(tmp_path: Path) -> None:
 
 def test_only_the_keys_of_secrets_are_kept(tmp_path: Path) -> None:
     secret = {
-        "apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s", "namespace": "prod", "annotations": {"a": "hidden"}},
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {"name": "s", "namespace": "prod", "annotations": {"a": "hidden"}},
         "data": {"password": "aGlkZGVu"},
-    }  # fmt: skip
+    }
     (tmp_path / "s.json").write_bytes(orjson.dumps(secret))
     (kept,) = DumpFiles([tmp_path]).read().objects
     assert kept["data"] == {"password": ""} and "hidden" not in str(kept)

@@ -103,9 +103,11 @@ def test_a_file_of_an_earlier_version_is_replaced(tmp_path: Path) -> None:
     path = tmp_path / "config"
     entry = {"cluster": "quorate", "user": "quorate-admin"}
     old = {
-        "current-context": "quorate", "clusters": [{"name": "quorate", "cluster": {"server": "https://127.0.0.1:2"}}],
-        "users": [{"name": "quorate-admin", "user": {"token": "old"}}], "contexts": [{"name": "quorate", "context": entry}],
-    }  # fmt: skip
+        "current-context": "quorate",
+        "clusters": [{"name": "quorate", "cluster": {"server": "https://127.0.0.1:2"}}],
+        "users": [{"name": "quorate-admin", "user": {"token": "old"}}],
+        "contexts": [{"name": "quorate", "context": entry}],
+    }
     path.write_text(yaml.safe_dump(old))
     assert not foreign_names(path)
     merged = MergedKubeconfig(path, world())

@@ -52,20 +52,31 @@ def test_files_side_by_side_are_no_environments(write: Write) -> None:
 @pytest.mark.skipif(shutil.which("kubectl") is None, reason="kubectl is not installed")
 def test_overlays_of_one_base_are_a_choice(write: Write) -> None:
     files = {
-        "my k8s/base/kustomization.yaml": "resources: [store.yaml]", "my k8s/base/store.yaml": SET % 1,
+        "my k8s/base/kustomization.yaml": "resources: [store.yaml]",
+        "my k8s/base/store.yaml": SET % 1,
         "my k8s/dev/kustomization.yaml": "resources: [../base]\nnamePrefix: dev-",
-    }  # fmt: skip
+    }
     write(files)
     assert [m.obj["metadata"]["name"] for m in read_manifests(["my k8s"])] == ["dev-store"], "the only overlay"
-    write({"my k8s/prod/kustomization.yaml": "bases: [../base]\npatchesStrategicMerge: [more.yaml]",
-           "my k8s/prod/more.yaml": SET % 5})  # fmt: skip
+    write(
+        {
+            "my k8s/prod/kustomization.yaml": "bases: [../base]\npatchesStrategicMerge: [more.yaml]",
+            "my k8s/prod/more.yaml": SET % 5,
+        }
+    )
     assert choices("my k8s") == ["-k 'my k8s/dev'", "-k 'my k8s/prod'"]
     assert [m.obj["spec"]["replicas"] for m in read_manifests([], ["my k8s/prod"])] == [5]
 
 
 def test_charts_and_files_of_values_are_a_choice(write: Write) -> None:
-    write({"charts/db/Chart.yaml": "name: db", "charts/db/values.yaml": "a: b", "charts/db/values-prod.yaml": "a: c",
-           "charts/db/templates/set.yaml": "{{ a }}"})  # fmt: skip
+    write(
+        {
+            "charts/db/Chart.yaml": "name: db",
+            "charts/db/values.yaml": "a: b",
+            "charts/db/values-prod.yaml": "a: c",
+            "charts/db/templates/set.yaml": "{{ a }}",
+        }
+    )
     prod = "--chart charts/db -f charts/db/values-prod.yaml"
     assert choices("charts") == ["--chart charts/db", prod]
     write({"charts/mq/Chart.yaml": "name: mq"})

@@ -231,13 +231,24 @@ def test_events_of_all_versions(row: str) -> None:
     ("text", "reason", "about"),
     [
         ("It says: 0/3 nodes are available: 3 Insufficient cpu.", "FailedScheduling", f"Pod/{UNNAMED}"),
-        ('The pod web-0 has\n\n`MountVolume.SetUp failed for volume "a" : secret "b" not found`', "FailedMount", "Pod/web-0"),
-        ('Error creating: pods "web-7d9f6c5b8-" is forbidden: exceeded quota: q', "FailedCreate", "ReplicaSet/web-7d9f6c5b8"),
+        (
+            'The pod web-0 has\n\n`MountVolume.SetUp failed for volume "a" : secret "b" not found`',
+            "FailedMount",
+            "Pod/web-0",
+        ),
+        (
+            'Error creating: pods "web-7d9f6c5b8-" is forbidden: exceeded quota: q',
+            "FailedCreate",
+            "ReplicaSet/web-7d9f6c5b8",
+        ),
         ("create Pod db-0 in StatefulSet db failed error: no", "FailedCreate", "StatefulSet/db"),
-        ("code: 403         Warning   ProvisioningFailed   persistentvolumeclaim/a   no right", "ProvisioningFailed",
-         "PersistentVolumeClaim/a"),
+        (
+            "code: 403         Warning   ProvisioningFailed   persistentvolumeclaim/a   no right",
+            "ProvisioningFailed",
+            "PersistentVolumeClaim/a",
+        ),
     ],
-)  # fmt: skip
+)
 def test_a_message_without_its_row(text: str, reason: str, about: str) -> None:
     """The object that it is about exists, though nothing else is known of it."""
     found = read(text).objects
@@ -276,9 +287,12 @@ def test_a_refusal_tells_the_owner_and_the_namespace(message: str, kind: str, na
             'apiVersion="v1" type="Warning" reason="FailedBinding" message="no \\"fast\\" volume"',
             "PersistentVolumeClaim/data",
         ),
-        ("E0511 08:37:44.5 1 cronjob_controller.go:247] Cannot determine if shop/tidy needs to be started: no", "CronJob/tidy"),
+        (
+            "E0511 08:37:44.5 1 cronjob_controller.go:247] Cannot determine if shop/tidy needs to be started: no",
+            "CronJob/tidy",
+        ),
     ],
-)  # fmt: skip
+)
 def test_events_in_the_log_of_a_controller(line: str, about: str) -> None:
     """They are no errors of the controller itself."""
     for text in (line, f"$ kubectl logs -n kube-system kube-controller-manager-a\n{line}"):
@@ -484,9 +498,14 @@ def test_what_has_no_name_is_about_the_only_object_in_question() -> None:
         ("pv-1 8Gi RWO Retain Released shop/data-db-0 fast 9h", "PersistentVolume", "spec.claimRef.name", "data-db-0"),
         ("web NodePort 10.0.0.1 <none> 80:30080/TCP 4d", "Service", "spec.ports.0.nodePort", 30080),
         ("3s Warning Failed pod/web-0 Error: no key", "Event", "involvedObject.name", "web-0"),
-        ("3s 9m 7 web-0.17a2b3c4d5e6f708 Pod Warning Failed kubelet, n1 Error: no key", "Event", "involvedObject.name", "web-0"),
+        (
+            "3s 9m 7 web-0.17a2b3c4d5e6f708 Pod Warning Failed kubelet, n1 Error: no key",
+            "Event",
+            "involvedObject.name",
+            "web-0",
+        ),
     ],
-)  # fmt: skip
+)
 def test_rows_without_a_header(row: str, kind: str, field: str, value: Any) -> None:
     found: Any = only(f"kubectl get all | grep x\n```\n{row}\n```\n", kind)
     for part in field.split("."):

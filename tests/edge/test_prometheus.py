@@ -93,8 +93,11 @@ def test_metrics_count_if_they_are_worse_than_usual(server: tuple[str, int]) -> 
         (s.kind, s.labels.get("pod") or s.labels.get("persistentvolumeclaim") or s.labels["service"]) for s in signs
     }
     assert found == {
-        ("latency", "checkout"), ("latency", "checkout-1"), ("cpu-throttled", "ledger-1"), ("volume-nearly-full", "data-ledger-0"),
-    }  # fmt: skip
+        ("latency", "checkout"),
+        ("latency", "checkout-1"),
+        ("cpu-throttled", "ledger-1"),
+        ("volume-nearly-full", "data-ledger-0"),
+    }
     throttled = next(s for s in signs if s.kind == "cpu-throttled")
     assert throttled.text == "the CPU limit slows it down in 80% of the time, usually 2%"
     assert throttled.since is not None and 10 * 60 <= (now - throttled.since) / SECOND <= 20 * 60

@@ -184,14 +184,24 @@ def guarded() -> Iterator[Cluster]:
 
 def reader(cluster: Cluster, name: str, *resources: str) -> Path:
     """The kubeconfig of an account that may read these resources, in all namespaces."""
-    cluster.apply([
-        {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": "default"}},
-        {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": name},
-         "rules": [{"apiGroups": [""], "resources": list(resources), "verbs": ["list", "watch"]}]},
-        {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding", "metadata": {"name": name},
-         "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": name},
-         "subjects": [{"kind": "ServiceAccount", "name": name, "namespace": "default"}]},
-    ])  # fmt: skip
+    cluster.apply(
+        [
+            {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": "default"}},
+            {
+                "apiVersion": "rbac.authorization.k8s.io/v1",
+                "kind": "ClusterRole",
+                "metadata": {"name": name},
+                "rules": [{"apiGroups": [""], "resources": list(resources), "verbs": ["list", "watch"]}],
+            },
+            {
+                "apiVersion": "rbac.authorization.k8s.io/v1",
+                "kind": "ClusterRoleBinding",
+                "metadata": {"name": name},
+                "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": name},
+                "subjects": [{"kind": "ServiceAccount", "name": name, "namespace": "default"}],
+            },
+        ]
+    )
     return cluster.kubeconfig_of(name)
 
 
@@ -219,9 +229,11 @@ def test_a_resource_that_is_allowed_later_is_read(
         assert made.reflector.wait_for_sync(30)
         assert value(made, "kube_node_info", node="node-0") is None
         guarded.world.client().patch(
-            "clusterroles.rbac.authorization.k8s.io", "", "growing",
+            "clusterroles.rbac.authorization.k8s.io",
+            "",
+            "growing",
             {"rules": [{"apiGroups": [""], "resources": ["nodes"], "verbs": ["list", "watch"]}]},
-        )  # fmt: skip
+        )
         until(lambda: value(made, "kube_node_info", node="node-0"))
         assert "nodes: can be read again" in messages
     finally:

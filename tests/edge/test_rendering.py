@@ -29,7 +29,9 @@ def program(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program:
 
 
 def test_a_chart_is_rendered_as_helm_would_install_it(program: Program, tmp_path: Path) -> None:
-    program("helm", f"""echo "$@" > {tmp_path}/arguments; cat <<'END'
+    program(
+        "helm",
+        f"""echo "$@" > {tmp_path}/arguments; cat <<'END'
 ---
 # Source: db/templates/set.yaml
 apiVersion: v1
@@ -40,11 +42,13 @@ metadata: {{name: a}}
 apiVersion: v1
 kind: Service
 metadata: {{name: b}}
-END""")  # fmt: skip
+END""",
+    )
     chart = Chart("charts/db", ("prod.yaml",), ("replicas=3", "a=b"), namespace="shop")
     assert [m.source for m in read_manifests([], chart=chart)] == [
-        "charts/db/templates/set.yaml", "charts/db/charts/mq/templates/set.yaml",
-    ]  # fmt: skip
+        "charts/db/templates/set.yaml",
+        "charts/db/charts/mq/templates/set.yaml",
+    ]
     arguments, _, served = (tmp_path / "arguments").read_text().partition(" --api-versions ")
     assert arguments == (
         "template db charts/db -f prod.yaml --set replicas=3 --set a=b --namespace shop "
@@ -98,11 +102,13 @@ def test_without_helm_the_message_has_the_command_for_elsewhere(program: Program
     ("script", "message"),
     [
         ('echo "level=WARN old" >&2; echo "Error: no such\n  value" >&2; exit 1', "db: helm template: no such value"),
-        ('echo "Error: found in Chart.yaml, but missing in charts/ directory: mq, sql" >&2; exit 1',
-         "db: charts that it needs are missing (mq, sql): helm dependency build db"),
+        (
+            'echo "Error: found in Chart.yaml, but missing in charts/ directory: mq, sql" >&2; exit 1',
+            "db: charts that it needs are missing (mq, sql): helm dependency build db",
+        ),
         ("exit 3", "db: helm template: exit code 3"),
     ],
-)  # fmt: skip
+)
 def test_errors_of_helm_are_one_line(program: Program, script: str, message: str) -> None:
     program("helm", script)
     with pytest.raises(RenderError) as refused:

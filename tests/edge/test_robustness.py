@@ -144,22 +144,28 @@ def test_a_too_large_body(cluster: Cluster, line: http.client.HTTPConnection) ->
 def test_a_connection_survives_rejected_requests(cluster: Cluster, line: http.client.HTTPConnection) -> None:
     sock = None
     for method, path, code in (
-        ("GET", "/nowhere", 404), ("POST", f"{BASE}/x", 405), ("GET", f"{BASE}/x", 404), ("POST", BASE, 400),
+        ("GET", "/nowhere", 404),
+        ("POST", f"{BASE}/x", 405),
+        ("GET", f"{BASE}/x", 404),
+        ("POST", BASE, 400),
         ("GET", "/readyz", 200),
-    ):  # fmt: skip
+    ):
         assert ask(line, cluster, method, path, b"{" if method == "POST" else b"")[0] == code, path
         sock = sock or line.sock
         assert line.sock is sock
 
 
-@pytest.mark.parametrize("raw", [
-    b"NONSENSE\r\n\r\n",
-    b"GET / HTTP/9.9\r\n\r\n",
-    b"\x16\x03\x01\x02\x00\x01\x00\x01\xfc",
-    b"GET /\xff\xfe HTTP/1.1\r\nHost: x\r\n\r\n",
-    b"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: -1\r\n\r\n",
-    b"POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "raw",
+    [
+        b"NONSENSE\r\n\r\n",
+        b"GET / HTTP/9.9\r\n\r\n",
+        b"\x16\x03\x01\x02\x00\x01\x00\x01\xfc",
+        b"GET /\xff\xfe HTTP/1.1\r\nHost: x\r\n\r\n",
+        b"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: -1\r\n\r\n",
+        b"POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n",
+    ],
+)
 def test_malformed_http_ends_the_connection(cluster: Cluster, raw: bytes) -> None:
     with closing(connected(cluster)) as strange:
         strange.sendall(raw)

@@ -10,11 +10,32 @@ from quorate.edge.connection import Connection, Listener, Request
 from quorate.edge.simple_request import parse_simple
 
 HEADERS = (
-    "Host: x", "Accept:application/json ", "accept: */*", "Empty:", "Impersonate-Group: a", "Impersonate-Group: b", "X: \xe9",
-    "Content-Length: 2", "Content-Length: 02", "content-length: 2 ", "Content-Length: +2", "Content-Length: 0",
-    "Content-Length : 2", "Connection: Close", "Proxy-Connection: close", "Connection: keep-alive", "Connection: Upgrade",
-    "Upgrade: h2c", "Expect: 100-continue", "Transfer-Encoding: chunked", " folded", "A: b\nC: d", "A: b\n", "A: b\rC", "none",
-)  # fmt: skip
+    "Host: x",
+    "Accept:application/json ",
+    "accept: */*",
+    "Empty:",
+    "Impersonate-Group: a",
+    "Impersonate-Group: b",
+    "X: \xe9",
+    "Content-Length: 2",
+    "Content-Length: 02",
+    "content-length: 2 ",
+    "Content-Length: +2",
+    "Content-Length: 0",
+    "Content-Length : 2",
+    "Connection: Close",
+    "Proxy-Connection: close",
+    "Connection: keep-alive",
+    "Connection: Upgrade",
+    "Upgrade: h2c",
+    "Expect: 100-continue",
+    "Transfer-Encoding: chunked",
+    " folded",
+    "A: b\nC: d",
+    "A: b\n",
+    "A: b\rC",
+    "none",
+)
 GET = b"GET /api/v1/pods?limit=500&labelSelector=a%3Db HTTP/1.1\r\nHost: x\r\n\r\n"
 POST = b"POST /api/v1/nodes HTTP/1.1\r\nContent-Length: %d\r\n\r\n" % len(GET)
 

@@ -17,10 +17,18 @@ from quorate.edge.credentials import Credential, Credentials
 POD = {
     "metadata": {"name": "web", "namespace": "shop", "uid": "1"},
     "spec": {"containers": [{"name": "c", "image": "no/such"}], "nodeName": "n"},
-    "status": {"phase": "Pending", "containerStatuses": [
-        {"name": "c", "ready": False, "restartCount": 0, "state": {"waiting": {"reason": "ImagePullBackOff", "message": "no"}}},
-    ]},
-}  # fmt: skip
+    "status": {
+        "phase": "Pending",
+        "containerStatuses": [
+            {
+                "name": "c",
+                "ready": False,
+                "restartCount": 0,
+                "state": {"waiting": {"reason": "ImagePullBackOff", "message": "no"}},
+            }
+        ],
+    },
+}
 
 
 class Server(BaseHTTPRequestHandler):

@@ -44,23 +44,27 @@ def made(head: dict, *lines: bytes) -> bytes:
 HEAD = {"quorate": "0.1.0", "revision": 9, "now": 0, "seed": 0, "objects": 1}
 
 
-@pytest.mark.parametrize(("content", "message"), [
-    (b"", "is not a snapshot of quorate"),
-    (b"apiVersion: v1\n", "is not a snapshot of quorate"),
-    (gzip.compress(b"x"), "is not a snapshot of quorate"),
-    (pack(SMALL).replace(b"snapshot 1", b"snapshot 2", 1), "was written by another version of quorate"),
-    (pack(SMALL)[:-9], "is damaged"),
-    (pack(SMALL)[:60], "is damaged"),
-    (pack(SMALL)[:70] + b"\xff" + pack(SMALL)[71:], "is damaged"),
-    (made({}), "is damaged"),
-    (made({**HEAD, "revision": "9"}, b'["configmaps",' + raw("a", 1) + b"]"), "revision is no number"),
-    (made({**HEAD, "objects": 2}, b'["configmaps",' + raw("a", 1) + b"]"), "2 objects were written, 1 are there"),
-    (made(HEAD, b'["configmaps",' + raw("a", 10) + b"]"), "contradict"),
-    (made({**HEAD, "objects": 2}, *[b'["configmaps",' + raw(n, 1) + b"]" for n in "ab"]), "contradict"),
-    (made(HEAD, b'["configmaps",{"metadata":{"name":1,"resourceVersion":"1"}}]'), "an object has no name"),
-    (made(HEAD, b'{"metadata":{}}'), "is damaged"),
-    (made(HEAD, b"[]"), "is damaged"),
-], ids=lambda v: "bytes" if isinstance(v, bytes) else str(v))  # fmt: skip
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [
+        (b"", "is not a snapshot of quorate"),
+        (b"apiVersion: v1\n", "is not a snapshot of quorate"),
+        (gzip.compress(b"x"), "is not a snapshot of quorate"),
+        (pack(SMALL).replace(b"snapshot 1", b"snapshot 2", 1), "was written by another version of quorate"),
+        (pack(SMALL)[:-9], "is damaged"),
+        (pack(SMALL)[:60], "is damaged"),
+        (pack(SMALL)[:70] + b"\xff" + pack(SMALL)[71:], "is damaged"),
+        (made({}), "is damaged"),
+        (made({**HEAD, "revision": "9"}, b'["configmaps",' + raw("a", 1) + b"]"), "revision is no number"),
+        (made({**HEAD, "objects": 2}, b'["configmaps",' + raw("a", 1) + b"]"), "2 objects were written, 1 are there"),
+        (made(HEAD, b'["configmaps",' + raw("a", 10) + b"]"), "contradict"),
+        (made({**HEAD, "objects": 2}, *[b'["configmaps",' + raw(n, 1) + b"]" for n in "ab"]), "contradict"),
+        (made(HEAD, b'["configmaps",{"metadata":{"name":1,"resourceVersion":"1"}}]'), "an object has no name"),
+        (made(HEAD, b'{"metadata":{}}'), "is damaged"),
+        (made(HEAD, b"[]"), "is damaged"),
+    ],
+    ids=lambda v: "bytes" if isinstance(v, bytes) else str(v),
+)
 def test_invalid_snapshots_are_rejected(content: bytes, message: str) -> None:
     with pytest.raises(SnapshotError, match=message) as error:
         unpack(content, "it.snap")

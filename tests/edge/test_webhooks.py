@@ -32,17 +32,30 @@ class Client:
         self, client: Obj, kind: str = "Validating", resources: tuple[str, ...] = ("configmaps",), **more: Any
     ) -> Obj:
         rule = {
-            "apiGroups": ["", "apps"], "apiVersions": ["v1"], "resources": list(resources),
+            "apiGroups": ["", "apps"],
+            "apiVersions": ["v1"],
+            "resources": list(resources),
             "operations": ["CREATE", "UPDATE", "DELETE"],
-        }  # fmt: skip
+        }
         webhook = {
-            "name": "check.ex.io", "clientConfig": client, "sideEffects": "None", "admissionReviewVersions": ["v1"],
-            "rules": [rule], "timeoutSeconds": 30, **more,
-        }  # fmt: skip
-        made = self("POST", f"{ADMISSION}/{kind.lower()}webhookconfigurations", {
-            "apiVersion": "admissionregistration.k8s.io/v1", "kind": f"{kind}WebhookConfiguration",
-            "metadata": {"name": kind.lower()}, "webhooks": [webhook],
-        })  # fmt: skip
+            "name": "check.ex.io",
+            "clientConfig": client,
+            "sideEffects": "None",
+            "admissionReviewVersions": ["v1"],
+            "rules": [rule],
+            "timeoutSeconds": 30,
+            **more,
+        }
+        made = self(
+            "POST",
+            f"{ADMISSION}/{kind.lower()}webhookconfigurations",
+            {
+                "apiVersion": "admissionregistration.k8s.io/v1",
+                "kind": f"{kind}WebhookConfiguration",
+                "metadata": {"name": kind.lower()},
+                "webhooks": [webhook],
+            },
+        )
         assert made["_code"] == 201, made
         return made
 
@@ -92,8 +105,9 @@ def test_a_webhook_denies_a_request(client: Client, server: WebhookServer) -> No
     assert response["_warnings"] == ['299 - "careful"']
     assert client("GET", f"{MAPS}/bad")["_code"] == 404
     assert [(a["operation"], a["name"], a["_path"]) for a in server.requests] == [
-        ("CREATE", "good", "/check?timeout=30s"), ("CREATE", "bad", "/check?timeout=30s"),
-    ]  # fmt: skip
+        ("CREATE", "good", "/check?timeout=30s"),
+        ("CREATE", "bad", "/check?timeout=30s"),
+    ]
 
 
 def test_a_webhook_mutates_an_object(client: Client, server: WebhookServer) -> None:
@@ -238,9 +252,11 @@ def test_the_certificate_must_match_the_name(client: Client, named_server: Webho
 
 
 def service(client: Client, annotations: Obj | None = None, **spec: Any) -> None:
-    made = client("POST", "/api/v1/namespaces/default/services", {
-        "metadata": {"name": "policy", "annotations": annotations or {}}, "spec": {"ports": [{"port": 443}], **spec},
-    })  # fmt: skip
+    made = client(
+        "POST",
+        "/api/v1/namespaces/default/services",
+        {"metadata": {"name": "policy", "annotations": annotations or {}}, "spec": {"ports": [{"port": 443}], **spec}},
+    )
     assert made["_code"] == 201, made
 
 
@@ -271,9 +287,14 @@ def test_an_external_name_service(client: Client, named_server: WebhookServer) -
 
 def test_ready_simulated_pods_allow_everything(client: Client) -> None:
     service(client, selector={"app": "policy"})
-    client("POST", "/api/v1/namespaces/default/pods", {
-        "metadata": {"name": "policy", "labels": {"app": "policy"}}, "spec": {"containers": [{"name": "c", "image": "i"}]},
-    })  # fmt: skip
+    client(
+        "POST",
+        "/api/v1/namespaces/default/pods",
+        {
+            "metadata": {"name": "policy", "labels": {"app": "policy"}},
+            "spec": {"containers": [{"name": "c", "image": "i"}]},
+        },
+    )
     client.hook({"service": REFERENCE})
     client.cluster.advance("1m")
     assert client.map()["_code"] == 201
@@ -285,9 +306,14 @@ def test_controllers_wait_for_their_webhooks(client: Client, server: WebhookServ
     )
     client.hook(by_url(server), "Mutating", ("pods",))
     template = {"metadata": {"labels": {"app": "w"}}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
-    client("POST", "/apis/apps/v1/namespaces/default/replicasets", {
-        "metadata": {"name": "w"}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "w"}}, "template": template},
-    })  # fmt: skip
+    client(
+        "POST",
+        "/apis/apps/v1/namespaces/default/replicasets",
+        {
+            "metadata": {"name": "w"},
+            "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "w"}}, "template": template},
+        },
+    )
     until = time.monotonic() + 300
     while True:
         pods = client("GET", "/api/v1/namespaces/default/pods")["items"]
@@ -307,9 +333,14 @@ def test_controllers_wait_for_their_webhooks(client: Client, server: WebhookServ
 def test_a_webhook_validates_the_pods_of_a_controller_once(client: Client, server: WebhookServer) -> None:
     client.hook(by_url(server), resources=("pods",))
     template = {"metadata": {"labels": {"app": "w"}}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
-    client("POST", "/apis/apps/v1/namespaces/default/replicasets", {
-        "metadata": {"name": "w"}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "w"}}, "template": template},
-    })  # fmt: skip
+    client(
+        "POST",
+        "/apis/apps/v1/namespaces/default/replicasets",
+        {
+            "metadata": {"name": "w"},
+            "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "w"}}, "template": template},
+        },
+    )
     until = time.monotonic() + 60
     while len(client("GET", "/api/v1/namespaces/default/pods")["items"]) < 3 and time.monotonic() < until:
         time.sleep(0.02)

@@ -67,5 +67,7 @@ class WebhookServer:
 def patch(*operations: Obj) -> Obj:
     """Return a response that allows the request with a patch."""
     return {
-        "allowed": True, "patchType": "JSONPatch", "patch": base64.b64encode(json.dumps(operations).encode()).decode()
-    }  # fmt: skip
+        "allowed": True,
+        "patchType": "JSONPatch",
+        "patch": base64.b64encode(json.dumps(operations).encode()).decode(),
+    }

@@ -15,26 +15,31 @@ Obj = dict[str, Any]
 
 def stateful_set(name: str = "db", replicas: int = 3, **template: Any) -> Obj:
     container = {
-        "name": "main", "image": "registry.example.com/db:1",
+        "name": "main",
+        "image": "registry.example.com/db:1",
         "volumeMounts": [{"name": "data", "mountPath": "/data"}],
         "readinessProbe": {"tcpSocket": {"port": 5432}, "periodSeconds": 1},
         "livenessProbe": {"tcpSocket": {"port": 5432}, "periodSeconds": 1},
-    }  # fmt: skip
+    }
     claim = {
         "metadata": {"name": "data"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
     }
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": "default"},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": name, "namespace": "default"},
         "spec": {
-            "replicas": replicas, "serviceName": name, "selector": {"matchLabels": {"app": name}},
+            "replicas": replicas,
+            "serviceName": name,
+            "selector": {"matchLabels": {"app": name}},
             "template": {
                 "metadata": {"labels": {"app": name}, **template},
                 "spec": {"terminationGracePeriodSeconds": 1, "containers": [container]},
             },
             "volumeClaimTemplates": [claim],
         },
-    }  # fmt: skip
+    }
 
 
 @lru_cache(maxsize=1)

@@ -9,9 +9,12 @@ NAME = "v1.stats.example.com"
 
 def test_the_api_is_unavailable_until_the_fault_ends(db: World) -> None:
     spec = {
-        "group": "stats.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 100,
+        "group": "stats.example.com",
+        "version": "v1",
+        "groupPriorityMinimum": 100,
+        "versionPriority": 100,
         "service": {"name": "db", "namespace": "default"},
-    }  # fmt: skip
+    }
     db.client().create(
         "apiservices.apiregistration.k8s.io",
         {"apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService", "metadata": {"name": NAME}, "spec": spec},

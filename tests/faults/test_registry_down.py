@@ -19,8 +19,9 @@ def test_new_pulls_fail_and_back_off(db: World) -> None:
     assert until(db, lambda: waiting(db, "db-2") == ("ErrImagePull", ERROR), MINUTE)
     assert until(db, lambda: waiting(db, "db-2")[0] != "ErrImagePull", MINUTE)
     assert waiting(db, "db-2") == (
-        "ImagePullBackOff", f'Back-off pulling image "registry.example.com/db:2": ErrImagePull: {ERROR}',
-    )  # fmt: skip
+        "ImagePullBackOff",
+        f'Back-off pulling image "registry.example.com/db:2": ErrImagePull: {ERROR}',
+    )
     assert f'Failed to pull image "registry.example.com/db:2": {ERROR}' in messages(db, "Failed")
     db.undo(undo)
     assert waiting(db, "db-2")[0] == "ImagePullBackOff", "kubelets sit out their back-off"

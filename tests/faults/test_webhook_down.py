@@ -28,10 +28,15 @@ def test_the_status_has_the_cause(db: World) -> None:
     with pytest.raises(StatusError) as refused:
         db.client().create("configmaps", new)
     assert refused.value.status() == {
-        "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure",
-        "message": f"Internal error occurred: {CALL}", "reason": "InternalError",
-        "details": {"causes": [{"message": CALL}]}, "code": 500,
-    }  # fmt: skip
+        "kind": "Status",
+        "apiVersion": "v1",
+        "metadata": {},
+        "status": "Failure",
+        "message": f"Internal error occurred: {CALL}",
+        "reason": "InternalError",
+        "details": {"causes": [{"message": CALL}]},
+        "code": 500,
+    }
 
 
 def test_deletes_succeed(db: World) -> None:

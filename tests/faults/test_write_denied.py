@@ -40,9 +40,14 @@ def test_all_clients_are_denied(db: World) -> None:
     with pytest.raises(StatusError) as refused:
         db.client().create("configmaps", config_map("it"))
     assert refused.value.status() == {
-        "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "message": TEXT,
-        "reason": "Forbidden", "code": 403,
-    }  # fmt: skip
+        "kind": "Status",
+        "apiVersion": "v1",
+        "metadata": {},
+        "status": "Failure",
+        "message": TEXT,
+        "reason": "Forbidden",
+        "code": 403,
+    }
     with pytest.raises(StatusError, match="denied the request"):
         db.client().delete("configmaps", "default", "kube-root-ca.crt")
 

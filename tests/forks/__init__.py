@@ -25,9 +25,12 @@ def forked_quorate() -> tuple[str, ...]:
     folder = tempfile.mkdtemp(prefix="quorate-forks-")
     address = f"{folder}/socket"
     server = subprocess.Popen(
-        [sys.executable, HERE / "server.py", address], stdin=subprocess.PIPE, stdout=subprocess.PIPE, cwd=folder,
+        [sys.executable, HERE / "server.py", address],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        cwd=folder,
         start_new_session=True,
-    )  # fmt: skip
+    )
     atexit.register(_stop, server, folder)
     assert server.stdout is not None and server.stdout.readline() == b"ready\n"
     return sys.executable, "-I", "-S", str(HERE / "client.py"), address

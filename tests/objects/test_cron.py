@@ -57,14 +57,17 @@ def days(line: str, zone_name: str, after: str, count: int) -> list[str]:
 def test_skipped_times_are_skipped() -> None:
     # In Berlin 02:30 does not exist on 29 March 2026.
     assert days("30 2 * * *", "Europe/Berlin", "2026-03-27T12:00:00Z", 2) == [
-        "2026-03-28T01:30:00Z", "2026-03-30T00:30:00Z"
-    ]  # fmt: skip
+        "2026-03-28T01:30:00Z",
+        "2026-03-30T00:30:00Z",
+    ]
 
 
 def test_repeated_times_come_twice() -> None:
     assert days("30 2 * * *", "Europe/Berlin", "2026-10-24T12:00:00Z", 3) == [
-        "2026-10-25T00:30:00Z", "2026-10-25T01:30:00Z", "2026-10-26T01:30:00Z",
-    ]  # fmt: skip
+        "2026-10-25T00:30:00Z",
+        "2026-10-25T01:30:00Z",
+        "2026-10-26T01:30:00Z",
+    ]
 
 
 def test_a_day_without_midnight() -> None:

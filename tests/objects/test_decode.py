@@ -110,14 +110,17 @@ def test_unknown_fields_are_dropped_and_reported_in_document_order() -> None:
     resource = api_resources.by_resource("deployments.apps")
     assert resource is not None
     body = {
-        "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "s", "colour": "red"},
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "metadata": {"name": "s", "colour": "red"},
         "spec": {"size": 3, "template": {"spec": {"containers": [{"name": "c", "image": "i", "imge": "j"}]}}},
-    }  # fmt: skip
+    }
     done = decode(resource, body)
     assert done.unknown == (
-        'unknown field "metadata.colour"', 'unknown field "spec.size"',
+        'unknown field "metadata.colour"',
+        'unknown field "spec.size"',
         'unknown field "spec.template.spec.containers[0].imge"',
-    )  # fmt: skip
+    )
     assert done.obj["metadata"] == {"name": "s"}
     assert done.obj["spec"]["template"]["spec"]["containers"] == [container()]
     assert "colour" in body["metadata"]  # type: ignore[operator]
@@ -132,21 +135,31 @@ def test_field_names_keep_their_case() -> None:
 def test_null_is_absent_but_a_null_string_in_a_map_is_empty() -> None:
     body = config_map(metadata={"name": "n", "labels": None, "annotations": {"a": None}}, data=None)
     assert decoded(body) == {
-        "apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "n", "annotations": {"a": ""}},
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": "n", "annotations": {"a": ""}},
+    }
 
 
 def test_zeros_that_go_omits_are_dropped() -> None:
     spec = {
         "containers": [container(stdin=False, args=[], image="", readinessProbe={"initialDelaySeconds": 0})],
-        "hostNetwork": False, "nodeSelector": {}, "tolerations": [], "nodeName": "", "priority": 0,
-        "automountServiceAccountToken": False, "securityContext": {}, "volumes": [{"name": "v", "emptyDir": {}}],
-    }  # fmt: skip
+        "hostNetwork": False,
+        "nodeSelector": {},
+        "tolerations": [],
+        "nodeName": "",
+        "priority": 0,
+        "automountServiceAccountToken": False,
+        "securityContext": {},
+        "volumes": [{"name": "v", "emptyDir": {}}],
+    }
     assert decoded(pod(spec))["spec"] == {
         "containers": [{"name": "c", "resources": {}, "readinessProbe": {}}],
-        "priority": 0, "automountServiceAccountToken": False, "securityContext": {},
+        "priority": 0,
+        "automountServiceAccountToken": False,
+        "securityContext": {},
         "volumes": [{"name": "v", "emptyDir": {}}],
-    }  # fmt: skip
+    }
 
 
 def test_fields_that_go_always_writes_are_added() -> None:

@@ -11,14 +11,58 @@ from quorate.objects.go_yaml import YamlError, dump, load, load_document
 from quorate.objects.yaml_documents import decode, documents
 
 SCALARS: dict[str, Any] = {
-    "y": True, "N": False, "yes": True, "Off": False, "tRue": "tRue", "~": None, "Null": None, "": None, "=": "=", "<<": "<<",
-    "22:30": "22:30", "1:2:3": "1:2:3", "2001-01-01": "2001-01-01", "2001-01-01T00:00:00Z": "2001-01-01T00:00:00Z",
-    "08": 8, "010": 8, "0o17": 15, "0b11": 3, "-0b1": -1, "0x1F": 31, "0X1f": 31, "0b2": "0b2", "0x": "0x",
-    "1_000": 1000, "1_": 1, "_1": "_1", ".5": 0.5, ".5_0": 0.5, "._5": "._5", "5.": 5, "+1": 1, "-.5": -0.5, "+": "+", ".": ".",
-    "1e3": 1000, "12e03": 12000, "1e400": "1e400", "1e-7": 1e-7, "1.27": 1.27, "1.30": 1.3, "1.2.3": "1.2.3",
-    "1Gi": "1Gi", "0777777777777777777777777777": 7.77777777777777777e26, "123456789012345678901": 123456789012345678901.0,
-    "'08'": "08", '"y"': "y", "!!str 1": "1", "!!int '3'": 3, "!!float 3": 3, "!!binary aGk=": "hi", "!own 3": "3",
-}  # fmt: skip
+    "y": True,
+    "N": False,
+    "yes": True,
+    "Off": False,
+    "tRue": "tRue",
+    "~": None,
+    "Null": None,
+    "": None,
+    "=": "=",
+    "<<": "<<",
+    "22:30": "22:30",
+    "1:2:3": "1:2:3",
+    "2001-01-01": "2001-01-01",
+    "2001-01-01T00:00:00Z": "2001-01-01T00:00:00Z",
+    "08": 8,
+    "010": 8,
+    "0o17": 15,
+    "0b11": 3,
+    "-0b1": -1,
+    "0x1F": 31,
+    "0X1f": 31,
+    "0b2": "0b2",
+    "0x": "0x",
+    "1_000": 1000,
+    "1_": 1,
+    "_1": "_1",
+    ".5": 0.5,
+    ".5_0": 0.5,
+    "._5": "._5",
+    "5.": 5,
+    "+1": 1,
+    "-.5": -0.5,
+    "+": "+",
+    ".": ".",
+    "1e3": 1000,
+    "12e03": 12000,
+    "1e400": "1e400",
+    "1e-7": 1e-7,
+    "1.27": 1.27,
+    "1.30": 1.3,
+    "1.2.3": "1.2.3",
+    "1Gi": "1Gi",
+    "0777777777777777777777777777": 7.77777777777777777e26,
+    "123456789012345678901": 123456789012345678901.0,
+    "'08'": "08",
+    '"y"': "y",
+    "!!str 1": "1",
+    "!!int '3'": 3,
+    "!!float 3": 3,
+    "!!binary aGk=": "hi",
+    "!own 3": "3",
+}
 
 
 @pytest.mark.parametrize(("text", "value"), SCALARS.items(), ids=str)
@@ -107,12 +151,22 @@ def test_text_that_would_read_as_something_else_is_quoted(text: str) -> None:
     assert dump({"a": text}) in (f"a: '{text}'\n", f'a: "{text}"\n')
 
 
-@given(st.recursive(
-    st.none() | st.booleans() | st.integers(-(1 << 63), (1 << 63) - 1) | st.floats(allow_nan=False, allow_infinity=False)
-    | st.text(st.characters(exclude_categories=["Cs"])) | st.sampled_from([k for k in SCALARS if k]),
-    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.sampled_from([*SCALARS]) | st.text("abc"), inner, max_size=3),
-    max_leaves=8,
-), st.booleans())  # fmt: skip
+@given(
+    st.recursive(
+        st.none()
+        | st.booleans()
+        | st.integers(-(1 << 63), (1 << 63) - 1)
+        | st.floats(allow_nan=False, allow_infinity=False)
+        | st.text(st.characters(exclude_categories=["Cs"]))
+        | st.sampled_from([k for k in SCALARS if k]),
+        lambda inner: (
+            st.lists(inner, max_size=3)
+            | st.dictionaries(st.sampled_from([*SCALARS]) | st.text("abc"), inner, max_size=3)
+        ),
+        max_leaves=8,
+    ),
+    st.booleans(),
+)
 def test_what_is_written_reads_the_same(value: Any, short: bool) -> None:
     assert load(dump([value], short=short)) == [value]
 

@@ -59,14 +59,19 @@ def test_fields_by_their_numbers() -> None:
     assert read("pods", field(1, meta) + field(2, spec)) == {
         "metadata": {"name": "web", "namespace": "default", "creationTimestamp": None, "labels": {"a": "b", "c": ""}},
         "spec": {
-            "containers": [{
-                "name": "c", "image": "i", "command": ["sh", "-c"], "ports": [{"containerPort": 80, "protocol": "TCP"}],
-                "resources": {"limits": {"cpu": "500m"}},
-            }],
+            "containers": [
+                {
+                    "name": "c",
+                    "image": "i",
+                    "command": ["sh", "-c"],
+                    "ports": [{"containerPort": 80, "protocol": "TCP"}],
+                    "resources": {"limits": {"cpu": "500m"}},
+                }
+            ],
             "terminationGracePeriodSeconds": 0,
             "hostNetwork": True,
         },
-    }  # fmt: skip
+    }
 
 
 def test_embedded_structs_are_one_message_deeper() -> None:

@@ -24,18 +24,24 @@ def box(cpu: str, **more: Any) -> Obj:
 POD_TOTALS: list[tuple[str, Obj, str]] = [
     ("the sum of its containers", {"containers": [box("250m"), box("1")]}, "1250m"),
     ("its largest init container", {"containers": [box("1")], "initContainers": [box("3"), box("2")]}, "3"),
-    ("a sidecar beside the others", {"containers": [box("1")], "initContainers": [box("2", restartPolicy="Always")]}, "3"),
+    (
+        "a sidecar beside the others",
+        {"containers": [box("1")], "initContainers": [box("2", restartPolicy="Always")]},
+        "3",
+    ),
     (
         "an init container beside the sidecars before it",
-        {"containers": [box("1")], "initContainers": [box("2", restartPolicy="Always"), box("5")]}, "7",
+        {"containers": [box("1")], "initContainers": [box("2", restartPolicy="Always"), box("5")]},
+        "7",
     ),
     (
         "an init container before the sidecars",
-        {"containers": [box("1")], "initContainers": [box("5"), box("2", restartPolicy="Always")]}, "5",
+        {"containers": [box("1")], "initContainers": [box("5"), box("2", restartPolicy="Always")]},
+        "5",
     ),
     ("what it asks for as a whole", {"containers": [box("1")], "resources": {"requests": {"cpu": "4"}}}, "4"),
     ("its overhead on top", {"containers": [box("1")], "overhead": {"cpu": "100m"}}, "1100m"),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("spec", "cpu"), [t[1:] for t in POD_TOTALS], ids=[t[0] for t in POD_TOTALS])
@@ -46,13 +52,33 @@ def test_requests_of_a_pod(spec: Obj, cpu: str) -> None:
 USAGES: list[tuple[str, Obj, Obj]] = [
     (
         "pods",
-        {"spec": {"containers": [{"resources": {
-            "requests": {"cpu": "250m", "memory": "100Mi", "nvidia.com/gpu": "1", "hugepages-2Mi": "4Mi"},
-            "limits": {"cpu": "500m"},
-        }}]}},
         {
-            "pods": "1", "count/pods": "1", "cpu": "250m", "requests.cpu": "250m", "memory": "100Mi",
-            "requests.memory": "100Mi", "limits.cpu": "500m", "requests.nvidia.com/gpu": "1", "hugepages-2Mi": "4Mi",
+            "spec": {
+                "containers": [
+                    {
+                        "resources": {
+                            "requests": {
+                                "cpu": "250m",
+                                "memory": "100Mi",
+                                "nvidia.com/gpu": "1",
+                                "hugepages-2Mi": "4Mi",
+                            },
+                            "limits": {"cpu": "500m"},
+                        }
+                    }
+                ]
+            }
+        },
+        {
+            "pods": "1",
+            "count/pods": "1",
+            "cpu": "250m",
+            "requests.cpu": "250m",
+            "memory": "100Mi",
+            "requests.memory": "100Mi",
+            "limits.cpu": "500m",
+            "requests.nvidia.com/gpu": "1",
+            "hugepages-2Mi": "4Mi",
             "requests.hugepages-2Mi": "4Mi",
         },
     ),
@@ -61,13 +87,16 @@ USAGES: list[tuple[str, Obj, Obj]] = [
         "persistentvolumeclaims",
         {"metadata": {}, "spec": {"storageClassName": "fast", "resources": {"requests": {"storage": "3Gi"}}}},
         {
-            "persistentvolumeclaims": "1", "count/persistentvolumeclaims": "1", "requests.storage": "3Gi",
+            "persistentvolumeclaims": "1",
+            "count/persistentvolumeclaims": "1",
+            "requests.storage": "3Gi",
             "fast.storageclass.storage.k8s.io/persistentvolumeclaims": "1",
             "fast.storageclass.storage.k8s.io/requests.storage": "3Gi",
         },
     ),
     (
-        "services", {"spec": {"type": "LoadBalancer", "ports": [{}, {}]}},
+        "services",
+        {"spec": {"type": "LoadBalancer", "ports": [{}, {}]}},
         {"services": "1", "count/services": "1", "services.nodeports": "2", "services.loadbalancers": "1"},
     ),
     (
@@ -77,7 +106,7 @@ USAGES: list[tuple[str, Obj, Obj]] = [
     ),
     ("secrets", {}, {"secrets": "1", "count/secrets": "1"}),
     ("jobs.batch", {}, {"count/jobs.batch": "1"}),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("resource", "obj", "cost"), USAGES)
@@ -107,11 +136,13 @@ def test_unspecified_resources() -> None:
 Step = tuple[str, str, str, bool]
 steps = st.lists(
     st.tuples(
-        st.sampled_from(["put", "stop", "remove"]), st.sampled_from("abc"), st.sampled_from(["1", "250m", "0", "1500m"]),
+        st.sampled_from(["put", "stop", "remove"]),
+        st.sampled_from("abc"),
+        st.sampled_from(["1", "250m", "0", "1500m"]),
         st.booleans(),
     ),
     max_size=30,
-)  # fmt: skip
+)
 
 
 @given(steps)

@@ -10,14 +10,34 @@ WEB = {"app": "web", "tier": "front", "n": "10"}
 @pytest.mark.parametrize(
     ("text", "found"),
     [
-        ("", True), ("app=web", True), ("app==web", True), ("app!=web", False), ("app = web , tier=front", True),
-        ("app in (web, db)", True), ("app notin (web)", False), ("other notin (x)", True), ("other!=x", True),
-        ("app", True), ("!app", False), ("! other", True), ("n>9", True), ("n>10", False), ("n<11", True),
-        ("app>1", False), ("tier=", False), ("other=", False), ("tier in ()", False), ("in in (in)", False),
-        ("app in (,web)", True), ("app in (web,)", True), ("app,tier,!x", True), ("example.com/x!=1", True),
-        ("app=web,app=db", False), ("notin=in", False),
+        ("", True),
+        ("app=web", True),
+        ("app==web", True),
+        ("app!=web", False),
+        ("app = web , tier=front", True),
+        ("app in (web, db)", True),
+        ("app notin (web)", False),
+        ("other notin (x)", True),
+        ("other!=x", True),
+        ("app", True),
+        ("!app", False),
+        ("! other", True),
+        ("n>9", True),
+        ("n>10", False),
+        ("n<11", True),
+        ("app>1", False),
+        ("tier=", False),
+        ("other=", False),
+        ("tier in ()", False),
+        ("in in (in)", False),
+        ("app in (,web)", True),
+        ("app in (web,)", True),
+        ("app,tier,!x", True),
+        ("example.com/x!=1", True),
+        ("app=web,app=db", False),
+        ("notin=in", False),
     ],
-)  # fmt: skip
+)
 def test_text_selectors(text: str, found: bool) -> None:
     assert selectors.parse(text).matches(WEB) is found
 
@@ -102,18 +122,31 @@ NODE = {"metadata": {"name": "node-0", "labels": {"zone": "a", "cores": "8"}}}
 @pytest.mark.parametrize(
     ("terms", "found"),
     [
-        ([], False), ([{}], False),
+        ([], False),
+        ([{}], False),
         ([{"matchExpressions": [{"key": "zone", "operator": "In", "values": ["a", "b"]}]}], True),
         ([{"matchExpressions": [{"key": "cores", "operator": "Gt", "values": ["4"]}]}], True),
         ([{"matchExpressions": [{"key": "cores", "operator": "Lt", "values": ["4"]}]}], False),
         ([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["node-0"]}]}], True),
         ([{"matchFields": [{"key": "metadata.name", "operator": "NotIn", "values": ["node-0"]}]}], False),
-        ([{"matchExpressions": [{"key": "zone", "operator": "In", "values": ["x"]}]},
-          {"matchExpressions": [{"key": "zone", "operator": "Exists"}]}], True),
-        ([{"matchExpressions": [{"key": "zone", "operator": "Exists"}],
-           "matchFields": [{"key": "metadata.name", "operator": "In", "values": ["node-1"]}]}], False),
+        (
+            [
+                {"matchExpressions": [{"key": "zone", "operator": "In", "values": ["x"]}]},
+                {"matchExpressions": [{"key": "zone", "operator": "Exists"}]},
+            ],
+            True,
+        ),
+        (
+            [
+                {
+                    "matchExpressions": [{"key": "zone", "operator": "Exists"}],
+                    "matchFields": [{"key": "metadata.name", "operator": "In", "values": ["node-1"]}],
+                }
+            ],
+            False,
+        ),
     ],
-)  # fmt: skip
+)
 def test_node_selectors(terms: list[dict[str, object]], found: bool) -> None:
     assert selectors.node_selector_matches({"nodeSelectorTerms": terms}, NODE) is found
 

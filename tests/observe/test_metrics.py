@@ -99,23 +99,44 @@ def workloads() -> list[tuple[str, Obj]]:
 
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     return [
-        ("statefulsets.apps", {
-            "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "default"},
-            "spec": {
-                "replicas": 2, "serviceName": "db", "selector": {"matchLabels": {"app": "db"}},
-                "template": template("db", mounting),
-                "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
+        (
+            "statefulsets.apps",
+            {
+                "apiVersion": "apps/v1",
+                "kind": "StatefulSet",
+                "metadata": {"name": "db", "namespace": "default"},
+                "spec": {
+                    "replicas": 2,
+                    "serviceName": "db",
+                    "selector": {"matchLabels": {"app": "db"}},
+                    "template": template("db", mounting),
+                    "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
+                },
             },
-        }),
-        ("deployments.apps", {
-            "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "default"},
-            "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "web"}}, "template": template("web", container)},
-        }),
-        ("poddisruptionbudgets.policy", {
-            "apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "db", "namespace": "default"},
-            "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "db"}}},
-        }),
-    ]  # fmt: skip
+        ),
+        (
+            "deployments.apps",
+            {
+                "apiVersion": "apps/v1",
+                "kind": "Deployment",
+                "metadata": {"name": "web", "namespace": "default"},
+                "spec": {
+                    "replicas": 3,
+                    "selector": {"matchLabels": {"app": "web"}},
+                    "template": template("web", container),
+                },
+            },
+        ),
+        (
+            "poddisruptionbudgets.policy",
+            {
+                "apiVersion": "policy/v1",
+                "kind": "PodDisruptionBudget",
+                "metadata": {"name": "db", "namespace": "default"},
+                "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "db"}}},
+            },
+        ),
+    ]
 
 
 @pytest.fixture(scope="module")
@@ -253,8 +274,11 @@ def test_amounts_have_units_and_names_fit_for_labels() -> None:
     capacity = {"cpu": "250m", "hugepages-2Mi": "4Mi", "example.com/gpu": "2", "pods": "110", "odd": "1"}
     found = of("nodes", {"status": {"capacity": capacity}})["kube_node_status_capacity"]
     assert {(dict(k)["resource"], dict(k)["unit"]): v for k, v in found.items()} == {
-        ("cpu", "core"): 0.25, ("hugepages_2Mi", "byte"): 4 << 20, ("example_com_gpu", "integer"): 2, ("pods", "integer"): 110,
-    }  # fmt: skip
+        ("cpu", "core"): 0.25,
+        ("hugepages_2Mi", "byte"): 4 << 20,
+        ("example_com_gpu", "integer"): 2,
+        ("pods", "integer"): 110,
+    }
 
 
 def test_phases_are_one_and_the_others_zero() -> None:

@@ -13,16 +13,21 @@ from quorate.observe.promql import Selector, lookback, selectors
     ("expr", "found"),
     [
         ("up", [Selector("up")]),
-        ('up{job="a}", node=~"n\\\\.1|x"} == 0 # up{', [Selector("up", (("job", "=", "a}"), ("node", "=~", r"n\.1|x")))]),
+        (
+            'up{job="a}", node=~"n\\\\.1|x"} == 0 # up{',
+            [Selector("up", (("job", "=", "a}"), ("node", "=~", r"n\.1|x")))],
+        ),
         ("sum by (up) (rate(a:b[5m])) / on (x) group_left c", [Selector("a:b"), Selector("c")]),
         ("count without(x) (y) > bool 1e3 or -Inf", [Selector("y")]),
         ("topk(3, a) unless on() absent(b offset 5m)", [Selector("a"), Selector("b")]),
         ("max_over_time((a > 1)[1h:5m]) and c", [Selector("a"), Selector("c")]),
-        ('{__name__="a", b!="c"} + {"d.e"} + {__name__=~"f.*"}',
-         [Selector("a", (("b", "!=", "c"),)), Selector("d.e"), Selector("", (("__name__", "=~", "f.*"),))]),
+        (
+            '{__name__="a", b!="c"} + {"d.e"} + {__name__=~"f.*"}',
+            [Selector("a", (("b", "!=", "c"),)), Selector("d.e"), Selector("", (("__name__", "=~", "f.*"),))],
+        ),
         ("vector(1)", []),
     ],
-)  # fmt: skip
+)
 def test_the_selectors_of_an_expression(expr: str, found: list[Selector]) -> None:
     assert list(selectors(expr)) == found
 

@@ -25,11 +25,19 @@ from .rule_cases import CASES, JOB, Case
 PAGES = Path(__file__).parents[2] / "docs" / "alerts"
 PROMTOOL = program("promtool")
 NAMED = {
-    "KubeStatefulSetGenerationMismatch", "KubeDeploymentGenerationMismatch", "KubernetesDeploymentGenerationMismatch",
-    "KubeStatefulSetReplicasMismatch", "KubeStatefulSetUpdateNotRolledOut", "KubeDeploymentReplicasMismatch",
-    "KubeDeploymentRolloutStuck", "KubePodCrashLooping", "KubePodNotReady", "KubeContainerWaiting",
-    "KubePersistentVolumeErrors", "KubePdbNotEnoughHealthyPods",
-}  # fmt: skip
+    "KubeStatefulSetGenerationMismatch",
+    "KubeDeploymentGenerationMismatch",
+    "KubernetesDeploymentGenerationMismatch",
+    "KubeStatefulSetReplicasMismatch",
+    "KubeStatefulSetUpdateNotRolledOut",
+    "KubeDeploymentReplicasMismatch",
+    "KubeDeploymentRolloutStuck",
+    "KubePodCrashLooping",
+    "KubePodNotReady",
+    "KubeContainerWaiting",
+    "KubePersistentVolumeErrors",
+    "KubePdbNotEnoughHealthyPods",
+}
 METRIC = re.compile(r"\b((?:kube|quorate)_[a-z_]+)")
 
 
@@ -66,9 +74,10 @@ def promtool_test(case: Case) -> dict[str, Any]:
     (rule,) = [rule for rule in rules() if rule.alert == alert]
     expected = [{"exp_labels": {**labels, "severity": rule.severity}} for labels in fires]
     return {
-        "interval": "1m", "input_series": made,
+        "interval": "1m",
+        "input_series": made,
         "alert_rule_test": [{"eval_time": f"{minutes}m", "alertname": alert, "exp_alerts": expected}],
-    }  # fmt: skip
+    }
 
 
 def with_two_exporters(case: Case) -> Case:
@@ -113,13 +122,16 @@ def test_what_it_says_of_a_rewritten_spec(tmp_path: Path) -> None:
     expected = {
         "exp_labels": {"namespace": "ns", "statefulset": "db", "severity": "warning"},
         "exp_annotations": {
-            "summary": rule.summary, "description": description, "runbook_url": "https://here/QuorateSpecRewritten.md",
+            "summary": rule.summary,
+            "description": description,
+            "runbook_url": "https://here/QuorateSpecRewritten.md",
         },
-    }  # fmt: skip
+    }
     one = {
-        "interval": "30s", "input_series": [{"series": s, "values": v} for s, v in series.items()],
+        "interval": "30s",
+        "input_series": [{"series": s, "values": v} for s, v in series.items()],
         "alert_rule_test": [{"eval_time": "25m", "alertname": rule.alert, "exp_alerts": [expected]}],
-    }  # fmt: skip
+    }
     file = tmp_path / "test.yaml"
     file.write_text(yaml.safe_dump({"rule_files": ["rules.yaml"], "evaluation_interval": "30s", "tests": [one]}))
     promtool("test", "rules", str(file))

@@ -92,15 +92,34 @@ current-context: real
     issuer = ["--service-account-issuer=https://kubernetes.test", f"--service-account-key-file={key}"]
     as_admin = [f"--kubeconfig={kubeconfig}", "--leader-elect=false", "--secure-port=0"]
     commands = [
-        ["etcd", f"--data-dir={folder}/etcd", f"--listen-client-urls={etcd}", f"--advertise-client-urls={etcd}",
-         f"--listen-peer-urls=http://127.0.0.1:{peer}"],
-        ["kube-apiserver", f"--etcd-servers={etcd}", f"--cert-dir={folder}/certificates", "--bind-address=127.0.0.1",
-         f"--secure-port={secure}", f"--token-auth-file={folder}/tokens.csv", "--authorization-mode=RBAC", *issuer,
-         f"--service-account-signing-key-file={key}", "--service-cluster-ip-range=10.96.0.0/16",
-         "--disable-admission-plugins=ServiceAccount"],
-        ["kube-controller-manager", *as_admin, f"--service-account-private-key-file={key}", "--controllers=*,-nodeipam"],
+        [
+            "etcd",
+            f"--data-dir={folder}/etcd",
+            f"--listen-client-urls={etcd}",
+            f"--advertise-client-urls={etcd}",
+            f"--listen-peer-urls=http://127.0.0.1:{peer}",
+        ],
+        [
+            "kube-apiserver",
+            f"--etcd-servers={etcd}",
+            f"--cert-dir={folder}/certificates",
+            "--bind-address=127.0.0.1",
+            f"--secure-port={secure}",
+            f"--token-auth-file={folder}/tokens.csv",
+            "--authorization-mode=RBAC",
+            *issuer,
+            f"--service-account-signing-key-file={key}",
+            "--service-cluster-ip-range=10.96.0.0/16",
+            "--disable-admission-plugins=ServiceAccount",
+        ],
+        [
+            "kube-controller-manager",
+            *as_admin,
+            f"--service-account-private-key-file={key}",
+            "--controllers=*,-nodeipam",
+        ],
         ["kube-scheduler", *as_admin],
-    ]  # fmt: skip
+    ]
     processes, ending = [], threading.Event()
     nodes = threading.Thread(target=_run_nodes, args=(server, ending), daemon=True)
     try:
@@ -219,9 +238,12 @@ def _serve_claim(server: ApiServer, claim: Obj) -> None:
             "uid": meta["uid"],
         }
         volume = {
-            "capacity": {"storage": size}, "accessModes": spec["accessModes"], "storageClassName": "standard",
-            "claimRef": reference, "csi": {"driver": "disk.test", "volumeHandle": name},
-        }  # fmt: skip
+            "capacity": {"storage": size},
+            "accessModes": spec["accessModes"],
+            "storageClassName": "standard",
+            "claimRef": reference,
+            "csi": {"driver": "disk.test", "volumeHandle": name},
+        }
         # With its provisioner's name the controller leaves the deletion to that.
         made_by = {"pv.kubernetes.io/provisioned-by": "disk.test"}
         server.send(

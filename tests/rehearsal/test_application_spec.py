@@ -30,9 +30,10 @@ def stateful_set(
         container["command"] = command.split()
     template = {"metadata": {"labels": labels or {"app": name}}, "spec": {"containers": [container]}}
     return {
-        "kind": "StatefulSet", "metadata": {"name": name, "annotations": annotations or {}},
+        "kind": "StatefulSet",
+        "metadata": {"name": name, "annotations": annotations or {}},
         "spec": {"replicas": replicas, "template": template, "serviceName": name, **spec},
-    }  # fmt: skip
+    }
 
 
 def specs(*objects: Obj, **judgement: Any) -> list[ApplicationSpec]:
@@ -51,38 +52,63 @@ RS = "mongod --replSet rs0"
 @pytest.mark.parametrize(
     ("objects", "text"),
     [
-        ([stateful_set("a", "etcd")], "etcd; 2 of 3 must serve, takeover after 1s to 1.9s (election timeout 1s by default)"),
+        (
+            [stateful_set("a", "etcd")],
+            "etcd; 2 of 3 must serve, takeover after 1s to 1.9s (election timeout 1s by default)",
+        ),
         ([stateful_set("a", "etcd", 1)], "etcd; a single server: nobody takes over"),
         ([stateful_set("a", "patroni", 2, env={"PATRONI_TTL": "20"})], "Patroni; one of 2 is enough, takeover after "),
-        ([stateful_set("a", "redis", command="redis-server --sentinel"), CONFIG],
-         "Redis with Sentinel; one of 3 is enough (2 for a takeover), takeover after 1m to 1m1s (down after 1m from ConfigMap c)"),
-        ([stateful_set("a", "redis", 1, "redis-server --save --appendonly no")],
-         "Redis; a single server without data, a cache, as the command of container db lets it drop its data"),
-        ([stateful_set("a", "redis", command="redis-server --cluster-enabled yes --maxmemory-policy allkeys-lru")],
-         "Redis Cluster; 3 shards, without copies: nobody takes over there, a cache"),
-        ([stateful_set("a", "redis", 6, command="redis-server --cluster-enabled yes")],
-         "Redis Cluster; 3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a takeover, "),
-        ([stateful_set("a", "redis", 1, "redis-server --save --appendonly yes")], "Redis; a single server: nobody takes over"),
-        ([stateful_set("a", "rabbitmq")],
-         "RabbitMQ; 2 of 3 must serve, takeover after 200ms to 500ms, 5.5s to 9.6s if its machine is lost "
-         "(copies 3 by default). Assumed: quorum queues; classic ones live on one member and are away with it (--set copies=1)"),
-        ([stateful_set("a", "aerospike-server")],
-         "Aerospike; 2 of 3 must serve for all data (each piece has 2 copies), takeover after 1.5s to 2.8s (heartbeat "
-         "interval 150ms"),
+        (
+            [stateful_set("a", "redis", command="redis-server --sentinel"), CONFIG],
+            "Redis with Sentinel; one of 3 is enough (2 for a takeover), takeover after 1m to 1m1s (down after 1m from ConfigMap c)",
+        ),
+        (
+            [stateful_set("a", "redis", 1, "redis-server --save --appendonly no")],
+            "Redis; a single server without data, a cache, as the command of container db lets it drop its data",
+        ),
+        (
+            [stateful_set("a", "redis", command="redis-server --cluster-enabled yes --maxmemory-policy allkeys-lru")],
+            "Redis Cluster; 3 shards, without copies: nobody takes over there, a cache",
+        ),
+        (
+            [stateful_set("a", "redis", 6, command="redis-server --cluster-enabled yes")],
+            "Redis Cluster; 3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a takeover, ",
+        ),
+        (
+            [stateful_set("a", "redis", 1, "redis-server --save --appendonly yes")],
+            "Redis; a single server: nobody takes over",
+        ),
+        (
+            [stateful_set("a", "rabbitmq")],
+            "RabbitMQ; 2 of 3 must serve, takeover after 200ms to 500ms, 5.5s to 9.6s if its machine is lost "
+            "(copies 3 by default). Assumed: quorum queues; classic ones live on one member and are away with it (--set copies=1)",
+        ),
+        (
+            [stateful_set("a", "aerospike-server")],
+            "Aerospike; 2 of 3 must serve for all data (each piece has 2 copies), takeover after 1.5s to 2.8s (heartbeat "
+            "interval 150ms",
+        ),
         ([stateful_set("a", "apache/nifi")], "NiFi or NSQ; one of 3 is enough for new data (each piece has one copy)"),
         ([stateful_set("a", "bookkeeper", 4)], "BookKeeper; 2 of 4 must serve for new data (each piece has 2 copies)"),
-        ([stateful_set("a", "kafka:4", env={"KAFKA_DEFAULT_REPLICATION_FACTOR": "3"})],
-         "Kafka; one of 3 is enough (2 for a takeover), "),
+        (
+            [stateful_set("a", "kafka:4", env={"KAFKA_DEFAULT_REPLICATION_FACTOR": "3"})],
+            "Kafka; one of 3 is enough (2 for a takeover), ",
+        ),
         ([stateful_set("a", "weaviate", env={"REPLICATION_MINIMUM_FACTOR": "3"})], "Weaviate; 2 of 3 must serve "),
         ([stateful_set("a", "nginx")], "a web server or gateway; one of 3 is enough, without data"),
         ([stateful_set("a", "memcached")], "memcached; it holds no data, and the others go on without it"),
         ([stateful_set("a", "postgres")], "PostgreSQL; 3 separate servers, each with data of its own"),
-        ([stateful_set("a", "mysql", command="sh -c super-read-only")],
-         "MySQL source with copies; only a-0 takes writes, and nobody takes over"),
-        ([stateful_set("a", "mariadb-galera")], "Galera; a majority of 3 must serve, without those that stopped cleanly, "),
+        (
+            [stateful_set("a", "mysql", command="sh -c super-read-only")],
+            "MySQL source with copies; only a-0 takes writes, and nobody takes over",
+        ),
+        (
+            [stateful_set("a", "mariadb-galera")],
+            "Galera; a majority of 3 must serve, without those that stopped cleanly, ",
+        ),
         ([stateful_set("a", "example.org/x:1")], "unknown software: only by whether its members run"),
     ],
-)  # fmt: skip
+)
 def test_judged_as(objects: list[Obj], text: str) -> None:
     (spec,) = specs(*objects)
     assert judged_as(spec).startswith(text)
@@ -130,8 +156,10 @@ def test_sentinels_that_watch_two_groups_are_no_part_of_either() -> None:
         sentinels,
     )
     assert [(s.title, s.software.id) for s in found] == [
-        ("a", "redis-watched"), ("b", "redis-watched"), ("sentinel", "redis-sentinels")
-    ]  # fmt: skip
+        ("a", "redis-watched"),
+        ("b", "redis-watched"),
+        ("sentinel", "redis-sentinels"),
+    ]
 
 
 def test_members_with_data_and_an_arbiter_are_one_group() -> None:

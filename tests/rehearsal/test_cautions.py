@@ -31,24 +31,39 @@ def headed(etcd) -> None:
 @pytest.mark.parametrize(
     ("spoil", "expected"),
     [
-        (lambda e: e.service["spec"].pop("publishNotReadyAddresses"),
-         "a.yaml:1: Service etcd publishes only ready members (no publishNotReadyAddresses)"),
+        (
+            lambda e: e.service["spec"].pop("publishNotReadyAddresses"),
+            "a.yaml:1: Service etcd publishes only ready members (no publishNotReadyAddresses)",
+        ),
         (headed, "a.yaml:1: Service etcd is not headless (clusterIP: None)"),
-        (lambda e: e.budget["spec"]["selector"]["matchLabels"].update(tier="db"),
-         "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests"),
-        (lambda e: e.budget["metadata"].update(namespace="other"),
-         "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests"),
-        (lambda e: e.more.append({**e.budget, "metadata": {"name": "again"}}),
-         "a.yaml:4: the pods of etcd have 2 PodDisruptionBudgets, again and etcd: no pod with more than one can be evicted"),
-        (lambda e: e.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0].update(
-            labelSelector={"matchExpressions": [{"key": "app", "operator": "In", "values": ["etcd"]}]}),
-         "a.yaml:3: podAntiAffinity of etcd over kubernetes.io/hostname selects none of the pods in these manifests"),
-        (lambda e: e.pod["topologySpreadConstraints"][0].pop("labelSelector"),
-         "a.yaml:3: topologySpreadConstraints of etcd over topology.kubernetes.io/zone selects none"),
-        (lambda e: e.spec.pop("podManagementPolicy"),
-         "a.yaml:3: the configuration of etcd-0 names all members, but OrderedReady creates etcd-1 only when etcd-0 is ready"),
+        (
+            lambda e: e.budget["spec"]["selector"]["matchLabels"].update(tier="db"),
+            "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests",
+        ),
+        (
+            lambda e: e.budget["metadata"].update(namespace="other"),
+            "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests",
+        ),
+        (
+            lambda e: e.more.append({**e.budget, "metadata": {"name": "again"}}),
+            "a.yaml:4: the pods of etcd have 2 PodDisruptionBudgets, again and etcd: no pod with more than one can be evicted",
+        ),
+        (
+            lambda e: e.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0].update(
+                labelSelector={"matchExpressions": [{"key": "app", "operator": "In", "values": ["etcd"]}]}
+            ),
+            "a.yaml:3: podAntiAffinity of etcd over kubernetes.io/hostname selects none of the pods in these manifests",
+        ),
+        (
+            lambda e: e.pod["topologySpreadConstraints"][0].pop("labelSelector"),
+            "a.yaml:3: topologySpreadConstraints of etcd over topology.kubernetes.io/zone selects none",
+        ),
+        (
+            lambda e: e.spec.pop("podManagementPolicy"),
+            "a.yaml:3: the configuration of etcd-0 names all members, but OrderedReady creates etcd-1 only when etcd-0 is ready",
+        ),
     ],
-)  # fmt: skip
+)
 def test_each_problem_gives_one_warning(etcd, spoil, expected: str) -> None:
     spoil(etcd)
     (warning,) = warnings_for(etcd)

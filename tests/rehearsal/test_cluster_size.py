@@ -11,9 +11,12 @@ from quorate.objects.node_labels import HOSTNAME
 
 Obj = dict[str, Any]
 LOCAL = {
-    "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "disks"},
-    "provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": "WaitForFirstConsumer",
-}  # fmt: skip
+    "apiVersion": "storage.k8s.io/v1",
+    "kind": "StorageClass",
+    "metadata": {"name": "disks"},
+    "provisioner": "kubernetes.io/no-provisioner",
+    "volumeBindingMode": "WaitForFirstConsumer",
+}
 
 
 def workload(kind: str, requests: Obj, **spec: Any) -> Obj:

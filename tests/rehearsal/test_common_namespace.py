@@ -10,9 +10,11 @@ ROLE = {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "me
 def uses(name: str, namespace: str):
     volumes = [{"name": "a", "configMap": {"name": name}}]
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": namespace},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": "db", "namespace": namespace},
         "spec": {"template": {"spec": {"volumes": volumes}}},
-    }  # fmt: skip
+    }
 
 
 def namespaces(*objects):

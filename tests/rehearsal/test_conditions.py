@@ -1,15 +1,6 @@
 """Conditions that drills set as annotations."""
 
-from quorate.rehearsal.conditions import (
-    DISK_FULL,
-    DOWN,
-    HUNG,
-    NETWORK,
-    has_power,
-    is_disk_full,
-    is_hung,
-    network_of,
-)
+from quorate.rehearsal.conditions import DISK_FULL, DOWN, HUNG, NETWORK, has_power, is_disk_full, is_hung, network_of
 
 
 def test_conditions_are_read_from_annotations() -> None:

@@ -21,9 +21,11 @@ from quorate.rehearsal.workload import REHEARSED, is_rehearsed
 Obj = dict[str, Any]
 STORIES = Path(__file__).parents[2] / "examples" / "stories"
 CLAIM: Obj = {
-    "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "files"},
+    "apiVersion": "v1",
+    "kind": "PersistentVolumeClaim",
+    "metadata": {"name": "files"},
     "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}},
-}  # fmt: skip
+}
 ONE_NODE = ClusterOptions(nodes=1)
 PROBE = {"tcpSocket": {"port": 1}}
 
@@ -57,13 +59,17 @@ POSTGRES, MYSQL = deployment("postgres:16"), with_probe(deployment("mysql:8"))
     ("obj", "cluster", "why"),
     [
         (POSTGRES, ClusterOptions(), 'FailedAttachVolume: Multi-Attach error for volume "pvc-'),
-        (POSTGRES, ONE_NODE, "another server wrote to the volume of claim files, too, for 3s: PostgreSQL does not notice that"),
+        (
+            POSTGRES,
+            ONE_NODE,
+            "another server wrote to the volume of claim files, too, for 3s: PostgreSQL does not notice that",
+        ),
         (MYSQL, ONE_NODE, "still runs on the data of claim files"),
         (deployment("redis:7", replicas=3), ONE_NODE, "Redis does not notice that"),
         (deployment("example.org/shop:1"), ClusterOptions(), "Multi-Attach error"),
     ],
     ids=["another node", "the same node", "locked", "several pods", "unknown software"],
-)  # fmt: skip
+)
 def test_two_pods_cannot_work_on_one_volume(rehearse: Any, obj: Obj, cluster: ClusterOptions, why: str) -> None:
     rolling, with_recreate = (
         rehearse([CLAIM, o], "rolling-update", cluster=cluster).outcomes[0] for o in (obj, recreated(obj))

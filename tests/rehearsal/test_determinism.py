@@ -49,8 +49,13 @@ def test_a_trace_tells_every_commit_and_event_in_order(etcd, rehearse) -> None:
         assert [line["revision"] for line in own] == sorted(line["revision"] for line in own)
         assert [line["time"] for line in own] == sorted(line["time"] for line in own)
     events = [line["event"] for line in lines if "event" in line]
-    assert {"on": "StatefulSet/etcd", "type": "Normal", "reason": "SuccessfulCreate",
-            "message": "Create Pod etcd-0 in StatefulSet etcd successful", "count": 2} in events  # fmt: skip
+    assert {
+        "on": "StatefulSet/etcd",
+        "type": "Normal",
+        "reason": "SuccessfulCreate",
+        "message": "Create Pod etcd-0 in StatefulSet etcd successful",
+        "count": 2,
+    } in events
     assert all("object" in line or "event" in line for line in lines)
 
 

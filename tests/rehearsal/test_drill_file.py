@@ -17,8 +17,10 @@ def test_a_step_may_be_a_name_or_have_one_value_or_several() -> None:
         "planned: true\nsteps:\n- drain: {nodes: [leader, 2], within: 5m}\n- sleep: 1m\n- uncordon\n", "a.yaml", "a"
     )
     assert [(step.name, step.arguments) for step in drill.steps] == [
-        ("drain", {"nodes": ["leader", 2], "within": "5m"}), ("sleep", {"duration": "1m"}), ("uncordon", {}),
-    ]  # fmt: skip
+        ("drain", {"nodes": ["leader", 2], "within": "5m"}),
+        ("sleep", {"duration": "1m"}),
+        ("uncordon", {}),
+    ]
     assert [step.text for step in drill.steps] == ["drain leader, 2", "sleep 1m", "uncordon"]
     assert (drill.name, drill.planned, drill.default) == ("a", True, True)
 
@@ -66,10 +68,14 @@ def test_every_mistake_is_reported() -> None:
     with pytest.raises(DrillFileError) as caught:
         parse_drill(text, "a.yaml", "a")
     assert [line.split(": ")[:2] for line in str(caught.value).splitlines()] == [
-        ["a.yaml:1", "a drill has no field planed"], ["a.yaml:2", "about must be text"], ["a.yaml:4", "there is no step drian"],
-        ["a.yaml:5", "drain"], ["a.yaml:5", "drain has no argument in (there are nodes, within, maintenance)"],
-        ["a.yaml:9", "there is no step slep"], ["a.yaml:10", "scale needs by"],
-    ]  # fmt: skip
+        ["a.yaml:1", "a drill has no field planed"],
+        ["a.yaml:2", "about must be text"],
+        ["a.yaml:4", "there is no step drian"],
+        ["a.yaml:5", "drain"],
+        ["a.yaml:5", "drain has no argument in (there are nodes, within, maintenance)"],
+        ["a.yaml:9", "there is no step slep"],
+        ["a.yaml:10", "scale needs by"],
+    ]
 
 
 def test_the_schema_accepts_our_drills_and_refuses_what_the_reader_refuses() -> None:
@@ -88,9 +94,19 @@ def test_every_step_is_described() -> None:
     assert all(d.about.endswith(".") and len(d.about) < 140 for d in definitions().values())
 
 
-@pytest.mark.parametrize(("value", "valid"), [
-    ("all", True), (3, True), ("50%", True), (["leader", "follower"], True), (0, False), (True, False), ([], False), ("0%", False),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("value", "valid"),
+    [
+        ("all", True),
+        (3, True),
+        ("50%", True),
+        (["leader", "follower"], True),
+        (0, False),
+        (True, False),
+        ([], False),
+        ("0%", False),
+    ],
+)
 def test_members(value: object, valid: bool) -> None:
     assert MEMBERS.is_valid(value) is valid
 

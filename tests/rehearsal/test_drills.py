@@ -229,8 +229,9 @@ def test_whenscaled_delete_costs_a_resync(etcd, rehearse) -> None:
 
 def test_sidecars_init_containers_and_min_ready_seconds(etcd, rehearse) -> None:
     etcd.pod["initContainers"] = [
-        {"name": "log", "image": "log:1", "restartPolicy": "Always"}, {"name": "id", "image": "id:1"},
-    ]  # fmt: skip
+        {"name": "log", "image": "log:1", "restartPolicy": "Always"},
+        {"name": "id", "image": "id:1"},
+    ]
     etcd.pod["containers"].append({"name": "metrics", "image": "metrics:1"})
     etcd.spec["minReadySeconds"] = 20
     report = rehearse(etcd)
@@ -262,12 +263,20 @@ def test_five_members_and_several_sets(etcd, rehearse) -> None:
 
 def test_daemon_pods_do_not_hold_up_a_drain(etcd, rehearse) -> None:
     labels = {"app": "agent"}
-    etcd.more.append({
-        "apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "agent"},
-        "spec": {"selector": {"matchLabels": labels}, "template": {
-            "metadata": {"labels": labels}, "spec": {"containers": [{"name": "a", "image": "agent:1"}]},
-        }},
-    })  # fmt: skip
+    etcd.more.append(
+        {
+            "apiVersion": "apps/v1",
+            "kind": "DaemonSet",
+            "metadata": {"name": "agent"},
+            "spec": {
+                "selector": {"matchLabels": labels},
+                "template": {
+                    "metadata": {"labels": labels},
+                    "spec": {"containers": [{"name": "a", "image": "agent:1"}]},
+                },
+            },
+        }
+    )
     assert verdicts(rehearse(etcd, "node-drain")) == {"node-drain": "pass"}
 
 
@@ -294,8 +303,11 @@ def test_failover_delays_the_election(etcd, rehearse) -> None:
     etcd.set["metadata"]["annotations"] = {"quorate.dev/failover": "30s"}
     report = rehearse(etcd, "node-crash", "node-drain", "pod-delete", "rolling-update")
     assert verdicts(report) == {
-        "node-crash": "degraded", "node-drain": "pass", "pod-delete": "pass", "rolling-update": "pass",
-    }  # fmt: skip
+        "node-crash": "degraded",
+        "node-drain": "pass",
+        "pod-delete": "pass",
+        "rolling-update": "pass",
+    }
     assert why(report, "node-crash").startswith("no writes for 31") and "lost power" in why(report, "node-crash")
 
 

@@ -51,30 +51,51 @@ def test_a_set_that_is_not_supported(etcd, rehearse) -> None:
 @pytest.mark.parametrize(
     ("spoil", "message"),
     [
-        (lambda s: s["spec"].update(replicas=-1), 'a.yaml:3: StatefulSet.apps "etcd" is invalid: spec.replicas: Invalid value: -1'),
+        (
+            lambda s: s["spec"].update(replicas=-1),
+            'a.yaml:3: StatefulSet.apps "etcd" is invalid: spec.replicas: Invalid value: -1',
+        ),
         (lambda s: s["spec"].update(replicas="three"), "a.yaml:3: StatefulSet in version"),
-        (lambda s: s["spec"].update(selector={"matchLabels": {"a": "b"}}), "`selector` does not match template `labels`"),
-        (lambda s: s["spec"]["template"]["spec"]["containers"][0].update(readynessProbe={}),
-         'a.yaml:3: StatefulSet etcd: unknown field "spec.template.spec.containers[0].readynessProbe"'),
+        (
+            lambda s: s["spec"].update(selector={"matchLabels": {"a": "b"}}),
+            "`selector` does not match template `labels`",
+        ),
+        (
+            lambda s: s["spec"]["template"]["spec"]["containers"][0].update(readynessProbe={}),
+            'a.yaml:3: StatefulSet etcd: unknown field "spec.template.spec.containers[0].readynessProbe"',
+        ),
         (lambda s: s["spec"].pop("template"), "a.yaml:3: StatefulSet"),
         (lambda s: s["metadata"].update(annotations=["a"]), "a.yaml:3: StatefulSet in version"),
-        (lambda s: s["spec"].update(replicas="${REPLICAS}"),
-         " (${REPLICAS} is a placeholder: envsubst < FILE | quorate rehearse -)"),
-        (lambda s: s["metadata"].update(name="{{ .Release.Name }}-db"),
-         " ({{ .Release.Name }}-db is a placeholder: helm template CHART | quorate rehearse -)"),
+        (
+            lambda s: s["spec"].update(replicas="${REPLICAS}"),
+            " (${REPLICAS} is a placeholder: envsubst < FILE | quorate rehearse -)",
+        ),
+        (
+            lambda s: s["metadata"].update(name="{{ .Release.Name }}-db"),
+            " ({{ .Release.Name }}-db is a placeholder: helm template CHART | quorate rehearse -)",
+        ),
         (lambda s: s.update(spec=[]), "a.yaml:3: StatefulSet in version"),
         (lambda s: s.update(spec=None), 'a.yaml:3: StatefulSet.apps "etcd" is invalid'),
-        (lambda s: s["metadata"].update(name="Etcd_1"), 'a.yaml:3: StatefulSet.apps "Etcd_1" is invalid: metadata.name'),
+        (
+            lambda s: s["metadata"].update(name="Etcd_1"),
+            'a.yaml:3: StatefulSet.apps "Etcd_1" is invalid: metadata.name',
+        ),
         (lambda s: s["metadata"].update(name=None, generateName="etcd-"), "a.yaml:3: a StatefulSet with generateName"),
         (lambda s: s["metadata"].update(namespace="Prod_1"), 'a.yaml:3: Namespace "Prod_1" is invalid: metadata.name'),
-        (lambda s: s["metadata"].update(annotations={"quorate.dev/quorum": "most"}),
-         'a.yaml:3: StatefulSet etcd: annotation quorate.dev/quorum is "most", not a number'),
-        (lambda s: s["metadata"].update(annotations={"quorate.dev/quorum": "4"}),
-         "a.yaml:3: StatefulSet etcd: a quorum of 4 is not possible with 3 replicas"),
-        (lambda s: s["metadata"].update(annotations={"quorate.dev/failover": "soon"}),
-         "a.yaml:3: StatefulSet etcd: annotation quorate.dev/failover: not a duration: 'soon'"),
+        (
+            lambda s: s["metadata"].update(annotations={"quorate.dev/quorum": "most"}),
+            'a.yaml:3: StatefulSet etcd: annotation quorate.dev/quorum is "most", not a number',
+        ),
+        (
+            lambda s: s["metadata"].update(annotations={"quorate.dev/quorum": "4"}),
+            "a.yaml:3: StatefulSet etcd: a quorum of 4 is not possible with 3 replicas",
+        ),
+        (
+            lambda s: s["metadata"].update(annotations={"quorate.dev/failover": "soon"}),
+            "a.yaml:3: StatefulSet etcd: annotation quorate.dev/failover: not a duration: 'soon'",
+        ),
     ],
-)  # fmt: skip
+)
 def test_errors_of_the_api_server_name_the_place(etcd, rehearse, spoil, message: str) -> None:
     spoil(etcd.set)
     assert message in refused(rehearse, etcd)
@@ -93,21 +114,42 @@ NEVER = "StatefulSet etcd never became ready ("
     [
         (lambda e: e.container["resources"].update(limits={"example.com/tpu": "1", "hugepages-2Mi": "64Mi"}), None),
         (lambda e: e.pod.update(nodeName="elsewhere"), "0 of 3 after 30m): "),
-        (lambda e: e.pod["topologySpreadConstraints"].append(
-            {"maxSkew": 1, "topologyKey": "rack", "whenUnsatisfiable": "DoNotSchedule",
-             "labelSelector": {"matchLabels": {"app.kubernetes.io/name": "etcd"}}}),
-         None),
-        (lambda e: e.spec["template"]["metadata"].update(annotations={"sim.quorate.dev/fault": "ImagePullBackOff"}),
-         "Pod etcd-0: Failed: Error: ImagePullBackOff"),
-        (lambda e: e.spec["template"]["metadata"].update(annotations={"sim.quorate.dev/fault": "CrashLoopBackOff"}),
-         "Pod etcd-0: BackOff: Back-off restarting failed container etcd in pod etcd-0"),
-        (lambda e: e.spec["template"]["metadata"].update(annotations={"sim.quorate.dev/fault": "NeverReady"}),
-         "Pod etcd-0: Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 503"),
-        (lambda e: e.more.append({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "few"},
-                                  "spec": {"hard": {"pods": "2"}}}),
-         "exceeded quota: few"),
+        (
+            lambda e: e.pod["topologySpreadConstraints"].append(
+                {
+                    "maxSkew": 1,
+                    "topologyKey": "rack",
+                    "whenUnsatisfiable": "DoNotSchedule",
+                    "labelSelector": {"matchLabels": {"app.kubernetes.io/name": "etcd"}},
+                }
+            ),
+            None,
+        ),
+        (
+            lambda e: e.spec["template"]["metadata"].update(annotations={"sim.quorate.dev/fault": "ImagePullBackOff"}),
+            "Pod etcd-0: Failed: Error: ImagePullBackOff",
+        ),
+        (
+            lambda e: e.spec["template"]["metadata"].update(annotations={"sim.quorate.dev/fault": "CrashLoopBackOff"}),
+            "Pod etcd-0: BackOff: Back-off restarting failed container etcd in pod etcd-0",
+        ),
+        (
+            lambda e: e.spec["template"]["metadata"].update(annotations={"sim.quorate.dev/fault": "NeverReady"}),
+            "Pod etcd-0: Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 503",
+        ),
+        (
+            lambda e: e.more.append(
+                {
+                    "apiVersion": "v1",
+                    "kind": "ResourceQuota",
+                    "metadata": {"name": "few"},
+                    "spec": {"hard": {"pods": "2"}},
+                }
+            ),
+            "exceeded quota: few",
+        ),
     ],
-)  # fmt: skip
+)
 def test_events_explain_why_a_set_never_gets_ready(etcd, rehearse, spoil, expected) -> None:
     spoil(etcd)
     if expected is None:
@@ -159,28 +201,47 @@ def test_skipped_objects_get_a_warning(etcd, rehearse) -> None:
 
 def test_custom_kinds_and_namespaces_are_created_first(etcd, rehearse) -> None:
     custom = {
-        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "crons.a.dev"},
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": "crons.a.dev"},
         "spec": {
-            "group": "a.dev", "scope": "Namespaced", "names": {"kind": "Cron", "plural": "crons", "singular": "cron"},
-            "versions": [{"name": "v1", "served": True, "storage": True, "schema": {
-                "openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}}],
+            "group": "a.dev",
+            "scope": "Namespaced",
+            "names": {"kind": "Cron", "plural": "crons", "singular": "cron"},
+            "versions": [
+                {
+                    "name": "v1",
+                    "served": True,
+                    "storage": True,
+                    "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}},
+                }
+            ],
         },
-    }  # fmt: skip
+    }
     for doc in etcd.docs():
         doc["metadata"]["namespace"] = "prod"
     docs = [
         {"apiVersion": "a.dev/v1", "kind": "Cron", "metadata": {"name": "c", "namespace": "prod"}, "spec": {"x": 1}},
-        *etcd.docs(), {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "prod"}}, custom,
-    ]  # fmt: skip
+        *etcd.docs(),
+        {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "prod"}},
+        custom,
+    ]
     assert rehearse(docs, "pod-delete").warnings == ()
 
 
 def test_a_storage_class_replaces_the_built_in_one(etcd, rehearse) -> None:
-    etcd.more.append({
-        "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "topology-aware"},
-        "provisioner": "ebs.csi.aws.com", "volumeBindingMode": "WaitForFirstConsumer",
-        "allowedTopologies": [{"matchLabelExpressions": [{"key": "topology.ebs.csi.aws.com/zone", "values": ["eu-1a"]}]}],
-    })  # fmt: skip
+    etcd.more.append(
+        {
+            "apiVersion": "storage.k8s.io/v1",
+            "kind": "StorageClass",
+            "metadata": {"name": "topology-aware"},
+            "provisioner": "ebs.csi.aws.com",
+            "volumeBindingMode": "WaitForFirstConsumer",
+            "allowedTopologies": [
+                {"matchLabelExpressions": [{"key": "topology.ebs.csi.aws.com/zone", "values": ["eu-1a"]}]}
+            ],
+        }
+    )
     etcd.without_spread()
     report = rehearse(etcd, "zone-loss", prove=True)
     assert report.outcomes[0].verdict == "fail"

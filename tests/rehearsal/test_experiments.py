@@ -10,11 +10,13 @@ from quorate.rehearsal.experiments import Document, drills_of, is_experiment
 
 SETS = [
     {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": namespace},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": name, "namespace": namespace},
         "spec": {"replicas": 3, "template": {"metadata": {"labels": {"app": name}}, "spec": {}}},
     }
     for name, namespace in (("db", "prod"), ("queue", "default"))
-]  # fmt: skip
+]
 
 
 def played(text: str) -> tuple[dict[str, Any], list[str]]:
@@ -37,25 +39,46 @@ def chaos_mesh(kind: str, spec: str, more: str = "") -> str:
         ("PodChaos", "{action: pod-kill, mode: one}", ["delete pod leader"]),
         ("PodChaos", "{action: pod-kill, mode: fixed, value: '2'}", ["delete pod 2"]),
         ("PodChaos", "{action: container-kill, mode: all}", ["kill all"]),
-        ("PodChaos", "{action: pod-failure, mode: one, duration: 30s}", ["hang leader", "sleep 30s", "go on", "kill leader"]),
-        ("NetworkChaos", "{action: partition, mode: fixed-percent, value: '50', duration: 1m}",
-         ["cut network 50%", "sleep 1m0s", "restore network"]),
-        ("NetworkChaos", "{action: loss, mode: one, loss: {loss: '100'}}",
-         ["cut network leader", "sleep 10m0s", "restore network"]),
-        ("IOChaos", "{action: fault, errno: 28, mode: one, duration: 5s}", ["fill disk leader", "sleep 5s", "free disk"]),
+        (
+            "PodChaos",
+            "{action: pod-failure, mode: one, duration: 30s}",
+            ["hang leader", "sleep 30s", "go on", "kill leader"],
+        ),
+        (
+            "NetworkChaos",
+            "{action: partition, mode: fixed-percent, value: '50', duration: 1m}",
+            ["cut network 50%", "sleep 1m0s", "restore network"],
+        ),
+        (
+            "NetworkChaos",
+            "{action: loss, mode: one, loss: {loss: '100'}}",
+            ["cut network leader", "sleep 10m0s", "restore network"],
+        ),
+        (
+            "IOChaos",
+            "{action: fault, errno: 28, mode: one, duration: 5s}",
+            ["fill disk leader", "sleep 5s", "free disk"],
+        ),
         ("StressChaos", "{mode: one, stressors: {memory: {workers: 4, size: 8GB}}}", ["kill leader"]),
-        ("Schedule", "{schedule: '*/5 * * * *', type: PodChaos, podChaos: {action: pod-kill, mode: one}}",
-         ["delete pod leader", "sleep 5m0s", "delete pod leader", "sleep 5m0s", "delete pod leader"]),
+        (
+            "Schedule",
+            "{schedule: '*/5 * * * *', type: PodChaos, podChaos: {action: pod-kill, mode: one}}",
+            ["delete pod leader", "sleep 5m0s", "delete pod leader", "sleep 5m0s", "delete pod leader"],
+        ),
     ],
-)  # fmt: skip
+)
 def test_chaos_mesh(kind: str, spec: str, steps: list[str]) -> None:
     assert played(chaos_mesh(kind, spec)) == ({"a": (["prod/db", "queue"], steps)}, [])
 
 
 def test_chaos_mesh_selectors() -> None:
     spec = "{{action: pod-kill, mode: one, selector: {}}}"
-    for selector in ("{labelSelectors: {app: db}}", "{namespaces: [prod]}", "{pods: {prod: [db-2]}}",
-                     "{expressionSelectors: [{key: app, operator: In, values: [db]}]}"):  # fmt: skip
+    for selector in (
+        "{labelSelectors: {app: db}}",
+        "{namespaces: [prod]}",
+        "{pods: {prod: [db-2]}}",
+        "{expressionSelectors: [{key: app, operator: In, values: [db]}]}",
+    ):
         assert played(chaos_mesh("PodChaos", spec.format(selector)))[0]["a"][0] == ["prod/db"]
     own_namespace = chaos_mesh("PodChaos", spec.format("{}"), ", namespace: prod")
     assert played(own_namespace)[0]["a"][0] == ["prod/db"]
@@ -64,7 +87,10 @@ def test_chaos_mesh_selectors() -> None:
 
 
 def test_a_workflow_is_played_in_its_order() -> None:
-    steps, missing = played(chaos_mesh("Workflow", """
+    steps, missing = played(
+        chaos_mesh(
+            "Workflow",
+            """
   entry: all
   templates:
   - {name: all, templateType: Serial, children: [both, pause, kill, task]}
@@ -74,15 +100,29 @@ def test_a_workflow_is_played_in_its_order() -> None:
   - {name: disk, templateType: IOChaos, deadline: 1m, ioChaos: {action: fault, mode: one, selector: {labelSelectors: {app: db}}}}
   - {name: kill, templateType: PodChaos, podChaos: {action: pod-kill, mode: one}}
   - {name: task, templateType: Task}
-"""))  # fmt: skip
+""",
+        )
+    )
     assert missing == ["a: Task has no counterpart: left out"]
     assert steps == {
-        "a/prod/db": (["prod/db"], [
-            "cut network leader", "fill disk leader", "sleep 1m0s", "free disk", "sleep 1m0s", "restore network", "sleep 3m0s",
-            "delete pod leader",
-        ]),
-        "a/queue": (["queue"], ["cut network leader", "sleep 2m0s", "restore network", "sleep 3m0s", "delete pod leader"]),
-    }  # fmt: skip
+        "a/prod/db": (
+            ["prod/db"],
+            [
+                "cut network leader",
+                "fill disk leader",
+                "sleep 1m0s",
+                "free disk",
+                "sleep 1m0s",
+                "restore network",
+                "sleep 3m0s",
+                "delete pod leader",
+            ],
+        ),
+        "a/queue": (
+            ["queue"],
+            ["cut network leader", "sleep 2m0s", "restore network", "sleep 3m0s", "delete pod leader"],
+        ),
+    }
 
 
 def test_litmus() -> None:
@@ -103,29 +143,61 @@ spec:
   - name: node-drain
   - name: pod-cpu-hog
 """)
-    assert steps == {"engine": (["prod/db"], [
-        "delete pod leader", "sleep 10s", "delete pod leader", "sleep 10s", "cut network 50%", "sleep 1m0s", "restore network",
-        "drain leader", "sleep 1m0s", "uncordon",
-    ])}  # fmt: skip
+    assert steps == {
+        "engine": (
+            ["prod/db"],
+            [
+                "delete pod leader",
+                "sleep 10s",
+                "delete pod leader",
+                "sleep 10s",
+                "cut network 50%",
+                "sleep 1m0s",
+                "restore network",
+                "drain leader",
+                "sleep 1m0s",
+                "uncordon",
+            ],
+        )
+    }
     assert missing == ["engine: pod-cpu-hog has no counterpart: left out"]
 
 
 @pytest.mark.parametrize(
     ("text", "workloads", "steps"),
     [
-        ("[{id: kill-pods, config: {namespace_pattern: ^prod$, name_pattern: ^db-.*$, kill: 2}}]", ["prod/db"], ["delete pod 2"]),
-        ("scenarios: [{name: x, namespace: prod, label_selector: app=db, container_name: db, action: kill 1, count: 1}]",
-         ["prod/db"], ["kill 1"]),
-        ("node_scenarios: [{actions: [node_stop_start_scenario], label_selector: zone=a, duration: 60}]",
-         ["prod/db", "queue"], ["crash 1", "sleep 1m0s", "power on"]),
-        ("application_outage: {duration: 30, namespace: default, pod_selector: {app: queue}, block: [Ingress, Egress]}",
-         ["queue"], ["cut network all", "sleep 30s", "restore network"]),
-        ("pvc_scenario: {pvc_name: data-db-0, namespace: prod, fill_percentage: 98, duration: 10}",
-         ["prod/db"], ["fill disk leader", "sleep 10s", "free disk"]),
-        ("cluster_shut_down_scenario: {runs: 1, shut_down_duration: 120}",
-         ["prod/db", "queue"], ["crash all", "sleep 2m0s", "power on"]),
+        (
+            "[{id: kill-pods, config: {namespace_pattern: ^prod$, name_pattern: ^db-.*$, kill: 2}}]",
+            ["prod/db"],
+            ["delete pod 2"],
+        ),
+        (
+            "scenarios: [{name: x, namespace: prod, label_selector: app=db, container_name: db, action: kill 1, count: 1}]",
+            ["prod/db"],
+            ["kill 1"],
+        ),
+        (
+            "node_scenarios: [{actions: [node_stop_start_scenario], label_selector: zone=a, duration: 60}]",
+            ["prod/db", "queue"],
+            ["crash 1", "sleep 1m0s", "power on"],
+        ),
+        (
+            "application_outage: {duration: 30, namespace: default, pod_selector: {app: queue}, block: [Ingress, Egress]}",
+            ["queue"],
+            ["cut network all", "sleep 30s", "restore network"],
+        ),
+        (
+            "pvc_scenario: {pvc_name: data-db-0, namespace: prod, fill_percentage: 98, duration: 10}",
+            ["prod/db"],
+            ["fill disk leader", "sleep 10s", "free disk"],
+        ),
+        (
+            "cluster_shut_down_scenario: {runs: 1, shut_down_duration: 120}",
+            ["prod/db", "queue"],
+            ["crash all", "sleep 2m0s", "power on"],
+        ),
     ],
-)  # fmt: skip
+)
 def test_krkn(text: str, workloads: list[str], steps: list[str]) -> None:
     assert played(text) == ({"a": (workloads, steps)}, [])
 
@@ -133,8 +205,9 @@ def test_krkn(text: str, workloads: list[str], steps: list[str]) -> None:
 def test_krkn_names_what_it_leaves_out() -> None:
     text = "node_scenarios: [{actions: [stop_kubelet_scenario]}]\ntime_scenarios: [{action: skew_time}]\n"
     assert played(text)[1] == [
-        "a: stop_kubelet_scenario has no counterpart: left out", "a: time_scenarios has no counterpart: left out",
-    ]  # fmt: skip
+        "a: stop_kubelet_scenario has no counterpart: left out",
+        "a: time_scenarios has no counterpart: left out",
+    ]
 
 
 def test_chaos_toolkit() -> None:

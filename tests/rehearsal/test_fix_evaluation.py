@@ -92,8 +92,9 @@ def test_fixes_are_tried_with_those_of_the_applications_that_they_need(etcd, reh
     store[-1]["spec"]["template"]["spec"]["containers"][0] |= {"image": "zookeeper:3.9"}
     env = {"KAFKA_ZOOKEEPER_CONNECT": "zk:2181", "KAFKA_DEFAULT_REPLICATION_FACTOR": "3"}
     brokers[-1]["spec"]["template"]["spec"]["containers"][0] |= {
-        "image": "cp-kafka:7.9.0", "env": [{"name": name, "value": value} for name, value in env.items()]
-    }  # fmt: skip
+        "image": "cp-kafka:7.9.0",
+        "env": [{"name": name, "value": value} for name, value in env.items()],
+    }
     evaluation = rehearse([*brokers, *store], "node-crash", prove=True).fix_evaluation
     assert {(f.fix.workload, f.fix.id) for f in evaluation.fixes} == {("kafka", "spread"), ("zk", "spread")}
     assert {o.verdict for o in evaluation.remaining} == {"degraded"}
@@ -128,11 +129,13 @@ def test_fixes_name_steps_that_exist() -> None:
     [
         ({}, [{"a"}, {"b"}]),
         ({"kind": "Service", "metadata": {"name": "all"}, "spec": {"selector": {"team": "x"}}}, [{"a", "b"}]),
-        ({"kind": "Service", "metadata": {"name": "all", "namespace": "other"}, "spec": {"selector": {"team": "x"}}},
-         [{"a"}, {"b"}]),
+        (
+            {"kind": "Service", "metadata": {"name": "all", "namespace": "other"}, "spec": {"selector": {"team": "x"}}},
+            [{"a"}, {"b"}],
+        ),
         ({"kind": "PodDisruptionBudget", "metadata": {"name": "all"}, "spec": {"selector": {}}}, [{"a", "b"}]),
     ],
-)  # fmt: skip
+)
 def test_sets_are_related_by_what_selects_both(etcd, shared, groups) -> None:
     docs = [*renamed(etcd.docs(), "a"), *renamed(etcd.docs(), "b")]
     for doc in docs:
@@ -147,10 +150,12 @@ def test_sets_are_related_by_scheduling_rules_and_a_common_governing_service(etc
 
     docs = sets()
     docs[2]["spec"]["template"]["spec"]["affinity"] = {
-        "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [
-            {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "c"}}}
-        ]}
-    }  # fmt: skip
+        "podAntiAffinity": {
+            "requiredDuringSchedulingIgnoredDuringExecution": [
+                {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "c"}}}
+            ]
+        }
+    }
     assert related_sets(docs) == [{"a", "c"}, {"b"}]
     docs = sets()
     docs[5]["spec"]["serviceName"] = "a"

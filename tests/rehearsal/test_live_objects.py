@@ -7,9 +7,15 @@ from quorate.rehearsal.live_objects import to_manifests
 from quorate.rehearsal.manifests import Manifest
 
 KINDS = (
-    "services", "poddisruptionbudgets.policy", "statefulsets.apps", "pods", "persistentvolumeclaims", "endpoints",
-    "controllerrevisions.apps", "endpointslices.discovery.k8s.io",
-)  # fmt: skip
+    "services",
+    "poddisruptionbudgets.policy",
+    "statefulsets.apps",
+    "pods",
+    "persistentvolumeclaims",
+    "endpoints",
+    "controllerrevisions.apps",
+    "endpointslices.discovery.k8s.io",
+)
 
 
 def dump(etcd):
@@ -31,7 +37,7 @@ def test_live_objects_give_the_same_outcomes_as_manifests(etcd, rehearse) -> Non
     report = rehearse(live, "node-drain", "pod-delete")
     assert [(o.drill, o.verdict, o.why) for o in report.outcomes] == [
         (o.drill, o.verdict, o.why) for o in from_manifests.outcomes
-    ]  # fmt: skip
+    ]
     (left_out,) = report.warnings
     assert left_out.startswith(
         "objects that the cluster creates are omitted, as they are created again: 1 ControllerRevision, "
@@ -49,9 +55,13 @@ def test_an_export_of_the_default_namespace_is_rehearsed(etcd, rehearse) -> None
         {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "once"}, "spec": {"template": {"spec": pod}}},
         {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "alone"}, "spec": pod},
         {"apiVersion": "v1", "kind": "Secret", "metadata": token, "type": "kubernetes.io/service-account-token"},
-        {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "front"},
-         "spec": {"type": "NodePort", "selector": {"a": "b"}, "ports": [{"port": 80}]}},
-    ]  # fmt: skip
+        {
+            "apiVersion": "v1",
+            "kind": "Service",
+            "metadata": {"name": "front"},
+            "spec": {"type": "NodePort", "selector": {"a": "b"}, "ports": [{"port": 80}]},
+        },
+    ]
     for doc in (*etcd.docs(), *more):
         doc["metadata"]["namespace"] = "default"
         client.create(world.resource_of(doc), doc)
@@ -95,17 +105,27 @@ def test_manifests_stay_the_same(etcd) -> None:
 def test_addresses_and_bindings_are_removed() -> None:
     meta = {"name": "a", "uid": "u", "resourceVersion": "7", "labels": {"a": "b"}, "managedFields": []}
     live = [
-        {"kind": "Service", "metadata": meta, "spec": {"clusterIP": "172.30.0.1", "clusterIPs": ["172.30.0.1"], "ports": []}},
+        {
+            "kind": "Service",
+            "metadata": meta,
+            "spec": {"clusterIP": "172.30.0.1", "clusterIPs": ["172.30.0.1"], "ports": []},
+        },
         {"kind": "Service", "metadata": meta, "spec": {"clusterIP": "None", "clusterIPs": ["None"]}, "status": {}},
-        {"kind": "PersistentVolumeClaim", "spec": {"volumeName": "pv", "accessModes": []},
-         "metadata": {**meta, "annotations": {"pv.kubernetes.io/bind-completed": "yes", "mine": "kept"}}},
-    ]  # fmt: skip
+        {
+            "kind": "PersistentVolumeClaim",
+            "spec": {"volumeName": "pv", "accessModes": []},
+            "metadata": {**meta, "annotations": {"pv.kubernetes.io/bind-completed": "yes", "mine": "kept"}},
+        },
+    ]
     kept, _ = to_manifests([Manifest("a", o) for o in live])
     assert [g.obj["spec"] for g in kept] == [
-        {"ports": []}, {"clusterIP": "None", "clusterIPs": ["None"]}, {"accessModes": []},
-    ]  # fmt: skip
+        {"ports": []},
+        {"clusterIP": "None", "clusterIPs": ["None"]},
+        {"accessModes": []},
+    ]
     assert [g.obj["metadata"] for g in kept] == [
-        {"name": "a", "labels": {"a": "b"}}, {"name": "a", "labels": {"a": "b"}},
+        {"name": "a", "labels": {"a": "b"}},
+        {"name": "a", "labels": {"a": "b"}},
         {"name": "a", "labels": {"a": "b"}, "annotations": {"mine": "kept"}},
-    ]  # fmt: skip
+    ]
     assert all("status" not in g.obj for g in kept)

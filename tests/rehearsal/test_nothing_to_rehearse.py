@@ -64,16 +64,40 @@ WEB = custom("apps/v1", "Deployment", "web", {"replicas": 2})
 @pytest.mark.parametrize(
     ("manifests", "title", "command"),
     [
-        ([custom(KAFKA, "KafkaTopic", "orders"), custom(KAFKA, "KafkaNodePool", "broker"), custom(KAFKA, "Kafka", "main")],
-         "Kafka main", "kubectl get kafka.kafka.strimzi.io -A"),
-        ([WEB, custom("postgresql.cnpg.io/v1", "Cluster", "pg", {"instances": 3}, namespace="db")],
-         "Cluster pg", "quorate rehearse --from-cluster -n db,"),
-        ([custom("argoproj.io/v1alpha1", "Application", "pg", {"destination": {"namespace": "db"}}, namespace="argocd")],
-         "Application pg", "quorate rehearse --from-cluster -n db,"),
-        ([custom("helm.toolkit.fluxcd.io/v2", "HelmRelease", "pg", {"targetNamespace": "db"}, namespace="flux")],
-         "HelmRelease pg", "quorate rehearse --from-cluster -n db,"),
+        (
+            [
+                custom(KAFKA, "KafkaTopic", "orders"),
+                custom(KAFKA, "KafkaNodePool", "broker"),
+                custom(KAFKA, "Kafka", "main"),
+            ],
+            "Kafka main",
+            "kubectl get kafka.kafka.strimzi.io -A",
+        ),
+        (
+            [WEB, custom("postgresql.cnpg.io/v1", "Cluster", "pg", {"instances": 3}, namespace="db")],
+            "Cluster pg",
+            "quorate rehearse --from-cluster -n db,",
+        ),
+        (
+            [
+                custom(
+                    "argoproj.io/v1alpha1",
+                    "Application",
+                    "pg",
+                    {"destination": {"namespace": "db"}},
+                    namespace="argocd",
+                )
+            ],
+            "Application pg",
+            "quorate rehearse --from-cluster -n db,",
+        ),
+        (
+            [custom("helm.toolkit.fluxcd.io/v2", "HelmRelease", "pg", {"targetNamespace": "db"}, namespace="flux")],
+            "HelmRelease pg",
+            "quorate rehearse --from-cluster -n db,",
+        ),
     ],
-)  # fmt: skip
+)
 def test_the_custom_resource_with_members_is_named(manifests: list[Manifest], title: str, command: str) -> None:
     text = nothing_to_rehearse(manifests)
     assert f"an operator makes the pods of {title}." in text and command in text
@@ -97,7 +121,12 @@ def test_other_workloads_can_be_played_by_hand(kind: str, spec: Any) -> None:
     assert "kubectl apply -f k8s/a.yaml && quorate fault inject node-down node-0" in text
 
 
-@pytest.mark.parametrize(("skipped", "expected"), [("", "these manifests contain no StatefulSet with replicas."), (
-    "values.yaml:1", "quorate rehearse --chart CHART -f values.yaml")])  # fmt: skip
+@pytest.mark.parametrize(
+    ("skipped", "expected"),
+    [
+        ("", "these manifests contain no StatefulSet with replicas."),
+        ("values.yaml:1", "quorate rehearse --chart CHART -f values.yaml"),
+    ],
+)
 def test_no_objects_at_all(skipped: str, expected: str) -> None:
     assert expected in nothing_to_rehearse([], skipped)

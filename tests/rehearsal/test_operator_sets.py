@@ -122,10 +122,14 @@ def test_a_custom_set_is_read_as_what_it_extends(etcd) -> None:
     "pod",
     [
         {**member("pg-1"), "metadata": {"name": "pg-1"}},
-        member("pg-1-join", restartPolicy="Never"), member("pg-7", restartPolicy="Never"), member("pg-x7k2p"), member("pg-01"),
-        {**member("pg-1"), "spec": None}, {**member("pg-1"), "metadata": {"name": "pg-1", "ownerReferences": [3]}},
+        member("pg-1-join", restartPolicy="Never"),
+        member("pg-7", restartPolicy="Never"),
+        member("pg-x7k2p"),
+        member("pg-01"),
+        {**member("pg-1"), "spec": None},
+        {**member("pg-1"), "metadata": {"name": "pg-1", "ownerReferences": [3]}},
     ],
-)  # fmt: skip
+)
 def test_other_pods_stay_as_they_are(pod: Obj) -> None:
     assert converted(pod) == ([pod], [])
 

@@ -22,8 +22,15 @@ def of(*objects):
 
 
 def affinity(*expressions):
-    return {"affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {
-        "nodeSelectorTerms": [{"matchExpressions": list(expressions)}]}}}}  # fmt: skip
+    return {
+        "affinity": {
+            "nodeAffinity": {
+                "requiredDuringSchedulingIgnoredDuringExecution": {
+                    "nodeSelectorTerms": [{"matchExpressions": list(expressions)}]
+                }
+            }
+        }
+    }
 
 
 @pytest.mark.parametrize(
@@ -42,7 +49,7 @@ def affinity(*expressions):
         (affinity({"key": "cores", "operator": "Lt", "values": ["8"]}), (), (), ({"cores": "7"},)),
         (affinity({"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["a", "b"]}), ("a", "b"), (), ()),
     ],
-)  # fmt: skip
+)
 def test_required_node_labels(spec, zones, hosts, kinds) -> None:
     got = of(pods(spec))
     assert (got.zones, got.hosts, got.node_kinds) == (zones, hosts, kinds)
@@ -54,10 +61,18 @@ def test_old_labels_follow_the_current_ones(etcd, rehearse) -> None:
 
 
 def test_ports_of_nodes_that_only_some_clusters_allow(etcd, rehearse) -> None:
-    etcd.more = [{
-        "apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"},
-        "spec": {"type": "NodePort", "selector": {"app.kubernetes.io/name": "etcd"}, "ports": [{"port": 80, "nodePort": 8080}]},
-    }]  # fmt: skip
+    etcd.more = [
+        {
+            "apiVersion": "v1",
+            "kind": "Service",
+            "metadata": {"name": "web"},
+            "spec": {
+                "type": "NodePort",
+                "selector": {"app.kubernetes.io/name": "etcd"},
+                "ports": [{"port": 80, "nodePort": 8080}],
+            },
+        }
+    ]
     (warning,) = rehearse(etcd, "pod-delete").warnings
     assert warning == "a.yaml:1: the cluster is assumed to allow nodePort 8080: most allow only 30000 to 32767"
 
@@ -105,17 +120,21 @@ def test_sets_that_want_different_nodes_both_get_them(etcd, rehearse) -> None:
     report = rehearse([*etcd.docs(), other.set], "pod-delete")
     assert {o.verdict for o in report.outcomes} == {"pass"}
     assert report.warnings[:2] == (
-        "a.yaml:3: nodes are assumed to have the label disk=nvme", "a.yaml:4: nodes are assumed to have the label disk=hdd",
-    )  # fmt: skip
+        "a.yaml:3: nodes are assumed to have the label disk=nvme",
+        "a.yaml:4: nodes are assumed to have the label disk=hdd",
+    )
 
 
 @pytest.mark.parametrize(
     "selector",
     [
-        {"kubernetes.io/arch": "arm64"}, {"topology.kubernetes.io/region": "eu"}, {"kubernetes.io/hostname": "metal-7"},
-        {"topology.kubernetes.io/zone": "eu-1a"}, {"a/b": "c", "d": "e"},
+        {"kubernetes.io/arch": "arm64"},
+        {"topology.kubernetes.io/region": "eu"},
+        {"kubernetes.io/hostname": "metal-7"},
+        {"topology.kubernetes.io/zone": "eu-1a"},
+        {"a/b": "c", "d": "e"},
     ],
-)  # fmt: skip
+)
 def test_nodes_are_what_is_asked_for(etcd, rehearse, selector) -> None:
     etcd.without_spread()
     etcd.pod["nodeSelector"] = selector
@@ -128,19 +147,52 @@ def test_nodes_are_what_is_asked_for(etcd, rehearse, selector) -> None:
         (pods({"serviceAccountName": "db"}), "ServiceAccount", "db", "it is assumed to exist"),
         (pods({"runtimeClassName": "gvisor"}), "RuntimeClass", "gvisor", "it is assumed to exist"),
         (pods({"priorityClassName": "high"}), "PriorityClass", "high", "it is assumed to exist"),
-        (pods({"volumes": [{"name": "c", "configMap": {"name": "conf"}}]}), "ConfigMap", "conf", "it is assumed to exist"),
-        (pods({"volumes": [{"name": "c", "secret": {"secretName": "tls"}}]}), "Secret", "tls", "it is assumed to exist"),
-        (pods({"volumes": [{"name": "c", "projected": {"sources": [{"secret": {"name": "p"}}]}}]}), "Secret", "p",
-         "it is assumed to exist"),
-        (pods({"volumes": [{"name": "c", "persistentVolumeClaim": {"claimName": "shared"}}]}), "PersistentVolumeClaim",
-         "shared", "its volume is assumed to be available in every zone"),
-        (pods({"containers": [{"envFrom": [{"secretRef": {"name": "env"}}]}]}), "Secret", "env", "it is assumed to exist"),
-        (pods({"containers": [{"env": [{"name": "A", "valueFrom": {"configMapKeyRef": {"name": "m", "key": "k"}}}]}]}),
-         "ConfigMap", "m", "it is assumed to exist"),
-        ({"kind": "PersistentVolumeClaim", "metadata": {"name": "x"}, "spec": {"storageClassName": "fast"}},
-         "StorageClass", "fast", "it is assumed to create zonal volumes on first use"),
+        (
+            pods({"volumes": [{"name": "c", "configMap": {"name": "conf"}}]}),
+            "ConfigMap",
+            "conf",
+            "it is assumed to exist",
+        ),
+        (
+            pods({"volumes": [{"name": "c", "secret": {"secretName": "tls"}}]}),
+            "Secret",
+            "tls",
+            "it is assumed to exist",
+        ),
+        (
+            pods({"volumes": [{"name": "c", "projected": {"sources": [{"secret": {"name": "p"}}]}}]}),
+            "Secret",
+            "p",
+            "it is assumed to exist",
+        ),
+        (
+            pods({"volumes": [{"name": "c", "persistentVolumeClaim": {"claimName": "shared"}}]}),
+            "PersistentVolumeClaim",
+            "shared",
+            "its volume is assumed to be available in every zone",
+        ),
+        (
+            pods({"containers": [{"envFrom": [{"secretRef": {"name": "env"}}]}]}),
+            "Secret",
+            "env",
+            "it is assumed to exist",
+        ),
+        (
+            pods(
+                {"containers": [{"env": [{"name": "A", "valueFrom": {"configMapKeyRef": {"name": "m", "key": "k"}}}]}]}
+            ),
+            "ConfigMap",
+            "m",
+            "it is assumed to exist",
+        ),
+        (
+            {"kind": "PersistentVolumeClaim", "metadata": {"name": "x"}, "spec": {"storageClassName": "fast"}},
+            "StorageClass",
+            "fast",
+            "it is assumed to create zonal volumes on first use",
+        ),
     ],
-)  # fmt: skip
+)
 def test_referenced_objects_are_added(obj, kind: str, name: str, message: str) -> None:
     got = of(obj)
     (added, _) = got.manifests
@@ -152,11 +204,12 @@ def test_referenced_objects_are_added(obj, kind: str, name: str, message: str) -
 @pytest.mark.parametrize(
     "spec",
     [
-        {"serviceAccountName": "default"}, {"priorityClassName": "system-node-critical"},
+        {"serviceAccountName": "default"},
+        {"priorityClassName": "system-node-critical"},
         {"volumes": [{"name": "c", "configMap": {"name": "conf", "optional": True}}]},
         {"volumes": [{"name": "c", "emptyDir": {}}]},
     ],
-)  # fmt: skip
+)
 def test_optional_references_are_not_added(spec) -> None:
     assert len(of(pods(spec)).manifests) == 1
 
@@ -187,12 +240,35 @@ def test_a_storage_class_uses_the_simulated_driver() -> None:
 
 JSON = st.recursive(
     st.none() | st.booleans() | st.integers() | st.text(max_size=5),
-    lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.sampled_from([
-        "spec", "template", "volumes", "containers", "env", "valueFrom", "secret", "name", "nodeSelector", "affinity",
-        "nodeAffinity", "volumeClaimTemplates", "allowedTopologies", "initContainers", "projected", "metadata",
-    ]), inner, max_size=4),
+    lambda inner: (
+        st.lists(inner, max_size=3)
+        | st.dictionaries(
+            st.sampled_from(
+                [
+                    "spec",
+                    "template",
+                    "volumes",
+                    "containers",
+                    "env",
+                    "valueFrom",
+                    "secret",
+                    "name",
+                    "nodeSelector",
+                    "affinity",
+                    "nodeAffinity",
+                    "volumeClaimTemplates",
+                    "allowedTopologies",
+                    "initContainers",
+                    "projected",
+                    "metadata",
+                ]
+            ),
+            inner,
+            max_size=4,
+        )
+    ),
     max_leaves=20,
-)  # fmt: skip
+)
 
 
 @settings(max_examples=200, deadline=None)

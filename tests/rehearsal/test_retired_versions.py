@@ -20,18 +20,22 @@ def successor(api_version: str, kind: str, **fields: Any) -> dict[str, Any]:
 @pytest.mark.parametrize(
     ("old", "kind", "new"),
     [
-        ("apps/v1beta1", "StatefulSet", "apps/v1"), ("apps/v1beta2", "DaemonSet", "apps/v1"),
-        ("extensions/v1beta1", "Deployment", "apps/v1"), ("extensions/v1beta1", "NetworkPolicy", "networking.k8s.io/v1"),
-        ("batch/v1beta1", "CronJob", "batch/v1"), ("storage.k8s.io/v1beta1", "StorageClass", "storage.k8s.io/v1"),
+        ("apps/v1beta1", "StatefulSet", "apps/v1"),
+        ("apps/v1beta2", "DaemonSet", "apps/v1"),
+        ("extensions/v1beta1", "Deployment", "apps/v1"),
+        ("extensions/v1beta1", "NetworkPolicy", "networking.k8s.io/v1"),
+        ("batch/v1beta1", "CronJob", "batch/v1"),
+        ("storage.k8s.io/v1beta1", "StorageClass", "storage.k8s.io/v1"),
         ("autoscaling/v2beta2", "HorizontalPodAutoscaler", "autoscaling/v2"),
         ("rbac.authorization.k8s.io/v1beta1", "Role", "rbac.authorization.k8s.io/v1"),
         ("scheduling.k8s.io/v1alpha1", "PriorityClass", "scheduling.k8s.io/v1"),
         # No successor, served, or not of Kubernetes.
-        ("policy/v1beta1", "PodSecurityPolicy", "policy/v1beta1"), ("v1", "Service", "v1"),
+        ("policy/v1beta1", "PodSecurityPolicy", "policy/v1beta1"),
+        ("v1", "Service", "v1"),
         ("example.org/v1beta1", "StatefulSet", "example.org/v1beta1"),
         ("apiextensions.k8s.io/v1beta1", "CustomResourceDefinition", "apiextensions.k8s.io/v1beta1"),
     ],
-)  # fmt: skip
+)
 def test_the_version_that_replaces_it(old: str, kind: str, new: str) -> None:
     assert successor(old, kind)["apiVersion"] == new
 
@@ -55,9 +59,10 @@ def test_backends_of_an_ingress() -> None:
     named, numbered = ({"service": {"name": "web", "port": port}} for port in ({"name": "http"}, {"number": 80}))
     assert successor("networking.k8s.io/v1beta1", "Ingress", spec=spec)["spec"] == {
         "defaultBackend": named,
-        "rules": [{"host": "a", "http": {"paths": [
-            {"pathType": "ImplementationSpecific", "path": "/", "backend": numbered}]}}],
-    }  # fmt: skip
+        "rules": [
+            {"host": "a", "http": {"paths": [{"pathType": "ImplementationSpecific", "path": "/", "backend": numbered}]}}
+        ],
+    }
 
 
 def test_a_malformed_object_is_left_to_the_api_server() -> None:

@@ -74,7 +74,7 @@ NEVER = 900
         ("mysql", 3, "echo super-read-only", "x", ((10, 30), (5, 30), (NEVER, NEVER + 60))),
         ("cassandra", 3, "cassandra", "x", ((0, 0), (0, 0), (0, 0))),
     ],
-)  # fmt: skip
+)
 def test_time_without_writes(
     image: str, replicas: int, command: str, config: str, outages: tuple[tuple[float, float], ...]
 ) -> None:
@@ -90,11 +90,19 @@ def test_time_without_writes(
 @pytest.mark.parametrize(
     ("replicas", "drill", "why"),
     [
-        (6, "node-crash", r"no writes to one of 3 shards for 2\d(\.\d)?s, until a copy took over: db-0 down .*lost power\)"),
+        (
+            6,
+            "node-crash",
+            r"no writes to one of 3 shards for 2\d(\.\d)?s, until a copy took over: db-0 down .*lost power\)",
+        ),
         (6, "leader-killed", r"no writes to one of 3 shards for 11s, until it was back: db-0 down \(starting\)"),
-        (3, "node-crash", r"no writes for 1\dm(\d+s)?: db-0 down \(node-\d lost power\); without a member of each shard all stop"),
+        (
+            3,
+            "node-crash",
+            r"no writes for 1\dm(\d+s)?: db-0 down \(node-\d lost power\); without a member of each shard all stop",
+        ),
     ],
-)  # fmt: skip
+)
 def test_a_shard_of_redis_cluster_fails_over_by_itself(replicas: int, drill: str, why: str) -> None:
     text = MANIFEST.format(
         image="redis",
@@ -112,10 +120,11 @@ def test_a_shard_of_redis_cluster_fails_over_by_itself(replicas: int, drill: str
 @pytest.mark.parametrize(
     ("on_boot", "drill", "verdict", "why"),
     [
-        ("on", "pod-delete", "pass", "another member took over"), ("off", "pod-delete", "fail", "START GROUP_REPLICATION"),
+        ("on", "pod-delete", "pass", "another member took over"),
+        ("off", "pod-delete", "fail", "START GROUP_REPLICATION"),
         ("on", "restart-all", "fail", "wait for a person: start the group with group_replication_bootstrap_group=ON"),
     ],
-)  # fmt: skip
+)
 def test_what_group_replication_leaves_to_a_person(on_boot: str, drill: str, verdict: str, why: str) -> None:
     config = f"group_replication_start_on_boot={on_boot}"
     text = MANIFEST.format(image="mysql", replicas=3, command="mysqld", config=config, probe="mysqladmin ping")
@@ -136,7 +145,7 @@ def test_what_group_replication_leaves_to_a_person(on_boot: str, drill: str, ver
         ("mariadb-galera", 3, "mysqld", "fail", "wait for a person: start the member first whose grastate.dat"),
         ("vault", 3, 'echo storage "raft"', "fail", "wait for a person: unseal it"),
     ],
-)  # fmt: skip
+)
 def test_a_restart_of_all_members_is_judged_by_how_they_come_back(
     image: str, replicas: int, command: str, verdict: str, why: str
 ) -> None:

@@ -15,11 +15,13 @@ def application(name: str, image: str, replicas: int, **env: str) -> dict[str, A
 @pytest.mark.parametrize(
     ("needs_store", "effect"),
     [
-        (application("ledger", "patroni", 2, PATRONI_ETCD3_HOSTS="store-0.store:2379"),
-         "ledger, which depends on it, accepted none for 9m"),
+        (
+            application("ledger", "patroni", 2, PATRONI_ETCD3_HOSTS="store-0.store:2379"),
+            "ledger, which depends on it, accepted none for 9m",
+        ),
         (application("events", "clickhouse", 2, KEEPER_HOST="other"), ""),
     ],
-)  # fmt: skip
+)
 def test_the_loss_of_a_store_stops_those_that_depend_on_it(rehearse, needs_store, effect) -> None:
     report = rehearse([application("store", "etcd", 1), needs_store], "bad-update")
     why = next(o.why for o in report.outcomes if o.workload == "store")

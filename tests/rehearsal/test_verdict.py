@@ -26,9 +26,14 @@ def spec(
     templates = [{"metadata": {"name": "data"}}] if claims else []
     container = {"image": image, "command": [command]}
     stateful_set = {
-        "kind": "StatefulSet", "metadata": {"name": "db"},
-        "spec": {"replicas": replicas, "volumeClaimTemplates": templates, "template": {"spec": {"containers": [container]}}},
-    }  # fmt: skip
+        "kind": "StatefulSet",
+        "metadata": {"name": "db"},
+        "spec": {
+            "replicas": replicas,
+            "volumeClaimTemplates": templates,
+            "template": {"spec": {"containers": [container]}},
+        },
+    }
     (found,) = application_specs([stateful_set], [stateful_set], NO_JUDGEMENT)
     return found
 
@@ -47,10 +52,15 @@ def judged(outage=0, *, planned=True, lost=0, newest=0, away=(), of=None, **log)
 @pytest.mark.parametrize(
     ("outage", "planned", "verdict"),
     [
-        (0, True, "pass"), (5 * SECOND, True, "pass"), (5 * SECOND + 1, True, "fail"), (5 * SECOND, False, "pass"),
-        (5 * SECOND + 1, False, "degraded"), (MINUTE - 1, False, "degraded"), (MINUTE, False, "fail"),
+        (0, True, "pass"),
+        (5 * SECOND, True, "pass"),
+        (5 * SECOND + 1, True, "fail"),
+        (5 * SECOND, False, "pass"),
+        (5 * SECOND + 1, False, "degraded"),
+        (MINUTE - 1, False, "degraded"),
+        (MINUTE, False, "fail"),
     ],
-)  # fmt: skip
+)
 def test_how_long_an_outage_may_last(outage: int, planned: bool, verdict: str) -> None:
     assert judged(outage, planned=planned).verdict == verdict
 
@@ -58,10 +68,12 @@ def test_how_long_an_outage_may_last(outage: int, planned: bool, verdict: str) -
 @pytest.mark.parametrize(
     ("of", "outage", "verdict"),
     [
-        (spec(replicas=1), 20 * SECOND, "degraded"), (spec("postgres", 1), 20 * SECOND, "degraded"),
-        (spec("nginx", 1), 20 * SECOND, "degraded"), (spec("postgres", 1), 2 * MINUTE, "fail"),
+        (spec(replicas=1), 20 * SECOND, "degraded"),
+        (spec("postgres", 1), 20 * SECOND, "degraded"),
+        (spec("nginx", 1), 20 * SECOND, "degraded"),
+        (spec("postgres", 1), 2 * MINUTE, "fail"),
     ],
-)  # fmt: skip
+)
 def test_planned_work_on_software_without_a_takeover_costs_a_restart(of, outage: int, verdict: str) -> None:
     assert judged(outage, of=of).verdict == verdict
 
@@ -80,45 +92,95 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (judged(notes=["a", "b"]), "pass", "it accepted writes throughout; a"),
         (judged(manual_steps=["help"]), "degraded", "help"),
         (judged(timeouts=["stuck"], manual_steps=["help"]), "fail", "stuck"),
-        (judged(9 * SECOND, away=(A, B), timeouts=["stuck"]), "fail",
-         "no writes for 9s: db-0 and db-1 down (evicted); 2 of 3 must serve; then stuck"),
-        (judged(95 * SECOND, away=(A, B, C)), "fail",
-         "no writes for 1m35s: db-0, db-1 and db-2 down (evicted); 2 of 3 must serve"),
-        (judged(9 * SECOND, away=(A,)), "fail", "no writes for 9s, until another member took over: db-0 down (evicted)"),
+        (
+            judged(9 * SECOND, away=(A, B), timeouts=["stuck"]),
+            "fail",
+            "no writes for 9s: db-0 and db-1 down (evicted); 2 of 3 must serve; then stuck",
+        ),
+        (
+            judged(95 * SECOND, away=(A, B, C)),
+            "fail",
+            "no writes for 1m35s: db-0, db-1 and db-2 down (evicted); 2 of 3 must serve",
+        ),
+        (
+            judged(9 * SECOND, away=(A,)),
+            "fail",
+            "no writes for 9s, until another member took over: db-0 down (evicted)",
+        ),
         (judged(9 * SECOND), "fail", "no writes for 9s; 2 of 3 must serve"),
-        (judged(9 * SECOND, away=(A,), of=spec(replicas=1)), "degraded",
-         "no writes for 9s: db-0 down (evicted); a single server: nobody takes over"),
+        (
+            judged(9 * SECOND, away=(A,), of=spec(replicas=1)),
+            "degraded",
+            "no writes for 9s: db-0 down (evicted); a single server: nobody takes over",
+        ),
         (judged(9 * SECOND, away=(A,), of=spec("nginx", 1)), "degraded", "nothing served for 9s: db-0 down (evicted)"),
-        (judged(9 * SECOND, away=(A, B), of=spec("x")), "degraded",
-         "2 of 3 members at once did not run for 9s: db-0 and db-1 down (evicted); whether it works with the others is not known"),
-        (judged(95 * SECOND, away=(A, B, C), of=spec("x")), "fail",
-         "no member ran for 1m35s: db-0, db-1 and db-2 down (evicted)"),
+        (
+            judged(9 * SECOND, away=(A, B), of=spec("x")),
+            "degraded",
+            "2 of 3 members at once did not run for 9s: db-0 and db-1 down (evicted); whether it works with the others is not known",
+        ),
+        (
+            judged(95 * SECOND, away=(A, B, C), of=spec("x")),
+            "fail",
+            "no member ran for 1m35s: db-0, db-1 and db-2 down (evicted)",
+        ),
         (judged(lost=7, timeouts=["stuck"]), "fail", "7 acknowledged writes were lost with the volumes"),
-        (judged(lost=7, of=spec(claims=False)), "fail",
-         "7 acknowledged writes were lost with the pods, since they have no volumes"),
-        (judged(lost=7, of=spec("x")), "fail",
-         "data were lost with the volumes; whether other members have a copy is not known"),
+        (
+            judged(lost=7, of=spec(claims=False)),
+            "fail",
+            "7 acknowledged writes were lost with the pods, since they have no volumes",
+        ),
+        (
+            judged(lost=7, of=spec("x")),
+            "fail",
+            "data were lost with the volumes; whether other members have a copy is not known",
+        ),
         (judged(newest=2), "degraded", "the newest writes were lost (2 at 100 a second): copies lag behind"),
-        (judged(newest=6001), "fail", "the newest writes were lost (6001 at 100 a second): two members took writes at once"),
-        (judged(2 * MINUTE, newest=6001, away=(A, B)), "fail",
-         "no writes for 2m: db-0 and db-1 down (evicted); 2 of 3 must serve; "
-         "the newest writes were lost (6001 at 100 a second): two members took writes at once"),
+        (
+            judged(newest=6001),
+            "fail",
+            "the newest writes were lost (6001 at 100 a second): two members took writes at once",
+        ),
+        (
+            judged(2 * MINUTE, newest=6001, away=(A, B)),
+            "fail",
+            "no writes for 2m: db-0 and db-1 down (evicted); 2 of 3 must serve; "
+            "the newest writes were lost (6001 at 100 a second): two members took writes at once",
+        ),
         (judged(newest=6001, of=spec("nginx")), "pass", "it served throughout"),
-        (judged(2 * MINUTE, of=sentinel(), away=(A, B)), "fail",
-         "no writes for 2m: db-0 and db-1 down (evicted); a takeover needs 2 of 3"),
-        (judged(31 * SECOND, of=sentinel(), away=(A,)), "fail",
-         "no writes for 31s, until another member took over: db-0 down (evicted)"),
-        (judged(30 * SECOND, of=spec("stolon"), away=(A, B, C)), "fail",
-         "no writes for 30s: db-0, db-1 and db-2 down (evicted); one of 3 is enough"),
-        (judged(30 * SECOND, of=spec("stolon"), away=(A,)), "degraded",
-         "no writes for 30s, until another member took over: db-0 down (evicted)"),
-        (judged(30 * SECOND, of=spec("couchbase"), away=(A,)), "degraded",
-         "no writes to part of the data for 30s, until it was back: db-0 down (evicted)"),
-        (judged(9 * SECOND, of=spec("rethinkdb"), away=(A,)), "fail",
-         "no writes to part of the data for 9s: db-0 down (evicted); 3 of 3 must serve for all data (each piece has one copy)"),
+        (
+            judged(2 * MINUTE, of=sentinel(), away=(A, B)),
+            "fail",
+            "no writes for 2m: db-0 and db-1 down (evicted); a takeover needs 2 of 3",
+        ),
+        (
+            judged(31 * SECOND, of=sentinel(), away=(A,)),
+            "fail",
+            "no writes for 31s, until another member took over: db-0 down (evicted)",
+        ),
+        (
+            judged(30 * SECOND, of=spec("stolon"), away=(A, B, C)),
+            "fail",
+            "no writes for 30s: db-0, db-1 and db-2 down (evicted); one of 3 is enough",
+        ),
+        (
+            judged(30 * SECOND, of=spec("stolon"), away=(A,)),
+            "degraded",
+            "no writes for 30s, until another member took over: db-0 down (evicted)",
+        ),
+        (
+            judged(30 * SECOND, of=spec("couchbase"), away=(A,)),
+            "degraded",
+            "no writes to part of the data for 30s, until it was back: db-0 down (evicted)",
+        ),
+        (
+            judged(9 * SECOND, of=spec("rethinkdb"), away=(A,)),
+            "fail",
+            "no writes to part of the data for 9s: db-0 down (evicted); 3 of 3 must serve for all data (each piece has one copy)",
+        ),
         (judged(skipped="no need"), "skipped", "no need"),
     ],
-)  # fmt: skip
+)
 def test_why(outcome, verdict: str, why: str) -> None:
     assert (outcome.verdict, outcome.why) == (verdict, why)
 
@@ -165,10 +227,12 @@ def on(name, node, zone):
         ((on("a", "n1", "z1"), on("b", "n2", "z1")), "a and b down (z1 lost power)"),
         ((on("a", "n1", "z1"), on("b", "n2", "z2")), "a and b down (z1 and z2 lost power)"),
         ((on("a", "n1", ""), on("b", "n2", "")), "a and b down (n1 and n2 lost power)"),
-        ((UnavailableMember("a", "evicted"), UnavailableMember("b", "deleted"), UnavailableMember("c", "evicted")),
-         "a and c down (evicted) and b down (deleted)"),
+        (
+            (UnavailableMember("a", "evicted"), UnavailableMember("b", "deleted"), UnavailableMember("c", "evicted")),
+            "a and c down (evicted) and b down (deleted)",
+        ),
     ],
-)  # fmt: skip
+)
 def test_describe(away, description: str) -> None:
     assert describe(away) == description
 
@@ -203,26 +267,29 @@ def pod(revision="old", **conditions):
     return {
         "metadata": {"name": "db-2", "labels": {"controller-revision-hash": revision}},
         "status": {"conditions": [{"type": k, "status": "True", "reason": v} for k, v in conditions.items()]},
-    }  # fmt: skip
+    }
 
 
 def owner(replicas=3, update="old", generation=1, observed=1, start=0):
     return {
-        "metadata": {"generation": generation}, "spec": {"replicas": replicas, "ordinals": {"start": start}},
+        "metadata": {"generation": generation},
+        "spec": {"replicas": replicas, "ordinals": {"start": start}},
         "status": {"updateRevision": update, "observedGeneration": observed},
-    }  # fmt: skip
+    }
 
 
 @pytest.mark.parametrize(
     ("gone", "of", "cause"),
     [
-        (pod(), owner(), "deleted"), (pod(), None, "deleted"),
+        (pod(), owner(), "deleted"),
+        (pod(), None, "deleted"),
         (pod(DisruptionTarget="EvictionByEvictionAPI"), owner(update="new"), "evicted"),
         (pod(DisruptionTarget="DeletionByTaintManager"), owner(update="new"), "deleted"),
         (pod(), owner(update="new"), "replaced by the update"),
         (pod(), owner(generation=2), "replaced by the update"),
-        (pod(), owner(replicas=2, generation=2), "removed by the scale-down"), (pod(), owner(replicas=2, start=1), "deleted"),
+        (pod(), owner(replicas=2, generation=2), "removed by the scale-down"),
+        (pod(), owner(replicas=2, start=1), "deleted"),
     ],
-)  # fmt: skip
+)
 def test_deletion_cause(gone, of, cause: str) -> None:
     assert deletion_cause(gone, of) == cause

@@ -43,11 +43,16 @@ def test_the_rest_of_it(etcd) -> None:
 @pytest.mark.parametrize(
     ("text", "by_name"),
     [
-        ("http://etcd-1.etcd:2380", True), ("etcd-0.etcd.default.svc.cluster.local", True), ("$(POD_NAME).etcd", True),
-        ("${HOSTNAME}.etcd:2380", True), ("etcd-0.etcd-headless:2380", False), ("http://other-1.etcd:2380", False),
-        ("etcd.default.svc", False), ("etcd", False),
+        ("http://etcd-1.etcd:2380", True),
+        ("etcd-0.etcd.default.svc.cluster.local", True),
+        ("$(POD_NAME).etcd", True),
+        ("${HOSTNAME}.etcd:2380", True),
+        ("etcd-0.etcd-headless:2380", False),
+        ("http://other-1.etcd:2380", False),
+        ("etcd.default.svc", False),
+        ("etcd", False),
     ],
-)  # fmt: skip
+)
 def test_peer_service(etcd, text: str, by_name: bool) -> None:
     etcd.container["command"] = ["etcd", text]
     assert peer_service(etcd.set, []) == ("etcd" if by_name else "")
@@ -93,7 +98,7 @@ def test_a_lost_volume_that_was_made_by_hand_is_replaced(etcd, rehearse, in_temp
     etcd.more = [
         {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "disk"}, "spec": disk},
         {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "home"}, "spec": claim},
-    ]  # fmt: skip
+    ]
     etcd.spec["replicas"] = 1
     if in_template:
         etcd.more.pop()

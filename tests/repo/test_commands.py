@@ -95,9 +95,14 @@ class Terminal:
         os.write(keyboard, b"n\n")
         with output.open("wb") as file:
             process = subprocess.Popen(
-                ["bash", "-c", f"set -a -o pipefail; . {self.variables}\n{command}\n{after}"], cwd=self.folder, env=self.env,
-                stdin=terminal, stdout=file, stderr=subprocess.STDOUT, start_new_session=True,
-            )  # fmt: skip
+                ["bash", "-c", f"set -a -o pipefail; . {self.variables}\n{command}\n{after}"],
+                cwd=self.folder,
+                env=self.env,
+                stdin=terminal,
+                stdout=file,
+                stderr=subprocess.STDOUT,
+                start_new_session=True,
+            )
         os.close(terminal)
         self.keyboards.append(keyboard)
         return process, output
@@ -153,23 +158,39 @@ def stateful_set(name: str, namespace: str, **annotations: str) -> list[dict[str
     template = {"metadata": {"labels": labels, "annotations": annotations}, "spec": {"containers": [container]}}
     meta = {"name": name, "namespace": namespace}
     return [
-        {"apiVersion": "v1", "kind": "Service", "metadata": meta,
-         "spec": {"clusterIP": "None", "selector": labels, "ports": [{"name": "pg", "port": 5432}]}},
-        {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta,
-         "spec": {"serviceName": name, "replicas": 3, "selector": {"matchLabels": labels}, "template": template}},
-    ]  # fmt: skip
+        {
+            "apiVersion": "v1",
+            "kind": "Service",
+            "metadata": meta,
+            "spec": {"clusterIP": "None", "selector": labels, "ports": [{"name": "pg", "port": 5432}]},
+        },
+        {
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet",
+            "metadata": meta,
+            "spec": {"serviceName": name, "replicas": 3, "selector": {"matchLabels": labels}, "template": template},
+        },
+    ]
 
 
 PROMETHEUS_RULES = {
-    "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+    "apiVersion": "apiextensions.k8s.io/v1",
+    "kind": "CustomResourceDefinition",
     "metadata": {"name": "prometheusrules.monitoring.coreos.com"},
     "spec": {
-        "group": "monitoring.coreos.com", "scope": "Namespaced",
+        "group": "monitoring.coreos.com",
+        "scope": "Namespaced",
         "names": {"kind": "PrometheusRule", "plural": "prometheusrules", "singular": "prometheusrule"},
-        "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {
-            "type": "object", "x-kubernetes-preserve-unknown-fields": True}}}],
+        "versions": [
+            {
+                "name": "v1",
+                "served": True,
+                "storage": True,
+                "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}},
+            }
+        ],
     },
-}  # fmt: skip
+}
 
 
 def prepare_cluster(cluster: Cluster, page: str) -> None:

@@ -61,9 +61,14 @@ def test_fields_of_an_event(record: Any, written: Written) -> None:
     record(component="kubelet", host="node-0", field_path="spec.containers{main}")
     event = written.only
     assert event["involvedObject"] == {
-        "kind": "Pod", "namespace": "shop", "name": "a", "uid": "u", "apiVersion": "v1", "resourceVersion": "7",
+        "kind": "Pod",
+        "namespace": "shop",
+        "name": "a",
+        "uid": "u",
+        "apiVersion": "v1",
+        "resourceVersion": "7",
         "fieldPath": "spec.containers{main}",
-    }  # fmt: skip
+    }
     assert event["metadata"]["namespace"] == "shop" and event["metadata"]["name"].startswith("a.")
     assert (event["type"], event["reason"], event["message"], event["count"]) == ("Warning", "Hurt", "it hurts", 1)
     assert event["source"] == {"component": "kubelet", "host": "node-0"}

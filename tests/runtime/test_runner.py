@@ -226,8 +226,10 @@ def test_a_key_waits_until_the_cache_has_the_controllers_own_write() -> None:
     bench.runner.enqueue(("", "b"))
     bench.loop.run(19 * SECOND)
     assert bench.syncs == [
-        (10 * SECOND, ("", "a"), WRITES), (10 * SECOND, ("", "b"), 1), (10 * SECOND, ("", "b"), 1),
-    ], "only the written key waits"  # fmt: skip
+        (10 * SECOND, ("", "a"), WRITES),
+        (10 * SECOND, ("", "b"), 1),
+        (10 * SECOND, ("", "b"), 1),
+    ], "only the written key waits"
     bench.loop.run(20 * SECOND)
     assert bench.syncs[3:] == [(20 * SECOND, ("", "a"), 0)]
 

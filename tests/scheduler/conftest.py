@@ -71,69 +71,132 @@ class Stage:
     def remove(self, resource: str, namespace: str, name: str) -> list[tuple[str, str]]:
         return self.put(resource, None, self.cache.get(resource, namespace, name))
 
-    def node(self, name: str, labels: dict[str, str] | None = None, taints: list[Obj] | None = None,
-             size: dict[str, str] | None = None, **spec: Any) -> list[tuple[str, str]]:  # fmt: skip
+    def node(
+        self,
+        name: str,
+        labels: dict[str, str] | None = None,
+        taints: list[Obj] | None = None,
+        size: dict[str, str] | None = None,
+        **spec: Any,
+    ) -> list[tuple[str, str]]:
         own = {"kubernetes.io/hostname": name, **(labels or {})}
         obj = {
-            "apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": own},
+            "apiVersion": "v1",
+            "kind": "Node",
+            "metadata": {"name": name, "labels": own},
             "spec": {**({"taints": taints} if taints else {}), **spec},
             "status": {"allocatable": {**NODE_SIZE, **(size or {})}},
-        }  # fmt: skip
+        }
         return self.put("nodes", obj)
 
     def nodes(self, number: int = 3, zones: int = 3, **more: Any) -> None:
         for i in range(number):
             self.node(f"node-{i}", {"topology.kubernetes.io/zone": f"zone-{'abcdefgh'[i % zones]}"}, **more)
 
-    def pod(self, name: str = "app", labels: dict[str, str] | None = None, requests: dict[str, str] | None = None,
-            node: str = "", namespace: str = "ns", status: Obj | None = None, meta: Obj | None = None,
-            **spec: Any) -> Obj:  # fmt: skip
+    def pod(
+        self,
+        name: str = "app",
+        labels: dict[str, str] | None = None,
+        requests: dict[str, str] | None = None,
+        node: str = "",
+        namespace: str = "ns",
+        status: Obj | None = None,
+        meta: Obj | None = None,
+        **spec: Any,
+    ) -> Obj:
         """Commit a pod and return it."""
         container = {"name": "c", "image": "app:1", "resources": {"requests": requests} if requests else {}}
         obj = {
-            "apiVersion": "v1", "kind": "Pod",
-            "metadata": {"namespace": namespace, "name": name, "uid": f"uid-{name}", "generation": 1,
-                         **({"labels": labels} if labels else {}), **(meta or {})},
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "metadata": {
+                "namespace": namespace,
+                "name": name,
+                "uid": f"uid-{name}",
+                "generation": 1,
+                **({"labels": labels} if labels else {}),
+                **(meta or {}),
+            },
             "spec": {"schedulerName": "default-scheduler", "containers": [container], **spec},
             "status": {"phase": "Pending", **(status or {})},
-        }  # fmt: skip
+        }
         if node:
             obj["spec"]["nodeName"] = node
         self.put("pods", obj)
         return obj
 
-    def claim(self, name: str, volume: str = "", bound: bool = True, storage_class: str = "standard",
-              modes: tuple[str, ...] = ("ReadWriteOnce",), namespace: str = "ns",
-              annotations: dict[str, str] | None = None,
-              **meta: Any) -> list[tuple[str, str]]:  # fmt: skip
+    def claim(
+        self,
+        name: str,
+        volume: str = "",
+        bound: bool = True,
+        storage_class: str = "standard",
+        modes: tuple[str, ...] = ("ReadWriteOnce",),
+        namespace: str = "ns",
+        annotations: dict[str, str] | None = None,
+        **meta: Any,
+    ) -> list[tuple[str, str]]:
         marks = dict(annotations or {})
         if volume and bound:
             marks["pv.kubernetes.io/bind-completed"] = "yes"
-        return self.put("persistentvolumeclaims", {
-            "apiVersion": "v1", "kind": "PersistentVolumeClaim",
-            "metadata": {"namespace": namespace, "name": name, "uid": f"uid-{name}", "resourceVersion": "1",
-                         "annotations": marks, **meta},
-            "spec": {"accessModes": list(modes), "storageClassName": storage_class,
-                     **({"volumeName": volume} if volume else {}),
-                     "resources": {"requests": {"storage": "1Gi"}}},
-            "status": {"phase": "Bound" if volume and bound else "Pending"},
-        })  # fmt: skip
+        return self.put(
+            "persistentvolumeclaims",
+            {
+                "apiVersion": "v1",
+                "kind": "PersistentVolumeClaim",
+                "metadata": {
+                    "namespace": namespace,
+                    "name": name,
+                    "uid": f"uid-{name}",
+                    "resourceVersion": "1",
+                    "annotations": marks,
+                    **meta,
+                },
+                "spec": {
+                    "accessModes": list(modes),
+                    "storageClassName": storage_class,
+                    **({"volumeName": volume} if volume else {}),
+                    "resources": {"requests": {"storage": "1Gi"}},
+                },
+                "status": {"phase": "Bound" if volume and bound else "Pending"},
+            },
+        )
 
-    def volume(self, name: str, zone: str = "", labels: dict[str, str] | None = None, storage_class: str = "standard",
-               size: str = "1Gi", phase: str = "Available", **spec: Any) -> list[tuple[str, str]]:  # fmt: skip
+    def volume(
+        self,
+        name: str,
+        zone: str = "",
+        labels: dict[str, str] | None = None,
+        storage_class: str = "standard",
+        size: str = "1Gi",
+        phase: str = "Available",
+        **spec: Any,
+    ) -> list[tuple[str, str]]:
         affinity = {}
         if zone:
             wanted = {"key": "topology.kubernetes.io/zone", "operator": "In", "values": [zone]}
             affinity = {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [wanted]}]}}}
-        return self.put("persistentvolumes", {
-            "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name, "labels": labels or {}},
-            "spec": {"capacity": {"storage": size}, "accessModes": ["ReadWriteOnce"], "storageClassName": storage_class,
-                     "csi": {"driver": "csi.sim.quorate.dev", "volumeHandle": name}, **affinity, **spec},
-            "status": {"phase": phase},
-        })  # fmt: skip
+        return self.put(
+            "persistentvolumes",
+            {
+                "apiVersion": "v1",
+                "kind": "PersistentVolume",
+                "metadata": {"name": name, "labels": labels or {}},
+                "spec": {
+                    "capacity": {"storage": size},
+                    "accessModes": ["ReadWriteOnce"],
+                    "storageClassName": storage_class,
+                    "csi": {"driver": "csi.sim.quorate.dev", "volumeHandle": name},
+                    **affinity,
+                    **spec,
+                },
+                "status": {"phase": phase},
+            },
+        )
 
-    def storage_class(self, name: str, mode: str = "Immediate", provisioner: str = "csi.sim.quorate.dev",
-                      **more: Any) -> list[tuple[str, str]]:  # fmt: skip
+    def storage_class(
+        self, name: str, mode: str = "Immediate", provisioner: str = "csi.sim.quorate.dev", **more: Any
+    ) -> list[tuple[str, str]]:
         obj = {"metadata": {"name": name}, "provisioner": provisioner, "volumeBindingMode": mode, **more}
         return self.put("storageclasses.storage.k8s.io", obj)
 

@@ -68,10 +68,13 @@ class RandomCluster:
     def constraint(self) -> Obj:
         choice = self.random.choice
         return {
-            **self.term(), "maxSkew": choice((1, 1, 2)), "minDomains": choice((1, 1, 4)),
+            **self.term(),
+            "maxSkew": choice((1, 1, 2)),
+            "minDomains": choice((1, 1, 4)),
             "whenUnsatisfiable": choice(("DoNotSchedule", "ScheduleAnyway", "ScheduleAnyway")),
-            "nodeAffinityPolicy": choice(("Honor", "Ignore")), "nodeTaintsPolicy": choice(("Honor", "Ignore")),
-        }  # fmt: skip
+            "nodeAffinityPolicy": choice(("Honor", "Ignore")),
+            "nodeTaintsPolicy": choice(("Honor", "Ignore")),
+        }
 
     def affinity(self) -> Obj:
         affinity: Obj = {"podAffinity": {}, "podAntiAffinity": {}, "nodeAffinity": {}}

@@ -46,9 +46,14 @@ def test_a_pod_that_fits_is_bound_and_nothing_else_is_written(stage: Any) -> Non
     assert isinstance(bind, Bind)
     assert (bind.namespace, bind.name, bind.uid, bind.node) == ("ns", "app", "uid-app", "node-0")
     assert bind.events.on_success == RecordEvent(
-        pod, "Normal", "Scheduled", "Successfully assigned ns/app to node-0",
-        component="default-scheduler", style="series", action="Binding",
-    )  # fmt: skip
+        pod,
+        "Normal",
+        "Scheduled",
+        "Successfully assigned ns/app to node-0",
+        component="default-scheduler",
+        style="series",
+        action="Binding",
+    )
 
 
 def test_a_pod_that_fits_nowhere(stage: Any) -> None:
@@ -65,9 +70,13 @@ def test_a_pod_that_fits_nowhere(stage: Any) -> None:
         pod, "Warning", "FailedScheduling", message, component="default-scheduler", style="series", action="Scheduling"
     )
     condition = {
-        "type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message,
-        "observedGeneration": 1, "lastTransitionTime": time_text(stage.now),
-    }  # fmt: skip
+        "type": "PodScheduled",
+        "status": "False",
+        "reason": "Unschedulable",
+        "message": message,
+        "observedGeneration": 1,
+        "lastTransitionTime": time_text(stage.now),
+    }
     assert (status.ref, status.subresource, status.type) == (Ref("pods", "ns", "db-3"), "status", "strategic")
     assert status.body == {"status": {"conditions": [condition]}}
 
@@ -174,10 +183,12 @@ def test_a_gated_pod(stage: Any) -> None:
     plan = stage.sync()
     assert plan.actions == () and stage.events == []
     assert stage.condition() == {
-        "type": "PodScheduled", "status": "False", "reason": "SchedulingGated",
+        "type": "PodScheduled",
+        "status": "False",
+        "reason": "SchedulingGated",
         "message": "Scheduling is blocked due to non-empty scheduling gates",
         "lastTransitionTime": time_text(stage.now),
-    }  # fmt: skip
+    }
     assert stage.sync().status is None
     stage.enqueued.clear()
     assert stage.change("pods", "ns", "app", lambda p: p["spec"].pop("schedulingGates")) == [("ns", "app")]

@@ -16,9 +16,12 @@ def affinity(kind: str, key: str = HOST, **term: Any) -> dict[str, Any]:
 
 def spread(skew: int = 1, key: str = ZONE, **more: Any) -> dict[str, Any]:
     constraint = {
-        "maxSkew": skew, "topologyKey": key, "whenUnsatisfiable": "DoNotSchedule",
-        "labelSelector": {"matchLabels": {"app": "db"}}, **more,
-    }  # fmt: skip
+        "maxSkew": skew,
+        "topologyKey": key,
+        "whenUnsatisfiable": "DoNotSchedule",
+        "labelSelector": {"matchLabels": {"app": "db"}},
+        **more,
+    }
     return {"topologySpreadConstraints": [constraint]}
 
 

@@ -100,10 +100,14 @@ def test_preemption_that_would_not_help(stage: Any) -> None:
 
 
 def budget(stage: Any, app: str, allowed: int) -> None:
-    stage.put("poddisruptionbudgets.policy", {
-        "metadata": {"namespace": "ns", "name": app}, "spec": {"selector": {"matchLabels": {"app": app}}},
-        "status": {"disruptionsAllowed": allowed},
-    })  # fmt: skip
+    stage.put(
+        "poddisruptionbudgets.policy",
+        {
+            "metadata": {"namespace": "ns", "name": app},
+            "spec": {"selector": {"matchLabels": {"app": app}}},
+            "status": {"disruptionsAllowed": allowed},
+        },
+    )
 
 
 def test_budgets_are_violated_last(stage: Any) -> None:

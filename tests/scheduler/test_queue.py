@@ -220,7 +220,7 @@ def test_a_claim_that_is_free_again(stage: Any) -> None:
         ("SchedulerError", "whatever", {ANY}),
         ("SchedulingGated", "Scheduling is blocked", set()),
     ],
-)  # fmt: skip
+)
 def test_plugins_read_back_from_the_condition(reason: str, message: str, plugins: set[str]) -> None:
     condition = {"type": "PodScheduled", "status": "False", "reason": reason, "message": message}
     assert unschedulable_plugins({"status": {"conditions": [condition]}}) == plugins

@@ -28,9 +28,13 @@ def score(plugin: Any, stage: Any, name: str = "app") -> Any:
 
 def test_the_weights_of_the_default_profile() -> None:
     assert {p.__name__.rpartition(".")[2]: p.WEIGHT for p in SCORES} == {
-        "taint_toleration": 3, "node_affinity": 2, "least_allocated": 1, "pod_topology_spread": 2,
-        "inter_pod_affinity": 2, "balanced_allocation": 1,
-    }  # fmt: skip
+        "taint_toleration": 3,
+        "node_affinity": 2,
+        "least_allocated": 1,
+        "pod_topology_spread": 2,
+        "inter_pod_affinity": 2,
+        "balanced_allocation": 1,
+    }
 
 
 @pytest.mark.parametrize(

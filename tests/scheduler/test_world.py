@@ -30,10 +30,15 @@ def test_no_node_is_overcommitted_however_large_the_lag(seed: int, lag: int) -> 
     made.run_for(SECOND)
     for i in range(4):
         claim = {
-            "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": f"d-{i}"},
-            "spec": {"accessModes": ["ReadWriteOnce"], "storageClassName": "topology-aware",
-                     "resources": {"requests": {"storage": "1Gi"}}},
-        }  # fmt: skip
+            "apiVersion": "v1",
+            "kind": "PersistentVolumeClaim",
+            "metadata": {"namespace": "default", "name": f"d-{i}"},
+            "spec": {
+                "accessModes": ["ReadWriteOnce"],
+                "storageClassName": "topology-aware",
+                "resources": {"requests": {"storage": "1Gi"}},
+            },
+        }
         made.client().create("persistentvolumeclaims", claim)
         volumes = [{"name": "v", "persistentVolumeClaim": {"claimName": f"d-{i}"}}]
         create(made, f"db-{i}", {"app": "db"}, affinity=ANTI, volumes=volumes)
@@ -58,9 +63,10 @@ def test_preemption_in_a_world() -> None:
     for i in range(4):
         create(made, f"web-{i}", {"app": "web"})
     made.run_for(5 * SECOND)
-    made.client().create("priorityclasses.scheduling.k8s.io", {
-        "apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 1000,
-    })  # fmt: skip
+    made.client().create(
+        "priorityclasses.scheduling.k8s.io",
+        {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 1000},
+    )
     create(made, "urgent", {"app": "db"}, priorityClassName="high")
     made.run_for(60 * SECOND)
     placed = {p["metadata"]["name"]: p["spec"].get("nodeName") for p in made.reader.list("pods", "default")}
@@ -73,9 +79,10 @@ def test_preemption_in_a_world() -> None:
 def test_pending_pods_are_scheduled_by_priority(stopped: bool) -> None:
     made = create_world(3, WorldConfig(nodes=1))
     for name, value in (("low", 1), ("high", 1000)):
-        made.client().create("priorityclasses.scheduling.k8s.io", {
-            "apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value,
-        })  # fmt: skip
+        made.client().create(
+            "priorityclasses.scheduling.k8s.io",
+            {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value},
+        )
     made.run_for(SECOND)
     undo = made.inject("controller-stopped", controller="default-scheduler") if stopped else None
     for i in range(3):

@@ -40,10 +40,12 @@ CASES = [Case(**case) for case in go_yaml.load((Path(__file__).parent / "cases.y
 def read(case: Case) -> Configuration:
     """Return the configuration of a manifest as people write it."""
     container: dict[str, Any] = {
-        "name": "db", "image": case.image, "command": ["sh", "-c", case.command] if case.command else None,
+        "name": "db",
+        "image": case.image,
+        "command": ["sh", "-c", case.command] if case.command else None,
         "env": [{"name": name, "value": value} for name, value in case.env.items()],
         "envFrom": [{"configMapRef": {"name": "config"}}],
-    }  # fmt: skip
+    }
     if case.probe:
         container["readinessProbe"] = {"exec": {"command": ["sh", "-c", case.probe]}}
     if case.pre_stop:

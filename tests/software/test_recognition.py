@@ -25,10 +25,15 @@ def stateful_set(image: str = "example.org/db:1", **container: Any) -> dict[str,
         (stateful_set(command=["db", "--initial-cluster=a=http://a:2380"]), "etcd", "the command of container db"),
         (stateful_set(ports=[{"containerPort": 2379}, {"containerPort": 2380}]), "etcd", "ports 2379, 2380"),
         (stateful_set(ports=[{"containerPort": 2379}]), "unknown", ""),
-        (stateful_set(ports=[{"containerPort": 2379}, {"containerPort": 2380}], env=[{"name": "PGDATA", "value": "/d"}]),
-         "postgresql", "PGDATA of container db"),
+        (
+            stateful_set(
+                ports=[{"containerPort": 2379}, {"containerPort": 2380}], env=[{"name": "PGDATA", "value": "/d"}]
+            ),
+            "postgresql",
+            "PGDATA of container db",
+        ),
     ],
-)  # fmt: skip
+)
 def test_signs(obj: dict[str, Any], id: str, by: str) -> None:
     found = recognise(configuration_of(obj))
     assert (found.software.id, found.by) == (id, by)

@@ -20,9 +20,11 @@ from quorate.testing.conditions import WaitCondition
 from quorate.testing.rollout import rolled_out
 
 POD = {
-    "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"},
+    "apiVersion": "v1",
+    "kind": "Pod",
+    "metadata": {"name": "web"},
     "spec": {"containers": [{"name": "main", "image": "nginx"}]},
-}  # fmt: skip
+}
 
 
 def test_a_cluster_lives_as_long_as_its_context() -> None:
@@ -137,13 +139,23 @@ def text_of(name: str) -> str:
 
 def test_custom_resources_can_follow_their_definition(cluster: Cluster) -> None:
     definition = {
-        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "ships.example.com"},
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": "ships.example.com"},
         "spec": {
-            "group": "example.com", "scope": "Namespaced", "names": {"kind": "Ship", "plural": "ships", "singular": "ship"},
-            "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {
-                "type": "object", "x-kubernetes-preserve-unknown-fields": True}}}],
+            "group": "example.com",
+            "scope": "Namespaced",
+            "names": {"kind": "Ship", "plural": "ships", "singular": "ship"},
+            "versions": [
+                {
+                    "name": "v1",
+                    "served": True,
+                    "storage": True,
+                    "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}},
+                }
+            ],
         },
-    }  # fmt: skip
+    }
     ship = {"apiVersion": "example.com/v1", "kind": "Ship", "metadata": {"name": "argo"}, "spec": {"oars": 50}}
     cluster.apply([definition, ship])
     assert cluster.get("ship/argo")["spec"] == {"oars": 50}
@@ -215,23 +227,96 @@ def test_lightkube(cluster: Cluster) -> None:
     assert cluster.lightkube(namespace="default").get(Pod, "web").metadata.name == "web"
 
 
-@pytest.mark.parametrize(("obj", "done"), [
-    ({"kind": "Deployment", "metadata": {"generation": 2}, "spec": {"replicas": 1}, "status": {
-        "observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}}, False),
-    ({"kind": "Deployment", "metadata": {"generation": 1}, "spec": {"replicas": 1}, "status": {
-        "observedGeneration": 1, "replicas": 2, "updatedReplicas": 1, "availableReplicas": 2}}, False),
-    ({"kind": "Deployment", "metadata": {"generation": 1}, "spec": {"replicas": 1}, "status": {
-        "observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}}, True),
-    ({"kind": "StatefulSet", "metadata": {"generation": 1}, "spec": {
-        "replicas": 3, "updateStrategy": {"rollingUpdate": {"partition": 2}}}, "status": {
-        "observedGeneration": 1, "readyReplicas": 3, "updatedReplicas": 1, "currentRevision": "a", "updateRevision": "b"}}, True),
-    ({"kind": "StatefulSet", "metadata": {"generation": 1}, "spec": {"replicas": 3}, "status": {
-        "observedGeneration": 1, "readyReplicas": 3, "updatedReplicas": 3, "currentRevision": "a", "updateRevision": "b"}}, False),
-    ({"kind": "DaemonSet", "metadata": {"generation": 1}, "spec": {}, "status": {
-        "observedGeneration": 1, "desiredNumberScheduled": 3, "updatedNumberScheduled": 3, "numberAvailable": 2}}, False),
-    ({"kind": "DaemonSet", "metadata": {"generation": 1}, "spec": {}, "status": {
-        "observedGeneration": 1, "desiredNumberScheduled": 3, "updatedNumberScheduled": 3, "numberAvailable": 3}}, True),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("obj", "done"),
+    [
+        (
+            {
+                "kind": "Deployment",
+                "metadata": {"generation": 2},
+                "spec": {"replicas": 1},
+                "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "availableReplicas": 1},
+            },
+            False,
+        ),
+        (
+            {
+                "kind": "Deployment",
+                "metadata": {"generation": 1},
+                "spec": {"replicas": 1},
+                "status": {"observedGeneration": 1, "replicas": 2, "updatedReplicas": 1, "availableReplicas": 2},
+            },
+            False,
+        ),
+        (
+            {
+                "kind": "Deployment",
+                "metadata": {"generation": 1},
+                "spec": {"replicas": 1},
+                "status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "availableReplicas": 1},
+            },
+            True,
+        ),
+        (
+            {
+                "kind": "StatefulSet",
+                "metadata": {"generation": 1},
+                "spec": {"replicas": 3, "updateStrategy": {"rollingUpdate": {"partition": 2}}},
+                "status": {
+                    "observedGeneration": 1,
+                    "readyReplicas": 3,
+                    "updatedReplicas": 1,
+                    "currentRevision": "a",
+                    "updateRevision": "b",
+                },
+            },
+            True,
+        ),
+        (
+            {
+                "kind": "StatefulSet",
+                "metadata": {"generation": 1},
+                "spec": {"replicas": 3},
+                "status": {
+                    "observedGeneration": 1,
+                    "readyReplicas": 3,
+                    "updatedReplicas": 3,
+                    "currentRevision": "a",
+                    "updateRevision": "b",
+                },
+            },
+            False,
+        ),
+        (
+            {
+                "kind": "DaemonSet",
+                "metadata": {"generation": 1},
+                "spec": {},
+                "status": {
+                    "observedGeneration": 1,
+                    "desiredNumberScheduled": 3,
+                    "updatedNumberScheduled": 3,
+                    "numberAvailable": 2,
+                },
+            },
+            False,
+        ),
+        (
+            {
+                "kind": "DaemonSet",
+                "metadata": {"generation": 1},
+                "spec": {},
+                "status": {
+                    "observedGeneration": 1,
+                    "desiredNumberScheduled": 3,
+                    "updatedNumberScheduled": 3,
+                    "numberAvailable": 3,
+                },
+            },
+            True,
+        ),
+    ],
+)
 def test_rolled_out(obj, done) -> None:
     assert rolled_out(obj) is done
 

@@ -293,8 +293,9 @@ def test_deployments_with_claims_and_pods_of_operators_are_workloads() -> None:
     cluster.deployment("stateless")
     m = Monitored(cluster)
     assert {(w.id, w.ready, w.needed) for w in m.workloads.values()} == {
-        (f"{NAMESPACE}/Cluster/pg", 2, 1), (f"{NAMESPACE}/Deployment/wiki", 1, 1),
-    }  # fmt: skip
+        (f"{NAMESPACE}/Cluster/pg", 2, 1),
+        (f"{NAMESPACE}/Deployment/wiki", 1, 1),
+    }
     cluster.client.delete("pods", NAMESPACE, "pg-2")
     m.run(MINUTE)
     assert [x.state for x in m["Cluster/pg"].members] == ["ready", "missing"] and m["Cluster/pg"].state == "degraded"

@@ -190,12 +190,17 @@ def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, caps
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (["-o", "json"], "is for --once"), (["--keep", "5m"], "between 1h and 90d"), (["--notify", "ftp://x"], "--notify"),
-        (["--token-file", "/dev/null"], "at least 16"), (["--tested", __file__], "quorate watch test -o json"),
-        (["-n", "prod", "rules"], "after the command"), (["--once", "--notify", "-"], "only prints"),
-        (["--page-url", "http://[::1"], "--page-url"), (["--alertmanager", "http://[::1"], "no valid host"),
+        (["-o", "json"], "is for --once"),
+        (["--keep", "5m"], "between 1h and 90d"),
+        (["--notify", "ftp://x"], "--notify"),
+        (["--token-file", "/dev/null"], "at least 16"),
+        (["--tested", __file__], "quorate watch test -o json"),
+        (["-n", "prod", "rules"], "after the command"),
+        (["--once", "--notify", "-"], "only prints"),
+        (["--page-url", "http://[::1"], "--page-url"),
+        (["--alertmanager", "http://[::1"], "no valid host"),
     ],
-)  # fmt: skip
+)
 def test_bad_options_are_refused_before_anything_is_read(
     words: list[str], message: str, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -207,8 +207,7 @@ def test_budgets_block_a_drain_also_those_of_stateless_pods() -> None:
 
 
 @pytest.mark.parametrize(
-    ("other", "reason"),
-    [({"cpu": "3950m"}, "Insufficient cpu"), ({"affinity": apart_from("db")}, "anti-affinity")],
+    ("other", "reason"), [({"cpu": "3950m"}, "Insufficient cpu"), ({"affinity": apart_from("db")}, "anti-affinity")]
 )
 def test_other_pods_keep_a_member_from_the_free_node(other: Obj, reason: str) -> None:
     world = cluster(stateful_set())

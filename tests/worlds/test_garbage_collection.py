@@ -15,18 +15,24 @@ Obj = dict[str, Any]
 LONG = int(os.environ.get("QUORATE_EXAMPLES", "0"))
 MAPS, SECRETS, WIDGETS, CLASSES = "configmaps", "secrets", "widgets.example.com", "priorityclasses.scheduling.k8s.io"
 KINDS = {
-    MAPS: ("v1", "ConfigMap"), SECRETS: ("v1", "Secret"), WIDGETS: ("example.com/v1", "Widget"),
+    MAPS: ("v1", "ConfigMap"),
+    SECRETS: ("v1", "Secret"),
+    WIDGETS: ("example.com/v1", "Widget"),
     CLASSES: ("scheduling.k8s.io/v1", "PriorityClass"),
-}  # fmt: skip
+}
 DEFINITION = {
-    "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": WIDGETS},
+    "apiVersion": "apiextensions.k8s.io/v1",
+    "kind": "CustomResourceDefinition",
+    "metadata": {"name": WIDGETS},
     "spec": {
-        "group": "example.com", "scope": "Namespaced", "names": {"plural": "widgets", "kind": "Widget"},
-        "versions": [{
-            "name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}},
-        }],
+        "group": "example.com",
+        "scope": "Namespaced",
+        "names": {"plural": "widgets", "kind": "Widget"},
+        "versions": [
+            {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
+        ],
     },
-}  # fmt: skip
+}
 COLLECTOR = "garbage-collector-controller"
 HELD = "example.com/held"
 
@@ -142,9 +148,11 @@ class OwnerGraph:
 
 @settings(max_examples=LONG or 120, deadline=None, derandomize=not LONG, suppress_health_check=[HealthCheck.too_slow])
 @given(
-    seed=st.integers(0, 999), lag=st.sampled_from((0, 0, 30, 400)), first=st.lists(MADE, min_size=3, max_size=8),
+    seed=st.integers(0, 999),
+    lag=st.sampled_from((0, 0, 30, 400)),
+    first=st.lists(MADE, min_size=3, max_size=8),
     moves=st.lists(MOVES, min_size=1, max_size=12),
-)  # fmt: skip
+)
 def test_exactly_the_objects_without_a_live_owner_are_deleted(
     seed: int, lag: int, first: list[Any], moves: list[Any]
 ) -> None:

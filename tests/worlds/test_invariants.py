@@ -22,9 +22,12 @@ def run(scenario: Scenario) -> None:
 
 
 @settings(
-    max_examples=LONG or 40, deadline=None, derandomize=not LONG, print_blob=False,
+    max_examples=LONG or 40,
+    deadline=None,
+    derandomize=not LONG,
+    print_blob=False,
     suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.large_base_example],
-)  # fmt: skip
+)
 @given(scenario=scenarios())
 def test_invariants_hold_after_every_commit_and_the_world_converges(scenario: Scenario) -> None:
     run(scenario)

@@ -54,13 +54,20 @@ class Rollout:
             "metadata": {"labels": {"app": "web"}, "annotations": annotations},
             "spec": {"containers": [{"name": "c", "image": "app:0"}]},
         }
-        self.client.create(DEPLOYMENTS, {
-            "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "default"},
-            "spec": {
-                "replicas": replicas, "selector": {"matchLabels": {"app": "web"}}, "template": template,
-                "strategy": {"type": "RollingUpdate", "rollingUpdate": strategy},
+        self.client.create(
+            DEPLOYMENTS,
+            {
+                "apiVersion": "apps/v1",
+                "kind": "Deployment",
+                "metadata": {"name": "web", "namespace": "default"},
+                "spec": {
+                    "replicas": replicas,
+                    "selector": {"matchLabels": {"app": "web"}},
+                    "template": template,
+                    "strategy": {"type": "RollingUpdate", "rollingUpdate": strategy},
+                },
             },
-        })  # fmt: skip
+        )
         self.world.run_for(MINUTE)
         allowed_surge, allowed_unavailable = pods(surge, replicas, math.ceil), pods(unavailable, replicas, math.floor)
         self.most = replicas + allowed_surge
@@ -131,9 +138,13 @@ ROLLED_BACK = [(0, ("image", 2)), (700, ("stop", "replicaset-controller")), (6_0
 @example(seed=500, lag=0, replicas=1, surge=3, unavailable="25%", moves=ROLLED_BACK)
 @example(seed=2, lag=20, replicas=5, surge=0, unavailable=2, moves=[(0, ("image", 1))])
 @given(
-    seed=st.integers(0, 999), lag=st.sampled_from((0, 0, 20, 300)), replicas=st.integers(1, 6), surge=SIZES, unavailable=SIZES,
+    seed=st.integers(0, 999),
+    lag=st.sampled_from((0, 0, 20, 300)),
+    replicas=st.integers(1, 6),
+    surge=SIZES,
+    unavailable=SIZES,
     moves=st.lists(MOVES, max_size=10),
-)  # fmt: skip
+)
 def test_a_rollout_respects_its_limits_and_completes(
     seed: int, lag: int, replicas: int, surge: Any, unavailable: Any, moves: list[Any]
 ) -> None:

@@ -15,22 +15,48 @@ from world_play import Play
 from world_scenarios import Scenario
 
 LAYOUT = {
-    "replicas": 4, "policy": "OrderedReady", "storage": "topology-aware", "apart": True, "min_ready": 5, "probe": True,
-    "ready_after": 300, "stop_after": 2000, "retention": "Delete/Delete", "cpu": "100m",
-}  # fmt: skip
+    "replicas": 4,
+    "policy": "OrderedReady",
+    "storage": "topology-aware",
+    "apart": True,
+    "min_ready": 5,
+    "probe": True,
+    "ready_after": 300,
+    "stop_after": 2000,
+    "retention": "Delete/Delete",
+    "cpu": "100m",
+}
 OTHER = {**LAYOUT, "policy": "Parallel", "storage": "standard", "apart": False, "retention": "Retain/Retain"}
 BUSY = Scenario(
-    seed=7, lag=150, nodes=4, zones=3,
+    seed=7,
+    lag=150,
+    nodes=4,
+    zones=3,
     moves=(
-        (0, "create", "web", LAYOUT), (0, "create", "db", OTHER), (50, "deploy", 3), (20000, "budget", "web", "min 2", False),
-        (20000, "image", "web", 2), (1500, "evict", "web", 1), (200, "drain", 1), (5000, "down", 2),
+        (0, "create", "web", LAYOUT),
+        (0, "create", "db", OTHER),
+        (50, "deploy", 3),
+        (20000, "budget", "web", "min 2", False),
+        (20000, "image", "web", 2),
+        (1500, "evict", "web", 1),
+        (200, "drain", 1),
+        (5000, "down", 2),
         (200, "break_template", "db", "Failed"),
-        (7, "scale", "db", 2), (60000, "break_pod", "web", 0, "NeverReady"), (130000, "repair", "db"), (200, "delete_node", 3),
-        (400000, "up", 2), (600, "stop", "statefulset-controller"), (600, "delete_pod", "web", 0, 0), (1500, "scale", "web", 1),
-        (5000, "resume", "statefulset-controller"), (200, "redeploy", 2), (5000, "delete_claim", "db", 1),
-        (20000, "delete_set", "db", "Foreground"), (1500, "undeploy", "Background"),
+        (7, "scale", "db", 2),
+        (60000, "break_pod", "web", 0, "NeverReady"),
+        (130000, "repair", "db"),
+        (200, "delete_node", 3),
+        (400000, "up", 2),
+        (600, "stop", "statefulset-controller"),
+        (600, "delete_pod", "web", 0, 0),
+        (1500, "scale", "web", 1),
+        (5000, "resume", "statefulset-controller"),
+        (200, "redeploy", 2),
+        (5000, "delete_claim", "db", 1),
+        (20000, "delete_set", "db", "Foreground"),
+        (1500, "undeploy", "Background"),
     ),
-)  # fmt: skip
+)
 HALF = 9
 
 

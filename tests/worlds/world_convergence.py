@@ -99,9 +99,13 @@ def check_convergence(play: Play) -> None:
 def _resource_versions(play: Play) -> dict[str, list[tuple[str, str, str]]]:
     reader = play.world.reader
     return {
-        r: [(o["metadata"].get("namespace", ""), o["metadata"]["name"], o["metadata"]["resourceVersion"]) for o in reader.list(r)]
-        for r in sorted(reader.resources()) if r not in EXPECTED_CHANGES
-    }  # fmt: skip
+        r: [
+            (o["metadata"].get("namespace", ""), o["metadata"]["name"], o["metadata"]["resourceVersion"])
+            for o in reader.list(r)
+        ]
+        for r in sorted(reader.resources())
+        if r not in EXPECTED_CHANGES
+    }
 
 
 def _no_garbage(play: Play, resource: str, obj: Obj) -> None:
@@ -141,8 +145,9 @@ def _may_stay_unready(play: Play, pod: Obj) -> bool:
         return True
     claims = [
         play.world.get("persistentvolumeclaims", NAMESPACE, v["persistentVolumeClaim"]["claimName"])
-        for v in pod["spec"].get("volumes") or () if "persistentVolumeClaim" in v
-    ]  # fmt: skip
+        for v in pod["spec"].get("volumes") or ()
+        if "persistentVolumeClaim" in v
+    ]
     if any(c is not None and c["metadata"].get("deletionTimestamp") for c in claims):
         return True
     if any(c is not None and c["status"]["phase"] == "Lost" for c in claims):
@@ -206,9 +211,10 @@ def _check_endpoints(play: Play) -> None:
     for service in play.world.reader.list("services", NAMESPACE):
         name = service["metadata"]["name"]
         slices = [
-            s for s in play.world.reader.list("endpointslices.discovery.k8s.io", NAMESPACE)
+            s
+            for s in play.world.reader.list("endpointslices.discovery.k8s.io", NAMESPACE)
             if s["metadata"]["labels"].get("kubernetes.io/service-name") == name
-        ]  # fmt: skip
+        ]
         endpoints = sorted(
             e["targetRef"]["name"] for s in slices for e in s.get("endpoints") or () if e["conditions"]["ready"]
         )

@@ -196,9 +196,14 @@ class Invariants:
         node, real = cache.get("nodes", "", name), store.get("nodes", "", name)
         assert node is not None
         claims = [
-            c for v in pod["spec"].get("volumes") or ()
-            if (c := store.get(CLAIMS, pod["metadata"]["namespace"], v.get("persistentVolumeClaim", {}).get("claimName", "")))
-        ]  # fmt: skip
+            c
+            for v in pod["spec"].get("volumes") or ()
+            if (
+                c := store.get(
+                    CLAIMS, pod["metadata"]["namespace"], v.get("persistentVolumeClaim", {}).get("claimName", "")
+                )
+            )
+        ]
         # A pod that waited for its volume got its node before. The scheduler does not check the node again.
         if not any("volume.kubernetes.io/selected-node" in c["metadata"].get("annotations", {}) for c in claims):
             assert not node["spec"].get("unschedulable"), f"{name} is cordoned"

@@ -22,9 +22,12 @@ class Play:
 
     def __init__(self, scenario: Scenario, *, managed: bool = False, watched: bool = True) -> None:
         shape = WorldConfig(
-            nodes=scenario.nodes, zones=scenario.zones, lag=scenario.lag * MILLISECOND, watch_cache_size=100_000,
+            nodes=scenario.nodes,
+            zones=scenario.zones,
+            lag=scenario.lag * MILLISECOND,
+            watch_cache_size=100_000,
             managed_fields=managed,
-        )  # fmt: skip
+        )
         self.world: World = create_world(scenario.seed, shape)
         self.invariants = Invariants(self.world, watched)
         self.user = ActorClient(self.world.server, "system:admin", "user", self.invariants)
@@ -172,9 +175,12 @@ class Play:
         self.user.delete("nodes", "", f"node-{node}")
         if found is not None:
             self.lost[f"node-{node}"] = {
-                "apiVersion": "v1", "kind": "Node", "metadata": {"name": f"node-{node}", "labels": found["metadata"]["labels"]},
-                "spec": {}, "status": {k: found["status"][k] for k in ("capacity", "allocatable")},
-            }  # fmt: skip
+                "apiVersion": "v1",
+                "kind": "Node",
+                "metadata": {"name": f"node-{node}", "labels": found["metadata"]["labels"]},
+                "spec": {},
+                "status": {k: found["status"][k] for k in ("capacity", "allocatable")},
+            }
 
     # -- budgets
 
@@ -266,16 +272,20 @@ def statefulset(name: str, layout: dict[str, Any]) -> dict[str, Any]:
         SIM + key: f"{layout[of]}ms" for key, of in (("ready-after", "ready_after"), ("stop-after", "stop_after"))
     }
     spec: dict[str, Any] = {
-        "replicas": layout["replicas"], "serviceName": name, "selector": {"matchLabels": labels},
-        "podManagementPolicy": layout["policy"], "minReadySeconds": layout["min_ready"],
+        "replicas": layout["replicas"],
+        "serviceName": name,
+        "selector": {"matchLabels": labels},
+        "podManagementPolicy": layout["policy"],
+        "minReadySeconds": layout["min_ready"],
         "template": {"metadata": {"labels": labels, "annotations": annotations}, "spec": pod},
         "persistentVolumeClaimRetentionPolicy": _retention(layout["retention"]),
         "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}},
-    }  # fmt: skip
+    }
     if layout["storage"]:
         claim = {
-            "accessModes": ["ReadWriteOnce"], "storageClassName": layout["storage"],
+            "accessModes": ["ReadWriteOnce"],
+            "storageClassName": layout["storage"],
             "resources": {"requests": {"storage": "1Gi"}},
-        }  # fmt: skip
+        }
         spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
     return {**_head("apps/v1", "StatefulSet", name), "spec": spec}

@@ -11,18 +11,33 @@ from hypothesis import strategies as st
 Move = tuple[Any, ...]
 
 FAULTS = (
-    "ImagePullBackOff", "CreateContainerConfigError", "CrashLoopBackOff", "Failed", "Succeeded", "NeverReady",
-    "ready=false", "crash-after=3s", "ready-after=20s", "start-after=5s", "stop-after=10s",
-)  # fmt: skip
+    "ImagePullBackOff",
+    "CreateContainerConfigError",
+    "CrashLoopBackOff",
+    "Failed",
+    "Succeeded",
+    "NeverReady",
+    "ready=false",
+    "crash-after=3s",
+    "ready-after=20s",
+    "start-after=5s",
+    "stop-after=10s",
+)
 """Faults of a pod template: the name of a fault, or another annotation with its value."""
 
 LIVE = ("NeverReady", "ready=false", "crash-after=2s", "")
 """Faults of a running pod; "" removes them."""
 
 STOPPABLE = (
-    "statefulset-controller", "default-scheduler", "persistentvolume-controller", "disruption-controller",
-    "garbage-collector-controller", "deployment-controller", "replicaset-controller", "endpointslice-controller",
-)  # fmt: skip
+    "statefulset-controller",
+    "default-scheduler",
+    "persistentvolume-controller",
+    "disruption-controller",
+    "garbage-collector-controller",
+    "deployment-controller",
+    "replicaset-controller",
+    "endpointslice-controller",
+)
 
 
 class Scenario(NamedTuple):
@@ -40,18 +55,20 @@ ordinals = st.integers(0, 4)
 nodes = st.integers(0, 3)
 waits = st.sampled_from((0, 0, 1, 7, 50, 200, 600, 1_500, 5_000, 20_000, 60_000, 130_000, 400_000))
 
-layouts = st.fixed_dictionaries({
-    "replicas": st.sampled_from((3, 3, 2, 1, 4, 0)),
-    "policy": st.sampled_from(("OrderedReady", "OrderedReady", "Parallel")),
-    "storage": st.sampled_from(("", "standard", "topology-aware", "retained")),
-    "apart": st.booleans(),
-    "min_ready": st.sampled_from((0, 0, 5)),
-    "probe": st.booleans(),
-    "ready_after": st.sampled_from((0, 300, 3_000)),
-    "stop_after": st.sampled_from((0, 0, 2_000)),
-    "retention": st.sampled_from(("Retain/Retain", "Delete/Retain", "Retain/Delete", "Delete/Delete")),
-    "cpu": st.sampled_from(("100m", "1500m")),
-})  # fmt: skip
+layouts = st.fixed_dictionaries(
+    {
+        "replicas": st.sampled_from((3, 3, 2, 1, 4, 0)),
+        "policy": st.sampled_from(("OrderedReady", "OrderedReady", "Parallel")),
+        "storage": st.sampled_from(("", "standard", "topology-aware", "retained")),
+        "apart": st.booleans(),
+        "min_ready": st.sampled_from((0, 0, 5)),
+        "probe": st.booleans(),
+        "ready_after": st.sampled_from((0, 300, 3_000)),
+        "stop_after": st.sampled_from((0, 0, 2_000)),
+        "retention": st.sampled_from(("Retain/Retain", "Delete/Retain", "Retain/Delete", "Delete/Delete")),
+        "cpu": st.sampled_from(("100m", "1500m")),
+    }
+)
 
 
 budgets = st.sampled_from(("min 0", "min 1", "min 2", "min 3", "min 50%", "max 0", "max 1", "max 34%"))
@@ -116,6 +133,9 @@ def scenarios(draw: st.DrawFn, length: int = 22) -> Scenario:
     first = ((0, "create", "web", draw(layouts)), *(((0, "create", "db", draw(layouts)),) if both else ()))
     then = tuple(move for move in (draw(draw_move()) for _ in range(length)) if move is not None)
     return Scenario(
-        seed=draw(st.integers(0, 2**16)), lag=draw(st.sampled_from((0, 0, 1, 20, 150, 500))), nodes=draw(st.integers(1, 4)),
-        zones=draw(st.integers(1, 3)), moves=first + then,
-    )  # fmt: skip
+        seed=draw(st.integers(0, 2**16)),
+        lag=draw(st.sampled_from((0, 0, 1, 20, 150, 500))),
+        nodes=draw(st.integers(1, 4)),
+        zones=draw(st.integers(1, 3)),
+        moves=first + then,
+    )

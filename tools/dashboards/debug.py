@@ -49,9 +49,14 @@ kubectl events -n $namespace --for pod/$pod
 
 def build() -> model.Dashboard:
     sections = {
-        "Pods": _pods(), "Attaching and mounting": _attaching(), "CSI driver": _driver(), "Disks and commits": _disks(),
-        "Scheduler and controller": _control_plane(), "Nodes": _nodes(), "Why a panel is empty": [_sources()],
-    }  # fmt: skip
+        "Pods": _pods(),
+        "Attaching and mounting": _attaching(),
+        "CSI driver": _driver(),
+        "Disks and commits": _disks(),
+        "Scheduler and controller": _control_plane(),
+        "Nodes": _nodes(),
+        "Why a panel is empty": [_sources()],
+    }
     about = "The pods of one StatefulSet, and the storage, scheduler, controller and nodes that they depend on."
     pod = variable("pod", "Logs of", f"kube_pod_info{{{MEMBERS}}}").sort(model.VariableSort.NUMERICAL_ASC)
     return framed("debug", about, sections, since="3h", refresh="1m", more_variables=[pod])
@@ -87,13 +92,23 @@ def _pods() -> list[Panel]:
         for kind in ("container", "init_container")
     )
     return [
-        counts("Restarts by exit code", "Restarts in the 10 minutes before, by the code of the last exit. 137: killed, for memory or "
-               "by a probe; 143: it ended on SIGTERM.", {"{{pod}} {{container}}: exit {{code}}": by_code},
-               f"No container has restarted. {KSM}").span(8),
-        states("Why containers wait", f"Empty: none had to wait. {KSM}.", "{{pod}} {{container}}: {{reason}}",
-               f"0 * ({waiting})", f"No container has waited. {KSM}", [("waiting", "orange")]).span(8),
+        counts(
+            "Restarts by exit code",
+            "Restarts in the 10 minutes before, by the code of the last exit. 137: killed, for memory or "
+            "by a probe; 143: it ended on SIGTERM.",
+            {"{{pod}} {{container}}: exit {{code}}": by_code},
+            f"No container has restarted. {KSM}",
+        ).span(8),
+        states(
+            "Why containers wait",
+            f"Empty: none had to wait. {KSM}.",
+            "{{pod}} {{container}}: {{reason}}",
+            f"0 * ({waiting})",
+            f"No container has waited. {KSM}",
+            [("waiting", "orange")],
+        ).span(8),
         markdown("Logs", "Commands for what Prometheus does not have.", LOGS).span(8),
-    ]  # fmt: skip
+    ]
 
 
 def _attaching() -> list[Panel]:
@@ -106,28 +121,61 @@ def _attaching() -> list[Panel]:
     claim = "persistentvolumeclaim"
     own = f"max by ({claim}) (quorate_volume_attach_seconds{{{NAMESPACE}}}) and on ({claim}) {CLAIMS}"
     return [
-        graph("Attach and detach, p95 by driver", f"{whole} {CONTROLLER}.", {legend: _p95(metric, by, f'{attach}, status="success"')},
-              f"None in this time. {CONTROLLER}", unit="s", steps=line_at("M9")),
-        graph("Mount and unmount, p95 by driver", f"{whole} Needs the kubelets' metrics.",
-              {legend: _p95(metric, by, f'{mount}, status="success"')}, "None in this time. Needs the kubelets' metrics", unit="s"),
-        graph("Failed volume operations", f"{whole} Attempts, not volumes; the first failure of a kind is not counted.",
-              {legend: _rate(f"{metric}_count", by, 'status!="success"')},
-              "None has failed. Needs the metrics of the kubelets and of kube-controller-manager", unit="ops"),
-        graph("Time to attach, by claim", f"Of the newest attachment of each claim. {QUORATE}.", {f"{{{{{claim}}}}}": own},
-              f"No attachment was seen. {QUORATE}", unit="s", steps=line_at("M9")),
-    ]  # fmt: skip
+        graph(
+            "Attach and detach, p95 by driver",
+            f"{whole} {CONTROLLER}.",
+            {legend: _p95(metric, by, f'{attach}, status="success"')},
+            f"None in this time. {CONTROLLER}",
+            unit="s",
+            steps=line_at("M9"),
+        ),
+        graph(
+            "Mount and unmount, p95 by driver",
+            f"{whole} Needs the kubelets' metrics.",
+            {legend: _p95(metric, by, f'{mount}, status="success"')},
+            "None in this time. Needs the kubelets' metrics",
+            unit="s",
+        ),
+        graph(
+            "Failed volume operations",
+            f"{whole} Attempts, not volumes; the first failure of a kind is not counted.",
+            {legend: _rate(f"{metric}_count", by, 'status!="success"')},
+            "None has failed. Needs the metrics of the kubelets and of kube-controller-manager",
+            unit="ops",
+        ),
+        graph(
+            "Time to attach, by claim",
+            f"Of the newest attachment of each claim. {QUORATE}.",
+            {f"{{{{{claim}}}}}": own},
+            f"No attachment was seen. {QUORATE}",
+            unit="s",
+            steps=line_at("M9"),
+        ),
+    ]
 
 
 def _driver() -> list[Panel]:
     metric, by, legend = "csi_sidecar_operations_seconds", "driver_name, method_name", "{{driver_name}} {{method_name}}"
     with_code, about = f"{by}, grpc_status_code", f"In the whole cluster. {SIDECARS}."
     return [
-        graph("CSI calls by method and code", about, {legend + " {{grpc_status_code}}": _rate(f"{metric}_count", with_code)},
-              SIDECARS, unit="ops").span(8),
-        graph("CSI errors", about, {legend + " {{grpc_status_code}}": _rate(f"{metric}_count", with_code, 'grpc_status_code!="OK"')},
-              f"No call has failed. {SIDECARS}", unit="ops").span(8),
-        graph("CSI calls, p95 by method", about, {legend: _p95(metric, by)}, f"None in this time. {SIDECARS}", unit="s").span(8),
-    ]  # fmt: skip
+        graph(
+            "CSI calls by method and code",
+            about,
+            {legend + " {{grpc_status_code}}": _rate(f"{metric}_count", with_code)},
+            SIDECARS,
+            unit="ops",
+        ).span(8),
+        graph(
+            "CSI errors",
+            about,
+            {legend + " {{grpc_status_code}}": _rate(f"{metric}_count", with_code, 'grpc_status_code!="OK"')},
+            f"No call has failed. {SIDECARS}",
+            unit="ops",
+        ).span(8),
+        graph(
+            "CSI calls, p95 by method", about, {legend: _p95(metric, by)}, f"None in this time. {SIDECARS}", unit="s"
+        ).span(8),
+    ]
 
 
 def _disks() -> list[Panel]:
@@ -140,13 +188,28 @@ def _disks() -> list[Panel]:
     fsync = f"sum by (le, pod) (rate(etcd_disk_wal_fsync_duration_seconds_bucket{{{MEMBERS}}}[$__rate_interval]))"
     elections = f"round(max(increase(etcd_server_leader_changes_seen_total{{{MEMBERS}}}[1h])))"
     return [
-        graph("Disk IOPS", f"Of all devices of the members' nodes: no metric says which is a claim's. {NODE_EXPORTER}.", iops,
-              NODE_EXPORTER, unit="iops").span(8),
-        graph("Log fsync, p99", f"A part of the time that a commit takes. {ETCD}.", {"{{pod}}": f"histogram_quantile(0.99, {fsync}) > 0"},
-              "Needs etcd's metrics", unit="s", steps=line_at("M4")).span(8),
-        counts("Leader changes", f"In the hour before. A rollout causes some. {ETCD}.", {"changes": elections},
-               "Needs etcd's metrics").span(8),
-    ]  # fmt: skip
+        graph(
+            "Disk IOPS",
+            f"Of all devices of the members' nodes: no metric says which is a claim's. {NODE_EXPORTER}.",
+            iops,
+            NODE_EXPORTER,
+            unit="iops",
+        ).span(8),
+        graph(
+            "Log fsync, p99",
+            f"A part of the time that a commit takes. {ETCD}.",
+            {"{{pod}}": f"histogram_quantile(0.99, {fsync}) > 0"},
+            "Needs etcd's metrics",
+            unit="s",
+            steps=line_at("M4"),
+        ).span(8),
+        counts(
+            "Leader changes",
+            f"In the hour before. A rollout causes some. {ETCD}.",
+            {"changes": elections},
+            "Needs etcd's metrics",
+        ).span(8),
+    ]
 
 
 def _control_plane() -> list[Panel]:
@@ -160,18 +223,41 @@ def _control_plane() -> list[Panel]:
         f"{of_set('kube_statefulset_metadata_generation')} - {of_set('kube_statefulset_status_observed_generation')}"
     )
     return [
-        graph("Time pending", "From the creation of each pod until it has a node.", pending, KSM, unit="s",
-              steps=line_at("M11")),
-        histogram("Time to schedule, all pods", "In the whole cluster, and only pods that got a node in the end.",
-                  _rate("scheduler_pod_scheduling_sli_duration_seconds_bucket", "le"),
-                  "Needs the metrics of kube-scheduler, which many managed clusters hide"),
-        graph("Retries of the StatefulSet controller", f"For all sets of the cluster. {CONTROLLER}.",
-              {"retries": _rate("workqueue_retries_total", "name", 'name="statefulset"')}, CONTROLLER, unit="ops").span(8),
-        graph("API errors of the controllers", f"5xx, and requests without an answer. {CONTROLLER}.", {"{{code}}": errors},
-              f"No error. {CONTROLLER}", unit="reqps").span(8),
-        counts("Generations not observed", "Above 0 for long: the controller does not process this set. Failing pods do not "
-               "cause that.", {"generations": behind}, KSM).span(8),
-    ]  # fmt: skip
+        graph(
+            "Time pending",
+            "From the creation of each pod until it has a node.",
+            pending,
+            KSM,
+            unit="s",
+            steps=line_at("M11"),
+        ),
+        histogram(
+            "Time to schedule, all pods",
+            "In the whole cluster, and only pods that got a node in the end.",
+            _rate("scheduler_pod_scheduling_sli_duration_seconds_bucket", "le"),
+            "Needs the metrics of kube-scheduler, which many managed clusters hide",
+        ),
+        graph(
+            "Retries of the StatefulSet controller",
+            f"For all sets of the cluster. {CONTROLLER}.",
+            {"retries": _rate("workqueue_retries_total", "name", 'name="statefulset"')},
+            CONTROLLER,
+            unit="ops",
+        ).span(8),
+        graph(
+            "API errors of the controllers",
+            f"5xx, and requests without an answer. {CONTROLLER}.",
+            {"{{code}}": errors},
+            f"No error. {CONTROLLER}",
+            unit="reqps",
+        ).span(8),
+        counts(
+            "Generations not observed",
+            "Above 0 for long: the controller does not process this set. Failing pods do not cause that.",
+            {"generations": behind},
+            KSM,
+        ).span(8),
+    ]
 
 
 def _nodes() -> list[Panel]:
@@ -195,11 +281,22 @@ def _nodes() -> list[Panel]:
         for what in ("cpu", "memory", "io")
     }
     return [
-        states("Node conditions", f"The worst condition of each node that has had a member in the hour before. {KSM}.", "{{node}}",
-               f"(\n{state}\n) and on (node) {NODES}", KSM, [(name, color) for name, color, _ in worst_first]),
-        graph("Node pressure", "The share of time in which some process of the node waited for the resource.", pressure,
-              f"{NODE_EXPORTER}, and a kernel with pressure stall information", unit="percentunit"),
-    ]  # fmt: skip
+        states(
+            "Node conditions",
+            f"The worst condition of each node that has had a member in the hour before. {KSM}.",
+            "{{node}}",
+            f"(\n{state}\n) and on (node) {NODES}",
+            KSM,
+            [(name, color) for name, color, _ in worst_first],
+        ),
+        graph(
+            "Node pressure",
+            "The share of time in which some process of the node waited for the resource.",
+            pressure,
+            f"{NODE_EXPORTER}, and a kernel with pressure stall information",
+            unit="percentunit",
+        ),
+    ]
 
 
 def _sources() -> Panel:

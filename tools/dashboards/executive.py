@@ -46,46 +46,91 @@ def _linked(table: Panel) -> Panel:
 def _now() -> list[Panel]:
     pages = ALERTS.replace("METRIC{", 'ALERTS{alertstate="firing", severity="critical", ')
     return [
-        number("Time with quorum, 30 days", "The share of the observed time in which a majority of the members was ready, "
-               "averaged over the sets. Ready is not always serving.",
-               f"avg({QUORUM})", RULES, unit="percentunit", steps=QUORUM_STEPS).decimals(3),
-        number("Least error budget left", "Of the objective that has least. Below 0 it is missed.",
-               f"min(quorate:slo_budget_left:ratio{{{SETS}}})", RULES, unit="percentunit", steps=BUDGET_STEPS).decimals(0),
+        number(
+            "Time with quorum, 30 days",
+            "The share of the observed time in which a majority of the members was ready, "
+            "averaged over the sets. Ready is not always serving.",
+            f"avg({QUORUM})",
+            RULES,
+            unit="percentunit",
+            steps=QUORUM_STEPS,
+        ).decimals(3),
+        number(
+            "Least error budget left",
+            "Of the objective that has least. Below 0 it is missed.",
+            f"min(quorate:slo_budget_left:ratio{{{SETS}}})",
+            RULES,
+            unit="percentunit",
+            steps=BUDGET_STEPS,
+        ).decimals(0),
         *(
-            number(f"Fastest burn, {window}", BURN, f"max(quorate:slo_burn:rate_{window}{{{SETS}}})", RULES,
-                   unit="suffix:x", steps=BURN_STEPS).decimals(1)
+            number(
+                f"Fastest burn, {window}",
+                BURN,
+                f"max(quorate:slo_burn:rate_{window}{{{SETS}}})",
+                RULES,
+                unit="suffix:x",
+                steps=BURN_STEPS,
+            ).decimals(1)
             for window in ("1h", "6h")
         ),
-        number("Sets without quorum", "StatefulSets in which no majority of the members is ready.",
-               f"sum(max by ({SET}) ({WATCHED}))", RULES, steps=("green", 1, "red")),
-        number("Open incidents", "Sets for which a critical alert fires, silenced or not. Objectives of no set count as one.",
-               f"count(max by ({SET}) ({pages})) or 0 * count({WATCHED})", RULES, steps=("green", 1, "red")),
-    ]  # fmt: skip
+        number(
+            "Sets without quorum",
+            "StatefulSets in which no majority of the members is ready.",
+            f"sum(max by ({SET}) ({WATCHED}))",
+            RULES,
+            steps=("green", 1, "red"),
+        ),
+        number(
+            "Open incidents",
+            "Sets for which a critical alert fires, silenced or not. Objectives of no set count as one.",
+            f"count(max by ({SET}) ({pages})) or 0 * count({WATCHED})",
+            RULES,
+            steps=("green", 1, "red"),
+        ),
+    ]
 
 
 def _affected() -> list[Panel]:
     alert_labels = {"alertname": "Alert", "severity": "Severity", **SET_COLUMNS, "slo": "Objective"}
     return [
-        _linked(rows(
-            "Worst five sets", "By their time with a ready majority in the last 30 days. A name leads to the on-call dashboard.", SET_COLUMNS,
-            [Column("With quorum", f"bottomk(5, {QUORUM})", "percentunit", 3, QUORUM_STEPS)], RULES, sort="With quorum",
-        )).span(10),
-        _linked(rows(
-            "Alerts that fire", "Critical is a page, all else a ticket. Prometheus knows nothing of silences.", alert_labels,
-            [Column("For", firing_for(ALERTS, ", ".join(alert_labels)), "s", 0)], "No alert fires", sort="Severity",
-        )).span(14),
-        _linked(rows(
-            "Objectives", f"The least budget first. {BURN}", {"slo": "Objective", **SET_COLUMNS},
-            [
-                Column("Target", _objectives("slo_objective:ratio"), "percentunit", 3),
-                Column("Reached", f"1 - {_objectives('slo_error:ratio_period')}", "percentunit", 3),
-                Column("Budget left", _objectives("slo_budget_left:ratio"), "percentunit", 0, BUDGET_STEPS),
-                Column("Burn, 1h", _objectives("slo_burn:rate_1h"), "suffix:x", 1, BURN_STEPS),
-                Column("Burn, 6h", _objectives("slo_burn:rate_6h"), "suffix:x", 1, BURN_STEPS),
-            ],
-            RULES, sort="Budget left",
-        )).span(24),
-    ]  # fmt: skip
+        _linked(
+            rows(
+                "Worst five sets",
+                "By their time with a ready majority in the last 30 days. A name leads to the on-call dashboard.",
+                SET_COLUMNS,
+                [Column("With quorum", f"bottomk(5, {QUORUM})", "percentunit", 3, QUORUM_STEPS)],
+                RULES,
+                sort="With quorum",
+            )
+        ).span(10),
+        _linked(
+            rows(
+                "Alerts that fire",
+                "Critical is a page, all else a ticket. Prometheus knows nothing of silences.",
+                alert_labels,
+                [Column("For", firing_for(ALERTS, ", ".join(alert_labels)), "s", 0)],
+                "No alert fires",
+                sort="Severity",
+            )
+        ).span(14),
+        _linked(
+            rows(
+                "Objectives",
+                f"The least budget first. {BURN}",
+                {"slo": "Objective", **SET_COLUMNS},
+                [
+                    Column("Target", _objectives("slo_objective:ratio"), "percentunit", 3),
+                    Column("Reached", f"1 - {_objectives('slo_error:ratio_period')}", "percentunit", 3),
+                    Column("Budget left", _objectives("slo_budget_left:ratio"), "percentunit", 0, BUDGET_STEPS),
+                    Column("Burn, 1h", _objectives("slo_burn:rate_1h"), "suffix:x", 1, BURN_STEPS),
+                    Column("Burn, 6h", _objectives("slo_burn:rate_6h"), "suffix:x", 1, BURN_STEPS),
+                ],
+                RULES,
+                sort="Budget left",
+            )
+        ).span(24),
+    ]
 
 
 def _history() -> list[Panel]:
@@ -95,14 +140,24 @@ def _history() -> list[Panel]:
         for label in ("statefulset", "slo")
     )
     return [
-        states("Recent incidents", "When a critical alert fired. Empty: none did.",
-               "{{cluster}} {{namespace}} {{statefulset}} {{alertname}}", f"0 * max by ({SET}, alertname) ({pages})",
-               "No critical alert has fired", [("firing", "red")]).span(24),
-        graph("Least error budget left over time", "Of the objective that had least at each time.",
-              {"budget left": f"min(quorate:slo_budget_left:ratio{{{SETS}}})"}, RULES,
-              unit="percentunit", steps=("transparent", 0, "red")).axis_soft_max(1),
+        states(
+            "Recent incidents",
+            "When a critical alert fired. Empty: none did.",
+            "{{cluster}} {{namespace}} {{statefulset}} {{alertname}}",
+            f"0 * max by ({SET}, alertname) ({pages})",
+            "No critical alert has fired",
+            [("firing", "red")],
+        ).span(24),
+        graph(
+            "Least error budget left over time",
+            "Of the objective that had least at each time.",
+            {"budget left": f"min(quorate:slo_budget_left:ratio{{{SETS}}})"},
+            RULES,
+            unit="percentunit",
+            steps=("transparent", 0, "red"),
+        ).axis_soft_max(1),
         graph("Fastest burn over time", BURN, burn, RULES, unit="suffix:x", steps=BURN_STEPS).axis_soft_max(2),
-    ]  # fmt: skip
+    ]
 
 
 def _care() -> list[Panel]:
@@ -121,15 +176,42 @@ def _care() -> list[Panel]:
         f"max by (cluster, namespace) (increase(quorate_claims_deleted_total{{{NAMESPACES}, {NO_DRILL}}}[$__range]))"
     )
     return [
-        number("Oldest backup", "The age of the newest VolumeSnapshot, of the claim for which it is greatest. Claims without any, "
-               "and backups of other kinds, do not count: quorate audit knows them.", f"time() - min({newest} and on ({claims}) ({owned}))",
-               f"No VolumeSnapshot. {QUORATE}", unit="s", steps=("green", limit("M5"), "orange")).span(6),
-        with_failure(number("Slowest restore", "How long the newest restore drill took, of the set for which it took longest.",
-               f"-1 * max({failed} == 1) or max(quorate_restore_drill_seconds{{{SETS}}})", f"No restore drill. {QUORATE}",
-               unit="s", steps=("green", limit("M14"), "orange")), -1, "A drill failed").span(6),
-        number("Rollouts completed", "Of those that ended in the time range, the share that was not reverted.",
-               f"{completed} / ({ended} > 0)", f"No rollout. {QUORATE}",
-               unit="percentunit", steps=("orange", 1, "green")).decimals(0).span(6),
-        number("Claims deleted", "In the time range, in the chosen namespaces, whoever had used them.",
-               f"round(sum({deleted}))", QUORATE, steps=("green", 1, "orange")).span(6),
-    ]  # fmt: skip
+        number(
+            "Oldest backup",
+            "The age of the newest VolumeSnapshot, of the claim for which it is greatest. Claims without any, "
+            "and backups of other kinds, do not count: quorate audit knows them.",
+            f"time() - min({newest} and on ({claims}) ({owned}))",
+            f"No VolumeSnapshot. {QUORATE}",
+            unit="s",
+            steps=("green", limit("M5"), "orange"),
+        ).span(6),
+        with_failure(
+            number(
+                "Slowest restore",
+                "How long the newest restore drill took, of the set for which it took longest.",
+                f"-1 * max({failed} == 1) or max(quorate_restore_drill_seconds{{{SETS}}})",
+                f"No restore drill. {QUORATE}",
+                unit="s",
+                steps=("green", limit("M14"), "orange"),
+            ),
+            -1,
+            "A drill failed",
+        ).span(6),
+        number(
+            "Rollouts completed",
+            "Of those that ended in the time range, the share that was not reverted.",
+            f"{completed} / ({ended} > 0)",
+            f"No rollout. {QUORATE}",
+            unit="percentunit",
+            steps=("orange", 1, "green"),
+        )
+        .decimals(0)
+        .span(6),
+        number(
+            "Claims deleted",
+            "In the time range, in the chosen namespaces, whoever had used them.",
+            f"round(sum({deleted}))",
+            QUORATE,
+            steps=("green", 1, "orange"),
+        ).span(6),
+    ]

@@ -13,19 +13,29 @@ LABELS = {"cluster": "Cluster", "namespace": "Namespace", "statefulset": "Statef
 
 
 def framed(
-    name: str, about: str, sections: Mapping[str, Sequence[Panel]], *, since: str, refresh: str,
+    name: str,
+    about: str,
+    sections: Mapping[str, Sequence[Panel]],
+    *,
+    since: str,
+    refresh: str,
     more_variables: Sequence[dashboard.QueryVariable] = (),
-) -> model.Dashboard:  # fmt: skip
+) -> model.Dashboard:
     """Return the dashboard. `sections`: the title of a row -> its panels, which fill lines of 24 columns from the left."""
     several = name == "executive"
     source = dashboard.DatasourceVariable("datasource").label("Data source").type("prometheus")
     builder = (
-        dashboard.Dashboard(f"StatefulSets / {TITLES[name]}").uid(f"quorate-{name}").description(about)
-        .tags(["quorate", "kubernetes", "statefulset"]).time(f"now-{since}", "now").refresh(refresh)
-        .tooltip(model.DashboardCursorSync.CROSSHAIR).variables([source, *_variables(several), *more_variables])
+        dashboard.Dashboard(f"StatefulSets / {TITLES[name]}")
+        .uid(f"quorate-{name}")
+        .description(about)
+        .tags(["quorate", "kubernetes", "statefulset"])
+        .time(f"now-{since}", "now")
+        .refresh(refresh)
+        .tooltip(model.DashboardCursorSync.CROSSHAIR)
+        .variables([source, *_variables(several), *more_variables])
         .annotations(_annotations("=~" if several else "="))
         .links([_link(name, other) for other in TITLES if other != name])
-    )  # fmt: skip
+    )
     ids = count(1)
     for title, panels in sections.items():
         row = dashboard.Row(title)
@@ -47,9 +57,13 @@ def variable(name: str, label: str, selector: str) -> dashboard.QueryVariable:
     """A choice among the values of the label `name`."""
     query = f"label_values({selector}, {name})"
     return (
-        dashboard.QueryVariable(name).label(label).datasource(DATASOURCE).query(query)
-        .refresh(model.VariableRefresh.ON_TIME_RANGE_CHANGED).sort(model.VariableSort.ALPHABETICAL_ASC)
-    )  # fmt: skip
+        dashboard.QueryVariable(name)
+        .label(label)
+        .datasource(DATASOURCE)
+        .query(query)
+        .refresh(model.VariableRefresh.ON_TIME_RANGE_CHANGED)
+        .sort(model.VariableSort.ALPHABETICAL_ASC)
+    )
 
 
 def _variables(several: bool) -> list[dashboard.QueryVariable]:
@@ -101,6 +115,14 @@ and on (cluster, node) max_over_time({members}[1h])"""
 
 def _annotation(name: str, color: str, expr: str, title: str, text: str) -> dashboard.AnnotationQuery:
     return (
-        dashboard.AnnotationQuery().name(name).datasource(DATASOURCE).enable(True).icon_color(color).expr(expr).step("1m")
-        .title_format(title).text_format(text).tag_keys("cluster")
-    )  # fmt: skip
+        dashboard.AnnotationQuery()
+        .name(name)
+        .datasource(DATASOURCE)
+        .enable(True)
+        .icon_color(color)
+        .expr(expr)
+        .step("1m")
+        .title_format(title)
+        .text_format(text)
+        .tag_keys("cluster")
+    )

@@ -66,19 +66,51 @@ def _now() -> list[Panel]:
     labels = {"alertname": "Alert", "severity": "Severity", "pod": "Pod", CLAIM: "Claim"}
     return [
         number("Members ready", "Pods that are ready.", READY, KSM),
-        number("Members not ready", "Those wanted, less those ready.", f"clamp_min({WANTED} - {READY}, 0)", KSM,
-               steps=("green", 1, "orange")),
-        number("Ready beyond a majority", "How many more members may fail, if they vote. At 0 restart nothing; below 0 the "
-               "quorum is lost.", f"{READY} - ({MAJORITY})", f"No member wanted. {KSM}", steps=("red", 0, "orange", 1, "green")),
-        number("Error budget left", "Of the set's objective that has least.", f"min(quorate:slo_budget_left:ratio{{{ONE_SET}}})",
-               RULES, unit="percentunit", steps=BUDGET_STEPS).decimals(0),
-        number("Burn, 1h", BURN, of_set("quorate:slo_burn:rate_1h"), RULES, unit="suffix:x", steps=BURN_STEPS).decimals(1),
-        number("Least disk left", "Of the fullest volume.", f"min({_left('available_bytes', 'capacity_bytes')})",
-               "Needs the kubelets' metrics", unit="percentunit", steps=DISK_STEPS).decimals(0),
-        rows("Alerts that fire", "About the set, its pods and its claims. Critical is a page, all else a ticket.", labels,
-             [Column("For", firing_for(alerts, ", ".join(labels)), "s", 0)], "No alert fires", sort="Severity").span(14).height(7),
+        number(
+            "Members not ready",
+            "Those wanted, less those ready.",
+            f"clamp_min({WANTED} - {READY}, 0)",
+            KSM,
+            steps=("green", 1, "orange"),
+        ),
+        number(
+            "Ready beyond a majority",
+            "How many more members may fail, if they vote. At 0 restart nothing; below 0 the quorum is lost.",
+            f"{READY} - ({MAJORITY})",
+            f"No member wanted. {KSM}",
+            steps=("red", 0, "orange", 1, "green"),
+        ),
+        number(
+            "Error budget left",
+            "Of the set's objective that has least.",
+            f"min(quorate:slo_budget_left:ratio{{{ONE_SET}}})",
+            RULES,
+            unit="percentunit",
+            steps=BUDGET_STEPS,
+        ).decimals(0),
+        number("Burn, 1h", BURN, of_set("quorate:slo_burn:rate_1h"), RULES, unit="suffix:x", steps=BURN_STEPS).decimals(
+            1
+        ),
+        number(
+            "Least disk left",
+            "Of the fullest volume.",
+            f"min({_left('available_bytes', 'capacity_bytes')})",
+            "Needs the kubelets' metrics",
+            unit="percentunit",
+            steps=DISK_STEPS,
+        ).decimals(0),
+        rows(
+            "Alerts that fire",
+            "About the set, its pods and its claims. Critical is a page, all else a ticket.",
+            labels,
+            [Column("For", firing_for(alerts, ", ".join(labels)), "s", 0)],
+            "No alert fires",
+            sort="Severity",
+        )
+        .span(14)
+        .height(7),
         markdown("Cause and events", "Commands for what Prometheus does not have.", NEXT).span(10).height(7),
-    ]  # fmt: skip
+    ]
 
 
 def _members() -> list[Panel]:
@@ -92,9 +124,12 @@ def _members() -> list[Panel]:
         f"or 0 * (max by (pod) ({ordinal}) < scalar({held})) + 2\nor 0 * max by (pod) ({ordinal}) + 1"
     )
     lines = {
-        "wanted": WANTED, "ready": READY, "majority": MAJORITY,
-        "updated": of_set("kube_statefulset_status_replicas_updated"), "partition": f"{PARTITION} > 0",
-    }  # fmt: skip
+        "wanted": WANTED,
+        "ready": READY,
+        "majority": MAJORITY,
+        "updated": of_set("kube_statefulset_status_replicas_updated"),
+        "partition": f"{PARTITION} > 0",
+    }
     allowed = f"min by (poddisruptionbudget) (kube_poddisruptionbudget_status_pod_disruptions_allowed{{{NAMESPACE}}})"
     where = (
         f"(time() - {of_members('kube_pod_created')})\n"
@@ -103,29 +138,68 @@ def _members() -> list[Panel]:
         f" or on (pod) {of_members('kube_pod_info')})"
     )
     return [
-        states("Members by ordinal", f"In a gap the pod did not exist. {KSM}.", "{{pod}}", by_ordinal(state), KSM,
-               [("not ready", "red"), ("ready", "green"), ("pending", "orange"), ("terminating", "purple")]),
-        states("Revision by ordinal", "Whether each pod has the revision that was the newest at that time. An update does not "
-               f"reach the members below the partition. {QUORATE}.", "{{pod}}", by_ordinal(revision), QUORATE,
-               [("newest", "green"), ("old", "orange"), ("old, below the partition", "blue")]),
-        counts("Members and partition", "If the members vote, the group stops while fewer than a majority are ready. The "
-               "partition is from quorate metrics.", lines, KSM).span(8),
-        rows("Where the members are", "The revision is from quorate metrics.", {"pod": "Pod", "node": "Node", "revision": "Revision"},
-             [Column("Age", where, "s", 0)], KSM, sort="Pod").span(8),
-        counts("Disruptions allowed", "At 0 a drain waits. These are all budgets of the namespace: no metric says which pods a "
-               "budget selects.", {"{{poddisruptionbudget}}": allowed}, f"No PodDisruptionBudget in this namespace. {KSM}").span(8),
-    ]  # fmt: skip
+        states(
+            "Members by ordinal",
+            f"In a gap the pod did not exist. {KSM}.",
+            "{{pod}}",
+            by_ordinal(state),
+            KSM,
+            [("not ready", "red"), ("ready", "green"), ("pending", "orange"), ("terminating", "purple")],
+        ),
+        states(
+            "Revision by ordinal",
+            "Whether each pod has the revision that was the newest at that time. An update does not "
+            f"reach the members below the partition. {QUORATE}.",
+            "{{pod}}",
+            by_ordinal(revision),
+            QUORATE,
+            [("newest", "green"), ("old", "orange"), ("old, below the partition", "blue")],
+        ),
+        counts(
+            "Members and partition",
+            "If the members vote, the group stops while fewer than a majority are ready. The "
+            "partition is from quorate metrics.",
+            lines,
+            KSM,
+        ).span(8),
+        rows(
+            "Where the members are",
+            "The revision is from quorate metrics.",
+            {"pod": "Pod", "node": "Node", "revision": "Revision"},
+            [Column("Age", where, "s", 0)],
+            KSM,
+            sort="Pod",
+        ).span(8),
+        counts(
+            "Disruptions allowed",
+            "At 0 a drain waits. These are all budgets of the namespace: no metric says which pods a budget selects.",
+            {"{{poddisruptionbudget}}": allowed},
+            f"No PodDisruptionBudget in this namespace. {KSM}",
+        ).span(8),
+    ]
 
 
 def _replication() -> list[Panel]:
     lag = "Needs the application's exporter: quorate watch dashboards --lag-query EXPR"
     leader = "Needs etcd's metrics, or another exporter: quorate watch dashboards --leader-query EXPR"
     return [
-        graph(LAG, f"How far each member is behind, in seconds. {lag}, or a recording rule quorate:replication_lag:seconds.",
-              {"{{pod}}": of_members("quorate:replication_lag:seconds")}, lag, unit="s", steps=line_at("M3")),
-        states(LEADER, f"Which member says that it leads. {leader}.", "{{pod}}", by_ordinal(of_members("etcd_server_is_leader")),
-               leader, [("follower", "blue"), ("leader", "green")]),
-    ]  # fmt: skip
+        graph(
+            LAG,
+            f"How far each member is behind, in seconds. {lag}, or a recording rule quorate:replication_lag:seconds.",
+            {"{{pod}}": of_members("quorate:replication_lag:seconds")},
+            lag,
+            unit="s",
+            steps=line_at("M3"),
+        ),
+        states(
+            LEADER,
+            f"Which member says that it leads. {leader}.",
+            "{{pod}}",
+            by_ordinal(of_members("etcd_server_is_leader")),
+            leader,
+            [("follower", "blue"), ("leader", "green")],
+        ),
+    ]
 
 
 def _volumes() -> list[Panel]:
@@ -148,16 +222,34 @@ min by ({CLAIM}, node) (
         f"or 2 * max by ({CLAIM}) ({attachments} == 1)\nor 4 * {bound}\n) and on ({CLAIM}) {CLAIMS}"
     )
     names = [
-        ("not attached", "red"), ("attached", "green"), ("attached elsewhere", "orange"), ("not bound", "purple"),
+        ("not attached", "red"),
+        ("attached", "green"),
+        ("attached elsewhere", "orange"),
+        ("not bound", "purple"),
         ("bound, no attachment", "blue"),
-    ]  # fmt: skip
+    ]
     lines = {
         f"{{{{{CLAIM}}}}}": _left("available_bytes", "capacity_bytes"),
         f"{{{{{CLAIM}}}}} inodes": _left("inodes_free", "inodes"),
     }
     return [
-        states("Volumes attached", "Whether each volume is attached to the node of its pod. Local and many network volumes never "
-               f"have an attachment. {KSM}.", f"{{{{{CLAIM}}}}}", state, f"No claims. {KSM}", names),
-        graph("Disk left", f"Free bytes and inodes of each mounted volume. {VOLUME_STATS}.", lines, VOLUME_STATS,
-              unit="percentunit", steps=("transparent", DISK_STEPS[1], "red", DISK_STEPS[3], "orange")).max(1).min(0),
-    ]  # fmt: skip
+        states(
+            "Volumes attached",
+            "Whether each volume is attached to the node of its pod. Local and many network volumes never "
+            f"have an attachment. {KSM}.",
+            f"{{{{{CLAIM}}}}}",
+            state,
+            f"No claims. {KSM}",
+            names,
+        ),
+        graph(
+            "Disk left",
+            f"Free bytes and inodes of each mounted volume. {VOLUME_STATS}.",
+            lines,
+            VOLUME_STATS,
+            unit="percentunit",
+            steps=("transparent", DISK_STEPS[1], "red", DISK_STEPS[3], "orange"),
+        )
+        .max(1)
+        .min(0),
+    ]

@@ -45,11 +45,17 @@ def number(title: str, about: str, expr: str, absent: str, *, unit: str = "none"
         model.SpecialValueMatch.NULL, model.ValueMappingResult(absent, "text")
     )
     return (
-        _panel(stat.Panel(), title, about, absent).with_target(_query(expr).instant()).span(4).height(4).unit(unit)
-        .thresholds(_thresholds(steps)).color_scheme(_color(model.FieldColorModeId.THRESHOLDS))
-        .mappings([model.SpecialValueMap(unknown)]).graph_mode(kinds.BigValueGraphMode.NONE)
+        _panel(stat.Panel(), title, about, absent)
+        .with_target(_query(expr).instant())
+        .span(4)
+        .height(4)
+        .unit(unit)
+        .thresholds(_thresholds(steps))
+        .color_scheme(_color(model.FieldColorModeId.THRESHOLDS))
+        .mappings([model.SpecialValueMap(unknown)])
+        .graph_mode(kinds.BigValueGraphMode.NONE)
         .reduce_options(common.ReduceDataOptions().calcs(["lastNotNull"]).fields("").values(False))
-    )  # fmt: skip
+    )
 
 
 def with_failure(panel: Panel, value: int, text: str) -> Panel:
@@ -65,11 +71,16 @@ def graph(
 ) -> Panel:
     """Lines over time. `lines`: legend -> query. Thresholds are dashed lines."""
     panel = (
-        _panel(timeseries.Panel(), title, about, absent).unit(unit).axis_soft_min(0).line_width(2).fill_opacity(0)
-        .show_points(kinds.VisibilityMode.AUTO).color_scheme(_color(model.FieldColorModeId.PALETTE_CLASSIC))
+        _panel(timeseries.Panel(), title, about, absent)
+        .unit(unit)
+        .axis_soft_min(0)
+        .line_width(2)
+        .fill_opacity(0)
+        .show_points(kinds.VisibilityMode.AUTO)
+        .color_scheme(_color(model.FieldColorModeId.PALETTE_CLASSIC))
         .legend(common.VizLegendOptions().show_legend(True))
         .tooltip(common.VizTooltipOptions().mode(kinds.TooltipDisplayMode.MULTI).sort(kinds.SortOrder.DESCENDING))
-    )  # fmt: skip
+    )
     if steps:
         dashed = common.GraphThresholdsStyleConfig().mode(kinds.GraphThresholdsStyleMode.DASHED)
         panel.thresholds(_thresholds(steps)).thresholds_style(dashed)
@@ -88,16 +99,27 @@ def states(title: str, about: str, legend: str, expr: str, absent: str, names: S
     """A state timeline with a row for each series. `names`: (text, color) of the values 0, 1, ..."""
     results = {str(i): model.ValueMappingResult(name, color, index=i) for i, (name, color) in enumerate(names)}
     return (
-        _panel(statetimeline.Panel(), title, about, absent).with_target(_query(expr).range().legend_format(legend))
+        _panel(statetimeline.Panel(), title, about, absent)
+        .with_target(_query(expr).range().legend_format(legend))
         # Colored by thresholds, which is its default, a state timeline ignores the mappings.
-        .color_scheme(_color(model.FieldColorModeId.FIXED).fixed_color("gray")).mappings([model.ValueMap(results)])
-        .merge_values(True).fill_opacity(80).legend(common.VizLegendOptions().show_legend(True))
-    )  # fmt: skip
+        .color_scheme(_color(model.FieldColorModeId.FIXED).fixed_color("gray"))
+        .mappings([model.ValueMap(results)])
+        .merge_values(True)
+        .fill_opacity(80)
+        .legend(common.VizLegendOptions().show_legend(True))
+    )
 
 
 def rows(
-    title: str, about: str, labels: Mapping[str, str], columns: Sequence[Column], absent: str, *, sort: str, descending: bool = False
-) -> Panel:  # fmt: skip
+    title: str,
+    about: str,
+    labels: Mapping[str, str],
+    columns: Sequence[Column],
+    absent: str,
+    *,
+    sort: str,
+    descending: bool = False,
+) -> Panel:
     """A table with a row for each set of labels. `labels`: label -> the title of its column."""
     panel = _panel(table.Panel(), title, about, absent).show_header(True).cell_options(kinds.TableAutoCellOptions())
     panel.build().options.footer = None  # The types of Grafana 13 no longer have it.
@@ -108,18 +130,20 @@ def rows(
         panel.override_by_name(column.title, _properties(column))
     order = {"indexByName": {name: i for i, name in enumerate(titles)}, "renameByName": titles, "excludeByName": {}}
     steps = {"filterFieldsByName": {"exclude": {"names": ["Time"]}}, "merge": {}, "organize": order}
-    return (
-        panel.transformations([model.DataTransformerConfig(name, options=options) for name, options in steps.items()])
-        .sort_by([common.TableSortByFieldState().display_name(sort).desc(descending)])
-    )  # fmt: skip
+    return panel.transformations(
+        [model.DataTransformerConfig(name, options=options) for name, options in steps.items()]
+    ).sort_by([common.TableSortByFieldState().display_name(sort).desc(descending)])
 
 
 def histogram(title: str, about: str, expr: str, absent: str) -> Panel:
     """A heatmap of the buckets `le` of a histogram of seconds."""
     return (
-        _panel(heatmap.Panel(), title, about, absent).calculate(False).y_axis(heatmap.YAxisConfig().unit("s"))
-        .with_target(_query(expr).range().format(PromQueryFormat.HEATMAP).legend_format("{{le}}")).max_data_points(100)
-    )  # fmt: skip
+        _panel(heatmap.Panel(), title, about, absent)
+        .calculate(False)
+        .y_axis(heatmap.YAxisConfig().unit("s"))
+        .with_target(_query(expr).range().format(PromQueryFormat.HEATMAP).legend_format("{{le}}"))
+        .max_data_points(100)
+    )
 
 
 def markdown(title: str, about: str, content: str) -> Panel:

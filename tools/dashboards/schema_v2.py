@@ -12,7 +12,9 @@ SORTS = {1: v2.VariableSort.ALPHABETICAL_ASC, 3: v2.VariableSort.NUMERICAL_ASC}
 def to_v2(classic: Json) -> resource.Manifest:
     """Return the resource for a classic dashboard whose first panel is a row."""
     spec = v2.Dashboard(
-        title=classic["title"], description=classic["description"], tags=classic["tags"],
+        title=classic["title"],
+        description=classic["description"],
+        tags=classic["tags"],
         cursor_sync=v2.DashboardCursorSync.CROSSHAIR,
         time_settings=v2.TimeSettingsSpec(from_val=classic["time"]["from"], auto_refresh=classic["refresh"]),
         links=[_link(link) for link in classic["links"]],
@@ -20,7 +22,7 @@ def to_v2(classic: Json) -> resource.Manifest:
         annotations=[_annotation(annotation) for annotation in classic["annotations"]["list"]],
         elements={_name(panel): _panel(panel) for panel in classic["panels"] if panel["type"] != "row"},
         layout=_layout(classic["panels"]),
-    )  # fmt: skip
+    )
     return resource.Manifest("dashboard.grafana.app/v2", "Dashboard", resource.Metadata(classic["uid"]), spec)
 
 
@@ -67,12 +69,20 @@ def _variable(variable: Json) -> v2.DatasourceVariableKind | v2.QueryVariableKin
         spec = v2.DatasourceVariableSpec(name, variable["query"], v2.VariableRefresh.ON_DASHBOARD_LOAD, label=label)
         return v2.DatasourceVariableKind(spec)
     current = variable.get("current", {})
-    return v2.QueryVariableKind(v2.QueryVariableSpec(
-        name, v2.VariableOption(text=current.get("text", ""), value=current.get("value", "")), label,
-        description=variable.get("description"), refresh=v2.VariableRefresh.ON_TIME_RANGE_CHANGED,
-        query=_query({"query": variable["query"], "refId": name}), sort=SORTS[variable["sort"]],
-        multi=variable["multi"], include_all=variable["includeAll"], all_value=variable.get("allValue"),
-    ))  # fmt: skip
+    return v2.QueryVariableKind(
+        v2.QueryVariableSpec(
+            name,
+            v2.VariableOption(text=current.get("text", ""), value=current.get("value", "")),
+            label,
+            description=variable.get("description"),
+            refresh=v2.VariableRefresh.ON_TIME_RANGE_CHANGED,
+            query=_query({"query": variable["query"], "refId": name}),
+            sort=SORTS[variable["sort"]],
+            multi=variable["multi"],
+            include_all=variable["includeAll"],
+            all_value=variable.get("allValue"),
+        )
+    )
 
 
 def _annotation(annotation: Json) -> v2.AnnotationQueryKind:

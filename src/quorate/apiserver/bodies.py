@@ -9,7 +9,7 @@ from quorate.apiserver.json_errors import syntax_error, too_deep
 from quorate.apiserver.negotiate import JSON, PROTOBUF, YAML, unsupported_media_type
 from quorate.apiserver.request import FieldValidation
 from quorate.contract.errors import StatusError, bad_request
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.api_resources import APIResource
 from quorate.objects.duplicates import json_duplicates, yaml_duplicates
 from quorate.objects.schema import type_of

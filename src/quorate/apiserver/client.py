@@ -13,7 +13,7 @@ from quorate.apiserver.server import ApiServer
 from quorate.apiserver.subresources import binding, eviction_request
 from quorate.contract.errors import not_found
 from quorate.contract.plan import Obj, Subresource
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.api_resources import APIResource, by_resource
 from quorate.objects.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.objects.selectors import parse
@@ -68,19 +68,35 @@ class LocalClient:
         return self.server.replace(kind, namespace, name, Body(obj), self.options, subresource).obj
 
     def patch(
-        self, resource: str, namespace: str, name: str, body: Any,
-        type: Literal["merge", "strategic", "json"] = "merge", subresource: Subresource = "",
-    ) -> Obj:  # fmt: skip
+        self,
+        resource: str,
+        namespace: str,
+        name: str,
+        body: Any,
+        type: Literal["merge", "strategic", "json"] = "merge",
+        subresource: Subresource = "",
+    ) -> Obj:
         kind = self._kind(resource)
         return self.server.patch(kind, namespace, name, Body(body), type, self.options, subresource).obj
 
     def delete(
-        self, resource: str, namespace: str, name: str, *, uid: str | None = None, resource_version: str | None = None,
-        grace_seconds: int | None = None, propagation: str | None = None,
-    ) -> Obj:  # fmt: skip
+        self,
+        resource: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str | None = None,
+        resource_version: str | None = None,
+        grace_seconds: int | None = None,
+        propagation: str | None = None,
+    ) -> Obj:
         options = replace(
-            self.options, uid=uid, resource_version=resource_version, grace_seconds=grace_seconds, propagation=propagation
-        )  # fmt: skip
+            self.options,
+            uid=uid,
+            resource_version=resource_version,
+            grace_seconds=grace_seconds,
+            propagation=propagation,
+        )
         return self.server.delete(self._kind(resource), namespace, name, options).obj
 
     def evict(self, namespace: str, name: str, grace_seconds: int | None = None) -> Obj:

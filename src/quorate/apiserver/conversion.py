@@ -17,10 +17,14 @@ METRICS, CURRENT, CONDITIONS, BEHAVIOR = (
 )
 """Annotations in which autoscaling/v1 has the fields that only autoscaling/v2 has."""
 _EVENT_FIELDS = (
-    ("regarding", "involvedObject"), ("note", "message"), ("deprecatedSource", "source"),
-    ("deprecatedFirstTimestamp", "firstTimestamp"), ("deprecatedLastTimestamp", "lastTimestamp"),
-    ("deprecatedCount", "count"), ("reportingController", "reportingComponent"),
-)  # fmt: skip
+    ("regarding", "involvedObject"),
+    ("note", "message"),
+    ("deprecatedSource", "source"),
+    ("deprecatedFirstTimestamp", "firstTimestamp"),
+    ("deprecatedLastTimestamp", "lastTimestamp"),
+    ("deprecatedCount", "count"),
+    ("reportingController", "reportingComponent"),
+)
 _TO_CORE = dict(_EVENT_FIELDS)
 _TO_EVENTS = {core: new for new, core in _EVENT_FIELDS}
 _DEFAULT_CPU = 80
@@ -178,9 +182,10 @@ def _to_metric_v2(metric: Obj, kind: str) -> Obj:
     body = dict(metric.get(field) or {}) if isinstance(metric.get(field), dict) else {}
     values: Obj = {}
     for name, into in (
-        (f"{kind}AverageUtilization", "averageUtilization"), (f"{kind}AverageValue", "averageValue"),
+        (f"{kind}AverageUtilization", "averageUtilization"),
+        (f"{kind}AverageValue", "averageValue"),
         ("targetValue" if kind == "target" else "currentValue", "value"),
-    ):  # fmt: skip
+    ):
         if name in body:
             values[into] = body.pop(name)
     if kind == "target":

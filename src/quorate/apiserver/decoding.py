@@ -109,8 +109,14 @@ def _package(group: str) -> str:
 
 
 def decode_patched(
-    mapper: RESTMapper, resource: APIResource, old: Obj, changed: Any, patch: Body, type: str, validation: FieldValidation
-) -> tuple[Obj, tuple[str, ...]]:  # fmt: skip
+    mapper: RESTMapper,
+    resource: APIResource,
+    old: Obj,
+    changed: Any,
+    patch: Body,
+    type: str,
+    validation: FieldValidation,
+) -> tuple[Obj, tuple[str, ...]]:
     """Decode what a patch has made of `old`; return (object, warnings). Raises StatusError (422) about the field `patch`."""
     warnings: tuple[str, ...] = ()
     if type != "strategic" and resource.custom is None and changed.__class__ is dict:

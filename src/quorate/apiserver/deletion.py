@@ -9,7 +9,7 @@ from quorate.apiserver.strategies.strategy import Strategy
 from quorate.contract.errors import StatusError, conflict
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource
 from quorate.objects.times import parse_time, time_text
 
@@ -120,6 +120,9 @@ def deleted_status(resource: APIResource, obj: Obj) -> Obj:
     meta = obj["metadata"]
     details = {"name": meta["name"], "group": resource.group, "kind": resource.plural, "uid": meta["uid"]}
     return {
-        "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success",
+        "kind": "Status",
+        "apiVersion": "v1",
+        "metadata": {},
+        "status": "Success",
         "details": {k: v for k, v in details.items() if v},
-    }  # fmt: skip
+    }

@@ -85,9 +85,12 @@ def resource_list(mapper: RESTMapper, group: str, version: str) -> Obj | None:
 def _rows(mapper: RESTMapper, resource: APIResource) -> list[Obj]:
     """Return the APIResourceList entries of a resource and its subresources."""
     row: Obj = {
-        "name": resource.plural, "singularName": resource.singular, "namespaced": resource.namespaced, "kind": resource.kind,
+        "name": resource.plural,
+        "singularName": resource.singular,
+        "namespaced": resource.namespaced,
+        "kind": resource.kind,
         "verbs": list(resource.verbs),
-    }  # fmt: skip
+    }
     if resource.short_names:
         row["shortNames"] = list(resource.short_names)
     if resource.categories:
@@ -158,16 +161,21 @@ def aggregated(mapper: RESTMapper, root: str, version: str = "v2") -> Obj:
         metadata: Obj = {"name": name} if name else {}
         items.append({"metadata": metadata, "versions": versions})
     return {
-        "kind": "APIGroupDiscoveryList", "apiVersion": f"apidiscovery.k8s.io/{version}", "metadata": {}, "items": items,
-    }  # fmt: skip
+        "kind": "APIGroupDiscoveryList",
+        "apiVersion": f"apidiscovery.k8s.io/{version}",
+        "metadata": {},
+        "items": items,
+    }
 
 
 def _resource(resource: APIResource) -> Obj:
     row: Obj = {
-        "resource": resource.plural, "responseKind": {"group": resource.group, "version": resource.version, "kind": resource.kind},
-        "scope": "Namespaced" if resource.namespaced else "Cluster", "singularResource": resource.singular,
+        "resource": resource.plural,
+        "responseKind": {"group": resource.group, "version": resource.version, "kind": resource.kind},
+        "scope": "Namespaced" if resource.namespaced else "Cluster",
+        "singularResource": resource.singular,
         "verbs": list(resource.verbs),
-    }  # fmt: skip
+    }
     if resource.short_names:
         row["shortNames"] = list(resource.short_names)
     if resource.categories:
@@ -180,5 +188,7 @@ def _resource(resource: APIResource) -> Obj:
 def _subresource(resource: APIResource, name: str) -> Obj:
     group, version, response_kind, verbs = subresource_kind(resource, name)
     return {
-        "subresource": name, "responseKind": {"group": group, "version": version, "kind": response_kind}, "verbs": list(verbs),
-    }  # fmt: skip
+        "subresource": name,
+        "responseKind": {"group": group, "version": version, "kind": response_kind},
+        "verbs": list(verbs),
+    }

@@ -11,13 +11,30 @@ FieldTerms = tuple[tuple[str, str, str], ...]
 _NAMES = ("metadata.name", "metadata.namespace")
 _OF: dict[str, tuple[str, ...]] = {
     "pods": (
-        *_NAMES, "spec.nodeName", "spec.restartPolicy", "spec.schedulerName", "spec.serviceAccountName",
-        "spec.hostNetwork", "status.phase", "status.podIP", "status.podIPs", "status.nominatedNodeName",
+        *_NAMES,
+        "spec.nodeName",
+        "spec.restartPolicy",
+        "spec.schedulerName",
+        "spec.serviceAccountName",
+        "spec.hostNetwork",
+        "status.phase",
+        "status.podIP",
+        "status.podIPs",
+        "status.nominatedNodeName",
     ),
     "events": (
-        *_NAMES, "involvedObject.kind", "involvedObject.namespace", "involvedObject.name", "involvedObject.uid",
-        "involvedObject.apiVersion", "involvedObject.resourceVersion", "involvedObject.fieldPath", "reason",
-        "reportingComponent", "source", "type",
+        *_NAMES,
+        "involvedObject.kind",
+        "involvedObject.namespace",
+        "involvedObject.name",
+        "involvedObject.uid",
+        "involvedObject.apiVersion",
+        "involvedObject.resourceVersion",
+        "involvedObject.fieldPath",
+        "reason",
+        "reportingComponent",
+        "source",
+        "type",
     ),
     "nodes": ("metadata.name", "spec.unschedulable"),
     "namespaces": ("metadata.name", "status.phase"),
@@ -27,7 +44,7 @@ _OF: dict[str, tuple[str, ...]] = {
     "jobs.batch": (*_NAMES, "status.successful"),
     "certificatesigningrequests.certificates.k8s.io": ("metadata.name", "spec.signerName"),
     "resourceslices.resource.k8s.io": ("metadata.name", "spec.nodeName", "spec.driver"),
-}  # fmt: skip
+}
 _RENAMED: dict[str, dict[str, str]] = {
     "pods": {"spec.host": "spec.nodeName"},
     "events.events.k8s.io": {
@@ -41,9 +58,7 @@ _RENAMED: dict[str, dict[str, str]] = {
 }
 """Served field names that differ from the stored ones."""
 _STORED_PATH = {"status.successful": "status.succeeded"}
-_ZEROS = {
-    "spec.hostNetwork": "false", "spec.unschedulable": "false", "status.succeeded": "0", "status.replicas": "0",
-}  # fmt: skip
+_ZEROS = {"spec.hostNetwork": "false", "spec.unschedulable": "false", "status.succeeded": "0", "status.replicas": "0"}
 
 
 def field_terms(text: str) -> FieldTerms:

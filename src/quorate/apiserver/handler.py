@@ -18,12 +18,16 @@ Response = HttpResponse | WatchRequest | LogRequest
 Verb = Callable[[ApiServer, HttpRequest, Route], HttpResponse | WatchRequest]
 
 _OBJECT_VERBS: dict[str, tuple[str, Verb]] = {
-    "GET": ("get", reading.get), "PUT": ("update", writing.replace), "PATCH": ("patch", writing.patch),
+    "GET": ("get", reading.get),
+    "PUT": ("update", writing.replace),
+    "PATCH": ("patch", writing.patch),
     "DELETE": ("delete", writing.delete),
-}  # fmt: skip
+}
 _COLLECTION_VERBS: dict[str, tuple[str, Verb]] = {
-    "GET": ("list", reading.read_many), "POST": ("create", writing.create), "DELETE": ("deletecollection", writing.delete_many),
-}  # fmt: skip
+    "GET": ("list", reading.read_many),
+    "POST": ("create", writing.create),
+    "DELETE": ("deletecollection", writing.delete_many),
+}
 
 
 class RequestHandler:

@@ -7,7 +7,7 @@ import orjson
 
 from quorate.apiserver.access.user import ADMIN, User
 from quorate.contract.errors import StatusError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 JSON = "application/json"
 _CONTROL = re.compile(r"[\x00-\x1f\x7f]")

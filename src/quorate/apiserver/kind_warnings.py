@@ -152,9 +152,10 @@ def stateful_set(obj: Obj, old: Obj | None) -> list[str]:
     spec = obj.get("spec") or {}
     child = "" if old is None else ".Spec"  # as Kubernetes spells it on updates
     out = [
-        text for i, claim in enumerate(spec.get("volumeClaimTemplates") or ())
+        text
+        for i, claim in enumerate(spec.get("volumeClaimTemplates") or ())
         for text in _storage_warnings(f"spec.volumeClaimTemplates[{i}]{child}", claim.get("spec") or {})
-    ]  # fmt: skip
+    ]
     if (spec.get("revisionHistoryLimit") or 0) < 0:
         message = "a negative value retains all historical revisions; a value >= 0 is recommended"
         out.append(f"spec.revisionHistoryLimit: {message}")

@@ -18,7 +18,7 @@ from quorate.apiserver.store.store import Store
 from quorate.apiserver.validation.errors import FieldError, forbidden, not_supported, status_error
 from quorate.contract.errors import StatusError, bad_request
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource
 from quorate.objects.indexer import key_of
 from quorate.objects.patch.golang import json_kind

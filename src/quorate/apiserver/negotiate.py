@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 from quorate.contract.errors import StatusError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 JSON, YAML, PROTOBUF = "application/json", "application/yaml", "application/vnd.kubernetes.protobuf"
 SERVED = (JSON, YAML)

@@ -14,10 +14,20 @@ from quorate.apiserver.respond import encode
 from quorate.apiserver.server import ApiServer
 
 VERSION = {
-    "major": "1", "minor": "36", "gitVersion": "v1.36.0", "gitCommit": f"quorate-{__version__}", "gitTreeState": "clean",
-    "buildDate": "2026-04-22T00:00:00Z", "goVersion": "go1.25", "compiler": "python", "platform": "linux/amd64",
-    "emulationMajor": "1", "emulationMinor": "36", "minCompatibilityMajor": "1", "minCompatibilityMinor": "35",
-}  # fmt: skip
+    "major": "1",
+    "minor": "36",
+    "gitVersion": "v1.36.0",
+    "gitCommit": f"quorate-{__version__}",
+    "gitTreeState": "clean",
+    "buildDate": "2026-04-22T00:00:00Z",
+    "goVersion": "go1.25",
+    "compiler": "python",
+    "platform": "linux/amd64",
+    "emulationMajor": "1",
+    "emulationMinor": "36",
+    "minCompatibilityMajor": "1",
+    "minCompatibilityMinor": "35",
+}
 HEALTH = ("/healthz", "/livez", "/readyz")
 CHECKS = ("ping", "log", "etcd", "informer-sync")
 TEXT = "text/plain; charset=utf-8"

@@ -57,10 +57,12 @@ def write_options(request: HttpRequest, options_kind: str, patch_type: str = "")
         raise invalid_options(options_kind, errors)
     checked: Any = validation or "Warn"
     return Options(
-        user=request.user, dry_run=dry is not None,
+        user=request.user,
+        dry_run=dry is not None,
         field_manager=field_manager or manager_from_user_agent(request.headers.get("user-agent", "")),
-        force=bool(force), field_validation=checked,
-    )  # fmt: skip
+        force=bool(force),
+        field_validation=checked,
+    )
 
 
 @lru_cache(maxsize=32)
@@ -122,8 +124,10 @@ def delete_options(request: HttpRequest) -> Options:
         values = decode_options(_options_tree(request), _DELETE_OPTIONS)
         preconditions = values.get("preconditions") or {}
         grace, propagation, orphan = (
-            values.get("gracePeriodSeconds"), values.get("propagationPolicy"), values.get("orphanDependents"),
-        )  # fmt: skip
+            values.get("gracePeriodSeconds"),
+            values.get("propagationPolicy"),
+            values.get("orphanDependents"),
+        )
         dry: list[Any] | None = values.get("dryRun")
     else:
         preconditions = {"uid": query.get("uid") or None, "resourceVersion": query.get("resourceVersion") or None}
@@ -134,11 +138,15 @@ def delete_options(request: HttpRequest) -> Options:
     if errors:
         raise invalid_options("DeleteOptions", errors)
     return Options(
-        user=request.user, field_manager=manager_from_user_agent(request.headers.get("user-agent", "")),
-        dry_run=bool(dry), grace_seconds=grace,
-        propagation=propagation, orphan_dependents=orphan, uid=preconditions.get("uid"),
+        user=request.user,
+        field_manager=manager_from_user_agent(request.headers.get("user-agent", "")),
+        dry_run=bool(dry),
+        grace_seconds=grace,
+        propagation=propagation,
+        orphan_dependents=orphan,
+        uid=preconditions.get("uid"),
         resource_version=preconditions.get("resourceVersion"),
-    )  # fmt: skip
+    )
 
 
 def _options_tree(request: HttpRequest) -> Any:
@@ -178,12 +186,17 @@ def list_query(request: HttpRequest) -> ListQuery:
     if not query:
         return LIST_ALL
     return ListQuery(
-        label_selector=query.get("labelSelector", ""), field_selector=query.get("fieldSelector", ""),
-        resource_version=query.get("resourceVersion", ""), resource_version_match=query.get("resourceVersionMatch", ""),
-        limit=number(query.get("limit")) or 0, continue_token=query.get("continue", ""),
-        watch=bool(flag(query.get("watch"))), send_initial_events=flag(query.get("sendInitialEvents")),
-        allow_bookmarks=bool(flag(query.get("allowWatchBookmarks"))), timeout_seconds=number(query.get("timeoutSeconds")),
-    )  # fmt: skip
+        label_selector=query.get("labelSelector", ""),
+        field_selector=query.get("fieldSelector", ""),
+        resource_version=query.get("resourceVersion", ""),
+        resource_version_match=query.get("resourceVersionMatch", ""),
+        limit=number(query.get("limit")) or 0,
+        continue_token=query.get("continue", ""),
+        watch=bool(flag(query.get("watch"))),
+        send_initial_events=flag(query.get("sendInitialEvents")),
+        allow_bookmarks=bool(flag(query.get("allowWatchBookmarks"))),
+        timeout_seconds=number(query.get("timeoutSeconds")),
+    )
 
 
 LIST_ALL = ListQuery()

@@ -29,9 +29,15 @@ def patch_object(resource: APIResource, current: Obj, body: Body, type: str) -> 
 
 
 def server_side_apply(
-    server: "ApiServer", resource: APIResource, namespace: str, name: str, body: Body, options: Options, subresource: str,
+    server: "ApiServer",
+    resource: APIResource,
+    namespace: str,
+    name: str,
+    body: Body,
+    options: Options,
+    subresource: str,
     old: Obj | None,
-) -> WriteResult:  # fmt: skip
+) -> WriteResult:
     """Apply a configuration, creating the object if it does not exist. Raises StatusError."""
     config: Any = body.tree
     if not isinstance(config, dict):
@@ -43,9 +49,17 @@ def server_side_apply(
     try:
         type, reset = strategy.field_ownership(resource)
         merged = apply(
-            type, current, config, options.field_manager, options.force, now, resource.api_version, subresource, kind=resource.kind,
+            type,
+            current,
+            config,
+            options.field_manager,
+            options.force,
+            now,
+            resource.api_version,
+            subresource,
+            kind=resource.kind,
             reset=reset,
-        )  # fmt: skip
+        )
     except PatchError as error:
         raise patch_status_error(error) from None
     except ValueError as error:

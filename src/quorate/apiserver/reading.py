@@ -11,7 +11,7 @@ from quorate.apiserver.route import Route
 from quorate.apiserver.server import ApiServer
 from quorate.apiserver.watching import WatchRequest, encode_event
 from quorate.contract.errors import StatusError, bad_request, not_found
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 
 def get(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
@@ -59,7 +59,7 @@ def _select_name(query: ListQuery, name: str) -> ListQuery:
 
 def _watch(
     server: ApiServer, request: HttpRequest, route: Route, query: ListQuery, media_type: MediaTypeOptions
-) -> WatchRequest:  # fmt: skip
+) -> WatchRequest:
     if "watch" not in route.resource.verbs:
         raise StatusError(
             "MethodNotAllowed", f"watch is not supported on resources of kind {route.resource.plural!r}", {}

@@ -4,7 +4,7 @@ from typing import Literal
 
 from quorate.apiserver.access.user import ADMIN, User
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 FieldValidation = Literal["Ignore", "Warn", "Strict"]
 

@@ -20,16 +20,21 @@ from quorate.apiserver.table_rows import rows_parts
 from quorate.apiserver.watching import encode_event
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource
 
 Headers = tuple[tuple[str, str], ...]
 
 
 def write_object(
-    server: ApiServer, resource: APIResource, obj: Obj, media_type: MediaTypeOptions, code: int, query: dict[str, str],
+    server: ApiServer,
+    resource: APIResource,
+    obj: Obj,
+    media_type: MediaTypeOptions,
+    code: int,
+    query: dict[str, str],
     warnings: tuple[str, ...] = (),
-) -> HttpResponse:  # fmt: skip
+) -> HttpResponse:
     """Return the response with a stored object or a Status."""
     headers = warning_headers(warnings) if warnings else ()
     if obj.get("kind") == "Status" and "status" in obj:

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource, RESTMapper
 
 _IN_NAMESPACE = re.compile(r"/api(?:s/([^/]+))?/([^/]+)/namespaces/([^/]+)/([^/]+)(?:/([^/]+))?")

@@ -21,12 +21,7 @@ from quorate.apiserver.conversion import is_converted, stored_kind, to_served
 from quorate.apiserver.custom.registry import CustomResources, Registry
 from quorate.apiserver.decoding import convert_to_stored, decode_body, decode_patched
 from quorate.apiserver.event_ttl import EventTTL
-from quorate.apiserver.naming import (
-    check_name,
-    check_namespace,
-    check_path_segment,
-    uid_conflict,
-)
+from quorate.apiserver.naming import check_name, check_namespace, check_path_segment, uid_conflict
 from quorate.apiserver.request import Options, WriteResult
 from quorate.apiserver.store.store import Store
 from quorate.apiserver.strategies.registry import strategy_of
@@ -48,9 +43,15 @@ class ApiServer:
     """
 
     def __init__(
-        self, store: Store, loop: SimulationLoop, rng: RandomStreams, *, managed_fields: bool = True,
-        authorization: AuthorizationMode = "always", disabled_plugins: frozenset[str] = frozenset(),
-    ) -> None:  # fmt: skip
+        self,
+        store: Store,
+        loop: SimulationLoop,
+        rng: RandomStreams,
+        *,
+        managed_fields: bool = True,
+        authorization: AuthorizationMode = "always",
+        disabled_plugins: frozenset[str] = frozenset(),
+    ) -> None:
         self.disabled_plugins = disabled_plugins | (RBAC_PLUGINS if authorization == "always" else frozenset())
         self.authorizer = Authorizer(store.objects, authorization)
         self.store, self.loop, self.rng = store, loop, rng
@@ -107,9 +108,15 @@ class ApiServer:
         return self.write(resource, namespace, subresource, obj, old, options, warnings)
 
     def patch(
-        self, resource: APIResource, namespace: str, name: str, body: Body, type: Literal["merge", "strategic", "json", "apply"],
-        options: Options, subresource: str = "",
-    ) -> WriteResult:  # fmt: skip
+        self,
+        resource: APIResource,
+        namespace: str,
+        name: str,
+        body: Body,
+        type: Literal["merge", "strategic", "json", "apply"],
+        options: Options,
+        subresource: str = "",
+    ) -> WriteResult:
         check_path_segment(name)
         old = self.store.objects.get(resource.stored_resource, namespace, name)
         if old is not None and resource.custom is not None:
@@ -133,9 +140,16 @@ class ApiServer:
         return self.write(resource, namespace, subresource, obj, old, options, warnings)
 
     def write(
-        self, resource: APIResource, namespace: str, subresource: str, obj: Obj, old: Obj | None, options: Options,
-        warnings: tuple[str, ...] = (), applied: bool = False,
-    ) -> WriteResult:  # fmt: skip
+        self,
+        resource: APIResource,
+        namespace: str,
+        subresource: str,
+        obj: Obj,
+        old: Obj | None,
+        options: Options,
+        warnings: tuple[str, ...] = (),
+        applied: bool = False,
+    ) -> WriteResult:
         """Take a decoded object through the steps of a write. `old` (None for a create) is of the stored kind.
 
         `applied`: a server-side apply has already set its managed fields.
@@ -175,9 +189,20 @@ class ApiServer:
         """Run admission for a deletion and return its warnings. Raises StatusError."""
         kind, meta = stored_kind(self.rest_mapper, request_kind), old["metadata"]
         attributes = AdmissionAttributes(
-            "DELETE", kind, meta.get("namespace", ""), meta["name"], "", None, old, options.user, self.loop.now(), self.rng,
-            options.dry_run, request_kind, options,
-        )  # fmt: skip
+            "DELETE",
+            kind,
+            meta.get("namespace", ""),
+            meta["name"],
+            "",
+            None,
+            old,
+            options.user,
+            self.loop.now(),
+            self.rng,
+            options.dry_run,
+            request_kind,
+            options,
+        )
         return self.validating.run(self.mutating.run(attributes, self.store.objects), self.store.objects).warnings
 
     def admit_posted_object(
@@ -186,9 +211,21 @@ class ApiServer:
         """Run admission for an object posted to a subresource, such as an Eviction or Binding. Raises StatusError."""
         namespace = obj["metadata"].get("namespace", "")
         attributes = AdmissionAttributes(
-            "CREATE", resource, namespace, name, subresource, obj, None, options.user, self.loop.now(), self.rng,
-            options.dry_run, None, options, object_kind=posted,
-        )  # fmt: skip
+            "CREATE",
+            resource,
+            namespace,
+            name,
+            subresource,
+            obj,
+            None,
+            options.user,
+            self.loop.now(),
+            self.rng,
+            options.dry_run,
+            None,
+            options,
+            object_kind=posted,
+        )
         self.validating.run_dynamic(self.posted_plugins.run(attributes, self.store.objects), self.store.objects)
 
     # -- what the verbs share
@@ -210,9 +247,15 @@ class ApiServer:
         if is_converted(resource):
             served, old_served = to_served(resource, obj), to_served(resource, old) if old is not None else None
         tracked = track(
-            type, old_served, served, options.field_manager, time_text(self.loop.clock.instant), resource.api_version, subresource,
+            type,
+            old_served,
+            served,
+            options.field_manager,
+            time_text(self.loop.clock.instant),
+            resource.api_version,
+            subresource,
             reset=reset,
-        )  # fmt: skip
+        )
         if served is obj:
             return tracked
         return {**obj, "metadata": {**obj["metadata"], "managedFields": tracked["metadata"].get("managedFields") or []}}

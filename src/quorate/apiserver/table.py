@@ -35,10 +35,12 @@ def table(
     api = f"meta.k8s.io/{version}"
     printer = printer_of(resource, columns)
     return {
-        "kind": "Table", "apiVersion": api, "metadata": {},
+        "kind": "Table",
+        "apiVersion": api,
+        "metadata": {},
         "columnDefinitions": [_definition(column) for column in printer.columns],
         "rows": [row(printer, obj, printer.cells(obj, now), include, api) for obj in objects],
-    }  # fmt: skip
+    }
 
 
 def check_include(include: str) -> None:
@@ -74,9 +76,12 @@ def row(printer: Printer, obj: Obj, cells: Cells, include: str, api: str) -> Obj
 def _definition(column: Column) -> Obj:
     description = describe(column.description[1:]) if column.description.startswith("@") else column.description
     return {
-        "name": column.name, "type": column.type, "format": column.format, "description": description,
+        "name": column.name,
+        "type": column.type,
+        "format": column.format,
+        "description": description,
         "priority": int(column.wide),
-    }  # fmt: skip
+    }
 
 
 def _plain(obj: Obj, _: Instant) -> Cells:

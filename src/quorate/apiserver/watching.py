@@ -16,7 +16,7 @@ from quorate.apiserver.store.store import Change, Store
 from quorate.apiserver.watch_index import watch_index
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.api_resources import APIResource
 from quorate.objects.decode import zero_value
 

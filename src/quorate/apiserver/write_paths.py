@@ -47,9 +47,13 @@ class WritePath:
         self.warns = not subresource and (strategy.warn is not None or strategy.overrides("warnings"))
         completes = strategy.completes_status if is_status else strategy.overrides("complete")
         is_plain_status = (
-            is_status and resource.custom is None and self.stored_kind is None and not (completes or is_dynamic)
-            and {*self.mutating, *self.validating} <= {namespace_lifecycle.admit} and not strategy.overrides("decode")
-        )  # fmt: skip
+            is_status
+            and resource.custom is None
+            and self.stored_kind is None
+            and not (completes or is_dynamic)
+            and {*self.mutating, *self.validating} <= {namespace_lifecycle.admit}
+            and not strategy.overrides("decode")
+        )
         status = type_named(resource.type).field("status") if is_plain_status else None
         self.decode_status = None if status is None else object_step(status.type)
         has_initial_fields = strategy.initial_status is not None or strategy.overrides("prepare_for_create")

@@ -45,9 +45,17 @@ class WriteRequest(AdmissionAttributes):
     options: Options
 
     def __init__(
-        self, server: "ApiServer", path: "WritePath", request_kind: APIResource, namespace: str, subresource: str,
-        old: Obj | None, options: Options, applied: bool, warnings: tuple[str, ...],
-    ) -> None:  # fmt: skip
+        self,
+        server: "ApiServer",
+        path: "WritePath",
+        request_kind: APIResource,
+        namespace: str,
+        subresource: str,
+        old: Obj | None,
+        options: Options,
+        applied: bool,
+        warnings: tuple[str, ...],
+    ) -> None:
         self.server, self.path, self.strategy = server, path, path.strategy
         self.operation = "CREATE" if old is None else "UPDATE"
         self.request_kind, self.resource = request_kind, path.stored_kind or request_kind

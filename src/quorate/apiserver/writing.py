@@ -19,9 +19,11 @@ from quorate.contract.webhooks import WebhookCall, WebhookPending
 from quorate.objects.api_resources import APIResource
 
 PATCH_TYPES = {
-    "application/json-patch+json": "json", "application/merge-patch+json": "merge",
-    "application/strategic-merge-patch+json": "strategic", "application/apply-patch+yaml": "apply",
-}  # fmt: skip
+    "application/json-patch+json": "json",
+    "application/merge-patch+json": "merge",
+    "application/strategic-merge-patch+json": "strategic",
+    "application/apply-patch+yaml": "apply",
+}
 
 
 def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:

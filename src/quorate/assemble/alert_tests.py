@@ -13,7 +13,7 @@ from quorate.edge.manifests import Manifest
 from quorate.edge.parallel import ParallelMap, WorkerError
 from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.edge.rule_files import RuleFileError, read_rules
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.observe.slo.objective import ObjectiveError
 from quorate.observe.slo.rules import all_groups
 from quorate.rehearsal.deploy import DeployedWorld, deploy
@@ -119,9 +119,11 @@ def _expected(rules: Sequence[AlertRule], selection: Selection, is_built_in: boo
 
 
 def play_suite(
-    suite: Suite, manifests: Sequence[Manifest] | None = None, workloads: Sequence[str] = (),
+    suite: Suite,
+    manifests: Sequence[Manifest] | None = None,
+    workloads: Sequence[str] = (),
     on_progress: Callable[[str], None] = lambda text: None,
-) -> Result:  # fmt: skip
+) -> Result:
     """Play it against these workloads of the manifests, by default all; None: the built-in one. Raises AlertTestError."""
     on_progress("deploying the workload")
     try:
@@ -131,9 +133,14 @@ def play_suite(
         engine = Promtool(lambda done, total: on_progress(f"Prometheus evaluates the rules: {done} of {total} runs"))
         with ParallelMap() as mapper:
             return run_suite(
-                suite, deployed, _indexes(deployed, workloads), is_built_in=manifests is None, engine=engine, mapper=mapper,
+                suite,
+                deployed,
+                _indexes(deployed, workloads),
+                is_built_in=manifests is None,
+                engine=engine,
+                mapper=mapper,
                 on_progress=on_progress,
-            )  # fmt: skip
+            )
     except (PromtoolError, RehearsalError, WorkerError) as error:
         raise AlertTestError(str(error)) from None
 

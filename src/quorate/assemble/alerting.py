@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.edge.rule_files import RuleDocument, RuleFileError, read_rules
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.observe.alerting import rule_groups, rules
 from quorate.rehearsal.alerts.judge_alerts import judge_alerts
 from quorate.rehearsal.alerts.rules import sort_rules

@@ -15,13 +15,18 @@ from quorate.audit.result import AuditResult, combined
 from quorate.audit.scope import Scope
 from quorate.edge.changed_files import ChangedFiles
 from quorate.edge.repository import folders_up_to_root
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 
 def audit_changed(
-    paths: Sequence[str], checks: Sequence[Check], configuration: Configuration, *, namespace: str = "", version: str = "",
+    paths: Sequence[str],
+    checks: Sequence[Check],
+    configuration: Configuration,
+    *,
+    namespace: str = "",
+    version: str = "",
     on_progress: Callable[[str], None],
-) -> AuditResult:  # fmt: skip
+) -> AuditResult:
     """Audit each chart, overlay and group of manifests by itself. Raises ManifestError, WorkerError."""
     changed, results = ChangedFiles(folders_up_to_root()[-1], namespace), []
     for unit in changed.units(paths):

@@ -41,9 +41,12 @@ def input_of_cluster(
     if namespace is not None:
         _check_exists(cluster, namespace, reader.objects)
     evidence = Evidence(
-        reader.objects, time_of_cluster(cluster.now, reader.latest), source=cluster.source, read=frozenset(reader.listed),
+        reader.objects,
+        time_of_cluster(cluster.now, reader.latest),
+        source=cluster.source,
+        read=frozenset(reader.listed),
         unread=reader.unread,
-    )  # fmt: skip
+    )
     given = AuditInput("cluster", cluster.source, evidence, (namespace,) if namespace else None, version=version)
     on_progress("reading how full the volumes are")
     return with_stats_of_kubelets(given, cluster)

@@ -17,14 +17,21 @@ from quorate.audit.result import AuditResult
 from quorate.edge.manifest_files import ManifestFile, ManifestFileError, read_for_writing, replace_texts
 from quorate.edge.manifests import ManifestError, manifests_in
 from quorate.edge.parallel import ParallelMap
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.manifests import Manifest
 
 
 def fix_files(
-    given: AuditInput, result: AuditResult, checks: Sequence[Check], configuration: Configuration, selection: Selection, *,
-    namespace: str = "", dry_run: bool = False, on_progress: Callable[[str], None],
-) -> Combination:  # fmt: skip
+    given: AuditInput,
+    result: AuditResult,
+    checks: Sequence[Check],
+    configuration: Configuration,
+    selection: Selection,
+    *,
+    namespace: str = "",
+    dry_run: bool = False,
+    on_progress: Callable[[str], None],
+) -> Combination:
     """Find the fixes that hold together, and write them. Raises ManifestFileError and WorkerError.
 
     `result` is that of these checks with this configuration. `namespace` is for objects that name none, as in `given`.

@@ -6,7 +6,7 @@ from quorate.audit.monitoring import Monitoring
 from quorate.edge.alertmanager import Alertmanager
 from quorate.edge.monitoring_server import NoResponseError
 from quorate.edge.prometheus import Prometheus
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 
 def with_monitoring(given: AuditInput, prometheus: str | None, alertmanager: str | None) -> AuditInput:

@@ -10,7 +10,7 @@ from quorate.edge.dump import DumpFiles
 from quorate.edge.dump_summaries import kubelet_summaries
 from quorate.edge.monitoring_server import NoResponseError
 from quorate.edge.prometheus import Prometheus
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import claim_names, phase
 

@@ -15,7 +15,7 @@ from quorate.diagnosis.latest import NOW_HINT
 from quorate.edge.dump import DumpFiles
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.parallel import ParallelMap
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.api_resources import by_resource
 from quorate.rehearsal.manifests import Manifest
 
@@ -50,9 +50,12 @@ def input_of_dump(paths: Sequence[Path], *, namespace: str = "", version: str = 
 
 
 def run_audit(
-    given: AuditInput, checks: Sequence[Check] | None = None, *, jobs: int | None = None,
+    given: AuditInput,
+    checks: Sequence[Check] | None = None,
+    *,
+    jobs: int | None = None,
     on_progress: Callable[[str], None] = ignore_progress,
-) -> AuditResult:  # fmt: skip
+) -> AuditResult:
     """Run these checks, by default all. Raises WorkerError."""
     with ParallelMap(jobs) as mapper:
         return audit(given, load() if checks is None else checks, WorldSimulator, mapper, on_progress)

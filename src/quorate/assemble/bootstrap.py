@@ -34,12 +34,18 @@ def bootstrap_objects(config: WorldConfig, now: Instant) -> list[tuple[str, Obj]
     out: list[tuple[str, Obj]] = []
     out += [("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": n}}) for n in NAMESPACES]
     out += [
-        ("priorityclasses.scheduling.k8s.io", {
-            "apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value,
-            "description": "Used for system critical pods that must run.",
-        })
+        (
+            "priorityclasses.scheduling.k8s.io",
+            {
+                "apiVersion": "scheduling.k8s.io/v1",
+                "kind": "PriorityClass",
+                "metadata": {"name": name},
+                "value": value,
+                "description": "Used for system critical pods that must run.",
+            },
+        )
         for name, value in PRIORITY_CLASSES
-    ]  # fmt: skip
+    ]
     if config.runs_pods:
         out += [("storageclasses.storage.k8s.io", c) for c in storage_classes()]
         out.append(("csidrivers.storage.k8s.io", csi_driver()))
@@ -48,11 +54,24 @@ def bootstrap_objects(config: WorldConfig, now: Instant) -> list[tuple[str, Obj]
         meta = {"name": "kubernetes", "finalizers": ["networking.k8s.io/service-cidr-finalizer"]}
         service_cidr = {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": meta}
         out.append(("servicecidrs.networking.k8s.io", {**service_cidr, "spec": {"cidrs": [config.service_cidr]}}))
-    out.append(("services", {
-        "apiVersion": "v1", "kind": "Service",
-        "metadata": {"name": "kubernetes", "namespace": "default", "labels": {"component": "apiserver", "provider": "kubernetes"}},
-        "spec": {"type": "ClusterIP", "ports": [{"name": "https", "port": 443, "protocol": "TCP", "targetPort": 6443}]},
-    }))  # fmt: skip
+    out.append(
+        (
+            "services",
+            {
+                "apiVersion": "v1",
+                "kind": "Service",
+                "metadata": {
+                    "name": "kubernetes",
+                    "namespace": "default",
+                    "labels": {"component": "apiserver", "provider": "kubernetes"},
+                },
+                "spec": {
+                    "type": "ClusterIP",
+                    "ports": [{"name": "https", "port": 443, "protocol": "TCP", "targetPort": 6443}],
+                },
+            },
+        )
+    )
     if config.bootstrap_roles or config.authorization == "rbac":
         out += [*_api_server_endpoints(), *bootstrap()]
     return out
@@ -63,17 +82,27 @@ def _api_server_endpoints() -> list[tuple[str, Obj]]:
     port = {"name": "https", "port": 6443, "protocol": "TCP"}
     meta: Obj = {"name": "kubernetes", "namespace": "default"}
     return [
-        ("endpoints", {
-            "apiVersion": "v1", "kind": "Endpoints",
-            "metadata": {**meta, "labels": {"endpointslice.kubernetes.io/skip-mirror": "true"}},
-            "subsets": [{"addresses": [{"ip": CONTROL_PLANE}], "ports": [port]}],
-        }),
-        ("endpointslices.discovery.k8s.io", {
-            "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
-            "metadata": {**meta, "labels": {"kubernetes.io/service-name": "kubernetes"}},
-            "endpoints": [{"addresses": [CONTROL_PLANE], "conditions": {"ready": True}}], "ports": [port],
-        }),
-    ]  # fmt: skip
+        (
+            "endpoints",
+            {
+                "apiVersion": "v1",
+                "kind": "Endpoints",
+                "metadata": {**meta, "labels": {"endpointslice.kubernetes.io/skip-mirror": "true"}},
+                "subsets": [{"addresses": [{"ip": CONTROL_PLANE}], "ports": [port]}],
+            },
+        ),
+        (
+            "endpointslices.discovery.k8s.io",
+            {
+                "apiVersion": "discovery.k8s.io/v1",
+                "kind": "EndpointSlice",
+                "addressType": "IPv4",
+                "metadata": {**meta, "labels": {"kubernetes.io/service-name": "kubernetes"}},
+                "endpoints": [{"addresses": [CONTROL_PLANE], "conditions": {"ready": True}}],
+                "ports": [port],
+            },
+        ),
+    ]
 
 
 def _node(index: int, config: WorldConfig, now: Instant) -> Obj:

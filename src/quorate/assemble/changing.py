@@ -26,7 +26,7 @@ from quorate.diagnosis.target import Target, TargetError
 from quorate.edge.api_writer import ApiWriter
 from quorate.edge.cluster_client import ClusterClient
 from quorate.kernel.clock import MILLISECOND, MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_ready, is_terminating

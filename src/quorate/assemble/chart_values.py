@@ -9,7 +9,7 @@ from quorate.contract.plan import Obj
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.manifests import ManifestError, with_values
 from quorate.edge.rendering import Chart
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.chart_values.candidates import merged
 from quorate.rehearsal.chart_values.offer import ChartValues
 from quorate.rehearsal.chart_values.release import Release, release_of
@@ -53,20 +53,30 @@ def offer_values(report: Report, documents: Sequence[ManifestDocument], prepare:
 
 
 def _from_known_keys(
-    fixes: Sequence[EvaluatedFix], manifests: Manifests, sets: Mapping[str, ManifestDocument], releases: Mapping[str, Release]
-) -> dict[int, ChartValues]:  # fmt: skip
+    fixes: Sequence[EvaluatedFix],
+    manifests: Manifests,
+    sets: Mapping[str, ManifestDocument],
+    releases: Mapping[str, Release],
+) -> dict[int, ChartValues]:
     """Return the values of well-known charts that are not at hand, by the identity of the fix."""
     from quorate.rehearsal.chart_values.known import known_values_for
 
     found = {
-        id(f): values for f in fixes if (w := f.fix.workload)
+        id(f): values
+        for f in fixes
+        if (w := f.fix.workload)
         and (values := known_values_for(f.fix, manifests, sets[w].obj, releases[w])) is not None
-    }  # fmt: skip
+    }
     # Several shards may share their values: what fits only one of them is no fix.
     return {
-        key: own for key, own in found.items()
-        if all(merge(own.values, o.values) == merge(o.values, own.values) for o in found.values() if o.release == own.release)
-    }  # fmt: skip
+        key: own
+        for key, own in found.items()
+        if all(
+            merge(own.values, o.values) == merge(o.values, own.values)
+            for o in found.values()
+            if o.release == own.release
+        )
+    }
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,9 +19,8 @@ RULES = {"pre-production": pre_production.ITEMS, "production": production.ITEMS}
 
 
 def fill_in(
-    name: str, given: AuditInput, configuration: Configuration, *,
-    on_progress: Callable[[str], None] = ignore_progress,
-) -> Checklist:  # fmt: skip
+    name: str, given: AuditInput, configuration: Configuration, *, on_progress: Callable[[str], None] = ignore_progress
+) -> Checklist:
     """Return the checklist of this name. Raises WorkerError."""
     if name == "incident":
         return incident_checklist(given)

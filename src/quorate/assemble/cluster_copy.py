@@ -26,9 +26,17 @@ from quorate.rehearsal.references import referenced_objects
 Obj = dict[str, Any]
 
 OF_NAMESPACE = (
-    "statefulsets.apps", "pods", "persistentvolumeclaims", "controllerrevisions.apps", "services", "configmaps",
-    "poddisruptionbudgets.policy", "resourcequotas", "limitranges", "horizontalpodautoscalers.autoscaling",
-)  # fmt: skip
+    "statefulsets.apps",
+    "pods",
+    "persistentvolumeclaims",
+    "controllerrevisions.apps",
+    "services",
+    "configmaps",
+    "poddisruptionbudgets.policy",
+    "resourcequotas",
+    "limitranges",
+    "horizontalpodautoscalers.autoscaling",
+)
 OF_CLUSTER = ("nodes", "persistentvolumes", "storageclasses.storage.k8s.io", "priorityclasses.scheduling.k8s.io")
 NEEDED = ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes", "storageclasses.storage.k8s.io")
 """Without one of these a change cannot be tried. Secrets are never read: those that pods refer to are assumed to exist."""

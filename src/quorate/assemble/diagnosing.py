@@ -14,7 +14,7 @@ from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult, ShowPro
 from quorate.diagnosis.target import TargetError, UnreadTargetError
 from quorate.edge.dump import DumpFiles
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 if TYPE_CHECKING:
     from quorate.assemble.world import World  # other diagnoses need not load the control plane

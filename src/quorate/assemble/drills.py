@@ -7,7 +7,7 @@ from pathlib import Path
 from quorate.contract.plan import Obj
 from quorate.edge.manifests import Manifest
 from quorate.edge.text_files import TextFileError, read_texts
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects import yaml_documents
 from quorate.objects.go_yaml import YamlError
 from quorate.rehearsal.deployments import with_rehearsed_deployments

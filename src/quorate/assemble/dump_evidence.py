@@ -16,7 +16,7 @@ from quorate.diagnosis.workload import WORKLOADS
 from quorate.edge.dump import SMALL_BYTES, Dump, DumpFiles, deferred_bytes, read_deferred
 from quorate.edge.dump_scope import OF_WORKLOADS, SYSTEM, Scope
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects import api_resources
 
 
@@ -108,10 +108,18 @@ def _evidence(dump: Dump, now: Instant | None, scope: Scope) -> Evidence:
     if scope.namespaces is not None:
         within |= dict.fromkeys(partly, scope.namespaces | {n.decode() for n in SYSTEM})
     return Evidence(
-        objects, now, source=dump.source, read=read, unread=unread, logs=dump.logs, remarks=remarks,
-        partly=frozenset(partly) if scope.limited else frozenset(), events=dump.events,
-        within=within, text=dump.text,
-    )  # fmt: skip
+        objects,
+        now,
+        source=dump.source,
+        read=read,
+        unread=unread,
+        logs=dump.logs,
+        remarks=remarks,
+        partly=frozenset(partly) if scope.limited else frozenset(),
+        events=dump.events,
+        within=within,
+        text=dump.text,
+    )
 
 
 def _time(dump: Dump) -> tuple[Instant, str]:

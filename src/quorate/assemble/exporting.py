@@ -9,7 +9,7 @@ from quorate.edge.connect import connect
 from quorate.edge.exporter import Exporter
 from quorate.edge.reflector import Reflector, kind_of
 from quorate.edge.serve import ListenError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import Obj
 from quorate.observe.change_metrics import ChangeMetrics, ends_attaching
 from quorate.observe.metrics import CONTENT_TYPE, Exposition

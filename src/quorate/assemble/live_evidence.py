@@ -98,9 +98,14 @@ class EvidenceReader:
         """Return the evidence as far as it has been read."""
         if self._evidence is None:
             self._evidence = Evidence(
-                self._objects, time_of_cluster(self.cluster.now, self._latest), source=self.cluster.source,
-                read=frozenset(self._listed), unread=self._unread, logs=self._logs, partly=frozenset(self._partly),
+                self._objects,
+                time_of_cluster(self.cluster.now, self._latest),
+                source=self.cluster.source,
+                read=frozenset(self._listed),
+                unread=self._unread,
+                logs=self._logs,
+                partly=frozenset(self._partly),
                 within={r: frozenset(self._asked[r]) for r in self._listed},
-            )  # fmt: skip
+            )
             self._evidence.phrases, self._evidence.signs = self.request.phrases, self.request.signs
         return self._evidence

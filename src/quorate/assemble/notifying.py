@@ -43,9 +43,16 @@ class Notifier:
     """
 
     def __init__(
-        self, destinations: Sequence[Destination], diagnose: Callable[[DiagnosisRequest], DiagnosisResult],
-        database: Path, cluster: str, page_url: str, log: Callable[[str], None], cluster_label: str = "", context: str = "",
-    ) -> None:  # fmt: skip
+        self,
+        destinations: Sequence[Destination],
+        diagnose: Callable[[DiagnosisRequest], DiagnosisResult],
+        database: Path,
+        cluster: str,
+        page_url: str,
+        log: Callable[[str], None],
+        cluster_label: str = "",
+        context: str = "",
+    ) -> None:
         """Raises OSError if the database cannot be used."""
         self._diagnose, self._log, self._context = diagnose, log, context
         self._outbox = Outbox(database)

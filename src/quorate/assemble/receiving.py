@@ -8,7 +8,7 @@ import orjson
 
 from quorate.edge.outbox import Outbox
 from quorate.kernel.clock import DAY, Instant, wall_microseconds
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.watch.notify.received import Difference, ReceivedAlert, Webhook, difference, load_alert
 from quorate.watch.notify.subjects import other_cluster, owners_of, subject_of
 from quorate.watch.notify.tracker import alert_of

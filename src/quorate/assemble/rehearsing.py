@@ -8,7 +8,7 @@ from quorate.assemble.replication_values import offer_replication
 from quorate.assemble.world import World, WorldConfig, create_world
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.parallel import ParallelMap, WorkerError
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.attachments import CSI_DRIVERS
 from quorate.objects.claims import DEFAULT_CLASS
 from quorate.objects.node_labels import HOSTNAME, ZONE
@@ -66,10 +66,15 @@ class WorldFactory:
                 f"the cluster would have {nodes} nodes in {self.zones} zones: at most {MAX_NODES} are possible"
             )
         config = WorldConfig(
-            nodes=nodes, zones=self.zones, zone_names=self.requirements.zones,
-            cpu=capacity.pop("cpu"), memory=capacity.pop("memory"), heartbeats=False, observed=self.observed,
+            nodes=nodes,
+            zones=self.zones,
+            zone_names=self.requirements.zones,
+            cpu=capacity.pop("cpu"),
+            memory=capacity.pop("memory"),
+            heartbeats=False,
+            observed=self.observed,
             leader_election=self.monitored,
-        )  # fmt: skip
+        )
         world = create_world(self.seed, config)
         self._configure(world, capacity)
         shares = any(m.obj["kind"] == "Deployment" and is_rehearsed(m.obj) and shared_claim(m.obj) for m in given)
@@ -147,17 +152,31 @@ class PreparedManifests:
     warnings: tuple[str, ...]
 
     def rehearse(
-        self, drills: Sequence[Drill], *, seed: int, judgement: Judgement = NO_JUDGEMENT, mapper: Mapper = map,
-        recording: Recording = NO_RECORDING, prove: bool = True, on_progress: Callable[[str], None] = _ignore,
-    ) -> Report:  # fmt: skip
+        self,
+        drills: Sequence[Drill],
+        *,
+        seed: int,
+        judgement: Judgement = NO_JUDGEMENT,
+        mapper: Mapper = map,
+        recording: Recording = NO_RECORDING,
+        prove: bool = True,
+        on_progress: Callable[[str], None] = _ignore,
+    ) -> Report:
         """Raises rehearsal.ports.RehearsalError if the manifests cannot be deployed."""
         observed = recording.trace or recording.scrape is not None
         factory = replace(self.factory, seed=seed, observed=observed)
         try:
             report = rehearse(
-                factory, self.manifests, drills, seed=seed, judgement=judgement, mapper=mapper,
-                recording=recording, with_fixes=prove, on_progress=on_progress,
-            )  # fmt: skip
+                factory,
+                self.manifests,
+                drills,
+                seed=seed,
+                judgement=judgement,
+                mapper=mapper,
+                recording=recording,
+                with_fixes=prove,
+                on_progress=on_progress,
+            )
         except NothingToRehearseError:
             raise RehearsalError(nothing_to_rehearse(self.latest, self.skipped)) from None
         return replace(report, warnings=(*self.warnings, *report.warnings))
@@ -187,8 +206,13 @@ def prepare(manifests: Sequence[ManifestDocument], cluster: ClusterOptions = DEF
         )
         zones = apart
     factory = WorldFactory(
-        0, cluster.nodes, max(zones, len(requirements.zones)), replace(requirements, manifests=()), cluster.cpu, cluster.memory
-    )  # fmt: skip
+        0,
+        cluster.nodes,
+        max(zones, len(requirements.zones)),
+        replace(requirements, manifests=()),
+        cluster.cpu,
+        cluster.memory,
+    )
     read = [warning for m in manifests for warning in m.warnings]
     warnings = (
         *_skipped(manifests),
@@ -205,10 +229,17 @@ def prepare(manifests: Sequence[ManifestDocument], cluster: ClusterOptions = DEF
 
 
 def rehearse_manifests(
-    manifests: Sequence[ManifestDocument], drills: Sequence[Drill], *, seed: int, judgement: Judgement = NO_JUDGEMENT,
-    cluster: ClusterOptions = DEFAULT_CLUSTER, recording: Recording = NO_RECORDING, prove: bool = True, jobs: int | None = None,
+    manifests: Sequence[ManifestDocument],
+    drills: Sequence[Drill],
+    *,
+    seed: int,
+    judgement: Judgement = NO_JUDGEMENT,
+    cluster: ClusterOptions = DEFAULT_CLUSTER,
+    recording: Recording = NO_RECORDING,
+    prove: bool = True,
+    jobs: int | None = None,
     on_progress: Callable[[str], None] = _ignore,
-) -> Report:  # fmt: skip
+) -> Report:
     """Raises rehearsal.ports.RehearsalError if the manifests cannot be deployed."""
     prepared = prepare(manifests, cluster)
     try:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from quorate.assemble.chart_values import Play, Prepare
 from quorate.edge.manifests import Manifest as ManifestDocument
 from quorate.edge.manifests import ManifestError, with_values
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.chart_values.offer import ChartValues
 from quorate.rehearsal.chart_values.release import release_of
@@ -32,13 +32,18 @@ def offer_replication(report: Report, documents: Sequence[ManifestDocument], pre
 
 def _with_offer(
     report: Report, application: ApplicationSpec, documents: Sequence[ManifestDocument], prepare: Prepare, play: Play
-) -> Report:  # fmt: skip
+) -> Report:
     from quorate.rehearsal.chart_values.known import replicating_values
 
     kind, evaluation = application.workloads[0].kind, report.fix_evaluation
     document = next(
-        (d for d in documents if d.obj.get("kind") == kind and title_of(d.obj) == application.title and d.chart is not None), None
-    )  # fmt: skip
+        (
+            d
+            for d in documents
+            if d.obj.get("kind") == kind and title_of(d.obj) == application.title and d.chart is not None
+        ),
+        None,
+    )
     release = release_of(document.obj, document.template) if document is not None else None
     if document is None or document.chart is None or release is None or evaluation is None:
         return report

@@ -93,9 +93,15 @@ class WorldApi:
         return None
 
     def handle(
-        self, method: str, path: str, query: dict[str, str], headers: dict[str, str], body: bytes, user: User,
+        self,
+        method: str,
+        path: str,
+        query: dict[str, str],
+        headers: dict[str, str],
+        body: bytes,
+        user: User,
         responses: WebhookResponses,
-    ) -> Response:  # fmt: skip
+    ) -> Response:
         request, server = HttpRequest(method, path, query, headers, body, user), self._world.server
         if method in READS or not server.dynamic_admission.configurations.has_webhooks:
             return self._front.handle(request)

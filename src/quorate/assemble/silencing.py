@@ -9,7 +9,7 @@ from quorate.edge.alertmanager import Alertmanager
 from quorate.edge.alerts import InputError
 from quorate.edge.monitoring_server import NoResponseError
 from quorate.kernel.clock import SECOND, Duration, Instant, wall_microseconds
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.ages import human_duration
 from quorate.watch.silences import LENGTH, RENEWAL, RETRY, SetKey, alert_labels, matchers, open_page, own_silences
 

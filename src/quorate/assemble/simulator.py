@@ -11,7 +11,7 @@ from quorate.contract.plan import Obj
 from quorate.edge.manifests import Manifest
 from quorate.edge.promtool import Promtool, PromtoolError
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.alerts.judge_alerts import judge_alerts
 from quorate.rehearsal.alerts.report import Alert
 from quorate.rehearsal.alerts.rules import sort_rules

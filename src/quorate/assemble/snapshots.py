@@ -4,7 +4,7 @@ from quorate.apiserver.store.store import Store
 from quorate.assemble.world import World, create_world
 from quorate.assemble.world_config import WorldConfig
 from quorate.edge.snapshot import WorldSnapshot
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 
 def take_snapshot(world: World) -> WorldSnapshot:

@@ -5,7 +5,7 @@ from typing import Protocol, TypeVar
 
 from quorate.assemble.rehearsing import PreparedManifests, prepare
 from quorate.edge.manifests import Manifest
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.application_spec import Judgement
 from quorate.rehearsal.cluster_options import ClusterOptions
 from quorate.rehearsal.drill import Drill
@@ -56,9 +56,13 @@ def play(task: CaseTask) -> CaseResult:
 
 
 def sweep(
-    manifests: Sequence[Manifest], drills: tuple[Drill, ...], variants: Mapping[Combination, Variant], seeds: range,
-    as_completed: AsCompleted, known: Mapping[Case, CaseResult],
-) -> Iterator[tuple[Case, CaseResult]]:  # fmt: skip
+    manifests: Sequence[Manifest],
+    drills: tuple[Drill, ...],
+    variants: Mapping[Combination, Variant],
+    seeds: range,
+    as_completed: AsCompleted,
+    known: Mapping[Case, CaseResult],
+) -> Iterator[tuple[Case, CaseResult]]:
     """Yield the result of each case that is not known yet, as soon as it is there.
 
     The first seed of each combination goes first: if the manifests cannot be deployed, its other seeds are left out.

@@ -24,7 +24,7 @@ from quorate.edge.running import RunningWorld, registered
 from quorate.edge.serve import SecureServing, ServingOptions, serve
 from quorate.edge.snapshot import read_snapshot
 from quorate.kernel.clock import MILLISECOND, Duration, WallClock, wall_microseconds
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.objects.pod import is_ready
 
 if TYPE_CHECKING:
@@ -176,13 +176,19 @@ def _dns(options: UpOptions, world: World, api: WorldApi) -> Iterator["DnsServer
 
 def _world(options: UpOptions, persistence: Persistence | None) -> World:
     config = WorldConfig(
-        nodes=options.nodes, zones=options.zones, node_monitor_grace_period=options.node_monitor_grace_period,
-        watch_cache_size=WATCH_CACHE_SIZE, managed_fields=True, bootstrap_roles=True, leader_election=True,
-        authorization=options.authorization, start=wall_microseconds(),
+        nodes=options.nodes,
+        zones=options.zones,
+        node_monitor_grace_period=options.node_monitor_grace_period,
+        watch_cache_size=WATCH_CACHE_SIZE,
+        managed_fields=True,
+        bootstrap_roles=True,
+        leader_election=True,
+        authorization=options.authorization,
+        start=wall_microseconds(),
         disabled_admission_plugins=options.disabled_admission_plugins,
         service_cidr=options.service_cidr or str(SERVICE_CIDR),
         runs_pods=options.nodes > 0,
-    )  # fmt: skip
+    )
     snapshot = read_snapshot(options.snapshot) if options.snapshot is not None else None
     if persistence is None:
         return create_world(options.seed, config) if snapshot is None else restore_world(snapshot, config)

@@ -29,9 +29,12 @@ class Diagnoser:
     """`on_result` is called from its threads, with the id of the workload."""
 
     def __init__(
-        self, cluster: ClusterClient, reflector: Reflector, on_result: Callable[[str, Diagnosis], None],
+        self,
+        cluster: ClusterClient,
+        reflector: Reflector,
+        on_result: Callable[[str, Diagnosis], None],
         log: Callable[[str], None],
-    ) -> None:  # fmt: skip
+    ) -> None:
         self._cluster, self._reflector, self._on_result, self._log = cluster, reflector, on_result, log
         self._client, self._for_others, self._for_healthy = (CachedClient(cluster, reflector) for _ in range(3))
         self._for_healthy.reads_logs, self._for_healthy.fresh = False, ROUND / 5

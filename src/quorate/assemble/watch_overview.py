@@ -9,7 +9,7 @@ import orjson
 from quorate.contract.plan import Obj
 from quorate.edge.watch_history import History
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.watch.monitor import Step
 from quorate.watch.overview import Cluster, Entry, EntryKind, Node, Point, Update
 from quorate.watch.workload import Workload

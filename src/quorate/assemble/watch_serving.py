@@ -14,7 +14,7 @@ from quorate.assemble.what_if import WhatIf
 from quorate.edge.alertmanager import Alertmanager
 from quorate.edge.destinations import Destination
 from quorate.edge.watch_history import HistoryError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.watch.monitor import Step
 from quorate.watch.overview import Entry
 from quorate.watch.own_alerts import BLIND_AFTER, blind_cluster
@@ -49,16 +49,26 @@ class WatchService:
         with ExitStack() as stack:
             what_if = stack.enter_context(closing(WhatIf(watcher.objects, watcher.namespace)))
             self.page = PageServer(
-                watcher.overview, options.listen, options.port, options.token, what_if=what_if,
+                watcher.overview,
+                options.listen,
+                options.port,
+                options.token,
+                what_if=what_if,
                 receive=self._receive if options.destinations else None,
-            )  # fmt: skip
+            )
             stack.callback(self.page.stop)
             if options.destinations:
                 try:
                     self._notifier = Notifier(
-                        options.destinations, watcher.diagnoser.diagnose, watcher.data_dir / "notifications.db", watcher.name,
-                        options.page_url or self.page.url, log, options.cluster_label, watcher.context,
-                    )  # fmt: skip
+                        options.destinations,
+                        watcher.diagnoser.diagnose,
+                        watcher.data_dir / "notifications.db",
+                        watcher.name,
+                        options.page_url or self.page.url,
+                        log,
+                        options.cluster_label,
+                        watcher.context,
+                    )
                 except OSError as error:
                     raise HistoryError(f"{error}; move the file away, or give another --data-dir") from None
                 self._notifier.start()

@@ -20,7 +20,7 @@ from quorate.edge.reflector import Reflector
 from quorate.edge.running import state_folder
 from quorate.edge.watch_history import History, HistoryError
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_microseconds
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.observe.slo.objective import DEFAULT_PERIOD, Objective
 from quorate.observe.slo.windows import LONGEST
@@ -33,8 +33,12 @@ from quorate.watch.service import ready_changed_at
 from quorate.watch.what_if import QuestionError
 
 FOR_DIAGNOSES = (
-    "events", "replicasets.apps", "controllerrevisions.apps", "persistentvolumes", "storageclasses.storage.k8s.io",
-)  # fmt: skip
+    "events",
+    "replicasets.apps",
+    "controllerrevisions.apps",
+    "persistentvolumes",
+    "storageclasses.storage.k8s.io",
+)
 """Lists that nearly every diagnosis needs. Others are requested when they are."""
 NEEDED = (SETS, "pods")
 INTERVAL, HEARTBEAT, PATIENCE, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
@@ -258,9 +262,15 @@ class Watcher:
         is_stale = bool(problem) or time.monotonic() - real > PATIENCE
         kept_since = max(self._first or self.now, self.now - self._options.keep)
         return Cluster(
-            self.name, self._options.namespace, self.now, kept_since, last if is_stale else None,
-            tuple(filter(None, warnings)), self._options.tested, self._options.test_failed,
-        )  # fmt: skip
+            self.name,
+            self._options.namespace,
+            self.now,
+            kept_since,
+            last if is_stale else None,
+            tuple(filter(None, warnings)),
+            self._options.tested,
+            self._options.test_failed,
+        )
 
 
 def _latest(changes: Iterable[Change]) -> list[Change]:

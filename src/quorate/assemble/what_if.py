@@ -8,7 +8,7 @@ import orjson
 from quorate.contract.plan import Obj
 from quorate.edge.child_process import ChildError, ChildProcess
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.watch.what_if import Answer, Question, QuestionError
 
 OF_NAMESPACES = (

@@ -10,7 +10,7 @@ from quorate.contract.plan import Obj
 from quorate.edge.cluster_client import ClusterClient, StatusError
 from quorate.edge.dump import DumpFiles
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.watch.needs import depends_on_config_maps
 from quorate.watch.what_if import QuestionError
 

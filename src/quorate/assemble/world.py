@@ -54,9 +54,13 @@ class World:
         self.loop = SimulationLoop(Clock(config.start))
         self.store = store or Store(config.watch_cache_size)
         self.server = ApiServer(
-            self.store, self.loop, self.rng, managed_fields=config.managed_fields, authorization=config.authorization,
+            self.store,
+            self.loop,
+            self.rng,
+            managed_fields=config.managed_fields,
+            authorization=config.authorization,
             disabled_plugins=frozenset(config.disabled_admission_plugins),
-        )  # fmt: skip
+        )
         lag = self.rng.stream("lag") if config.lag else None
         self.informer = SharedInformer(self.loop, self.store.objects, config.lag, lag)
         self.store.subscribe(self.informer.on_commit)

@@ -3,7 +3,7 @@
 from typing import Literal
 
 from quorate.kernel.clock import EPOCH, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

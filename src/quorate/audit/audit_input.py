@@ -8,7 +8,7 @@ from quorate.audit.monitoring import NO_MONITORING, Monitoring
 from quorate.audit.resources import AUTOSCALERS, DEPLOYMENTS, SETS, is_namespaced
 from quorate.audit.volume_stats import ClaimKey, VolumeStats
 from quorate.diagnosis.evidence import Evidence, resource_of
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.indexer import Indexer
 from quorate.objects.well_formed import well_formed
 from quorate.rehearsal.common_namespace import in_common_namespace
@@ -83,9 +83,18 @@ def input_of_manifests(
             mistyped[ref] = paths[0]
     autoscaled = _scale_to_minimum(objects)
     return AuditInput(
-        "manifests", source, Evidence(objects, 0, source=source), None, tuple(given), places, frozenset(implicit), version,
-        (*warnings, *replaced, *assumed), mistyped=mistyped, autoscaled=autoscaled,
-    )  # fmt: skip
+        "manifests",
+        source,
+        Evidence(objects, 0, source=source),
+        None,
+        tuple(given),
+        places,
+        frozenset(implicit),
+        version,
+        (*warnings, *replaced, *assumed),
+        mistyped=mistyped,
+        autoscaled=autoscaled,
+    )
 
 
 def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:

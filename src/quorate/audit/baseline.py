@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping
 
 from quorate.audit.finding import SEVERITIES, Finding, Severity, is_at_least
 from quorate.audit.result import AuditResult
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 Baseline = Mapping[str, Severity]
 """The key of a finding -> its severity."""
@@ -61,16 +61,20 @@ def with_baseline(result: AuditResult, baseline: Baseline, namespaces: Collectio
     new = tuple(f for f in result.findings if not is_known(f))
     found = {f.key for f in (*result.findings, *(i.what for i in result.ignored)) if isinstance(f, Finding)}
     return replace(
-        result, findings=new, baselined=tuple(filter(is_known, result.findings)),
+        result,
+        findings=new,
+        baselined=tuple(filter(is_known, result.findings)),
         worsened={f.key: baseline[f.key] for f in new if f.key in baseline},
         gone=tuple(key for key in baseline if key not in found and _was_looked_for(key, result, namespaces)),
-    )  # fmt: skip
+    )
 
 
 def _was_looked_for(key: str, result: AuditResult, namespaces: Collection[str] | None) -> bool:
     check, kind, namespace, name, _ = key.split("/", 4)
     is_undecided = any(
-        u.check == check and namespace in ("", u.namespace) and (u.object is None or (u.object.kind, u.object.name) == (kind, name))
+        u.check == check
+        and namespace in ("", u.namespace)
+        and (u.object is None or (u.object.kind, u.object.name) == (kind, name))
         for u in result.undecided
-    )  # fmt: skip
+    )
     return check in result.checks and not is_undecided and (namespaces is None or namespace in namespaces)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import by_kind
 from quorate.objects.patch.difference import strategic_difference
 from quorate.objects.patch.merge import apply_merge_patch

@@ -4,14 +4,33 @@ A list without objects does not say what was asked for. So the command notes tha
 """
 
 RESOURCES = (
-    "statefulsets.apps", "pods", "deployments.apps", "persistentvolumeclaims", "persistentvolumes", "services", "configmaps",
-    "poddisruptionbudgets.policy", "nodes", "storageclasses.storage.k8s.io", "horizontalpodautoscalers.autoscaling",
-    "cronjobs.batch", "events", "csidrivers.storage.k8s.io", "csinodes.storage.k8s.io",
-    "volumesnapshots.snapshot.storage.k8s.io", "volumesnapshotclasses.snapshot.storage.k8s.io", "backups.velero.io",
-    "schedules.velero.io", "prometheusrules.monitoring.coreos.com", "rolebindings.rbac.authorization.k8s.io",
-    "clusterrolebindings.rbac.authorization.k8s.io", "roles.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io",
-    "validatingadmissionpolicybindings.admissionregistration.k8s.io", "validatingadmissionpolicies.admissionregistration.k8s.io",
-)  # fmt: skip
+    "statefulsets.apps",
+    "pods",
+    "deployments.apps",
+    "persistentvolumeclaims",
+    "persistentvolumes",
+    "services",
+    "configmaps",
+    "poddisruptionbudgets.policy",
+    "nodes",
+    "storageclasses.storage.k8s.io",
+    "horizontalpodautoscalers.autoscaling",
+    "cronjobs.batch",
+    "events",
+    "csidrivers.storage.k8s.io",
+    "csinodes.storage.k8s.io",
+    "volumesnapshots.snapshot.storage.k8s.io",
+    "volumesnapshotclasses.snapshot.storage.k8s.io",
+    "backups.velero.io",
+    "schedules.velero.io",
+    "prometheusrules.monitoring.coreos.com",
+    "rolebindings.rbac.authorization.k8s.io",
+    "clusterrolebindings.rbac.authorization.k8s.io",
+    "roles.rbac.authorization.k8s.io",
+    "clusterroles.rbac.authorization.k8s.io",
+    "validatingadmissionpolicybindings.admissionregistration.k8s.io",
+    "validatingadmissionpolicies.admissionregistration.k8s.io",
+)
 NOT_IN_DUMP = "not in the dump"
 LISTED = "# listed: "
 DUMP_COMMAND = (

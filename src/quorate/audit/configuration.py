@@ -8,7 +8,7 @@ from quorate.audit.changes import ObjectRef
 from quorate.audit.checks import load, no_such_check
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.diagnosis.suggestions import nearest
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects import go_yaml, yaml_documents
 from quorate.rehearsal.drill_file import Path, line_of
 

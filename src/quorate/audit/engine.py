@@ -14,7 +14,7 @@ from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
 from quorate.audit.unjudged import unjudged
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.ports import Mapper
 from quorate.rehearsal.verdict import without_counts
 from quorate.rehearsal.workload import REHEARSED
@@ -30,9 +30,12 @@ def ignore_progress(message: str) -> None:
 
 
 def audit(
-    given: AuditInput, checks: Sequence[Check], new_simulator: Callable[[], Simulator], mapper: Mapper = map,
+    given: AuditInput,
+    checks: Sequence[Check],
+    new_simulator: Callable[[], Simulator],
+    mapper: Mapper = map,
     on_progress: Callable[[str], None] = ignore_progress,
-) -> AuditResult:  # fmt: skip
+) -> AuditResult:
     """Run the checks, and play what they find. `new_simulator` must be picklable."""
     skipped = {c.id: NEEDS_CLUSTER for c in checks if c.live and not given.is_live}
     skipped |= {c.id: NEEDS_MANIFESTS for c in checks if c.only_manifests and given.is_live}
@@ -56,10 +59,15 @@ def audit(
     silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in undecided}
     skipped |= {c.id: NEEDS_CLUSTER for c in checks if c.passes_live and c.id in silent and not given.is_live}
     return AuditResult(
-        given.kind, given.source, tuple(sorted(findings, key=_worst_first)), tuple(dict.fromkeys(undecided)),
-        tuple(c.id for c in checks if c.id not in skipped), skipped,
-        tuple(w.ref for s in scopes for w in s.workloads), given.warnings,
-    )  # fmt: skip
+        given.kind,
+        given.source,
+        tuple(sorted(findings, key=_worst_first)),
+        tuple(dict.fromkeys(undecided)),
+        tuple(c.id for c in checks if c.id not in skipped),
+        skipped,
+        tuple(w.ref for s in scopes for w in s.workloads),
+        given.warnings,
+    )
 
 
 def _detect(check: Check, scope: Scope) -> Iterator[Finding | Undecided]:
@@ -101,9 +109,11 @@ def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
     if proof.kind == "refuted" and finding.if_refuted is None:
         return None
     severity = mildest(
-        finding.severity, check_named(finding.check).severity, proof.at_most,
+        finding.severity,
+        check_named(finding.check).severity,
+        proof.at_most,
         "error" if proof.kind == "played" else "note" if proof.kind == "refuted" else "warning",
-    )  # fmt: skip
+    )
     proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
     given, workload = scope.input, scope.workload(finding.workload)
     place = given.places.get(finding.object) or given.places.get(finding.workload or finding.object, "")

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Literal
 
 from quorate.audit.changes import Change, ObjectRef
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 if TYPE_CHECKING:
     from quorate.audit.trial import Trial

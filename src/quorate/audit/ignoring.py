@@ -11,7 +11,7 @@ from quorate.audit.finding import Finding, Severity, Undecided, mildest
 from quorate.audit.resources import SETS
 from quorate.audit.result import AuditResult, Ignored, by_severity
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 ANNOTATION = "audit.quorate.dev/ignore."
 """The id of a check follows; the value is the reason."""
@@ -101,9 +101,10 @@ def _reason(value: Any) -> str:
 def _faults_of_annotations(given: AuditInput, objects: Mapping[ObjectRef, Obj]) -> Iterator[str]:
     known, domain = {check.id for check in load()}, ANNOTATION.partition("/")[0]
     audited = (
-        (str(ref), obj) for ref, obj in objects.items()
+        (str(ref), obj)
+        for ref, obj in objects.items()
         if given.namespaces is None or ref.namespace in ("", *given.namespaces)
-    )  # fmt: skip
+    )
     for where, obj in audited if given.is_live else ((m.source, m.obj) for m in given.manifests):
         if obj["kind"] in COPIES and obj["metadata"].get("ownerReferences"):
             continue

@@ -4,7 +4,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.tools import member_claims
 from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter import names as snapshots
 from quorate.objects.claims import default_class, has_class, storage_class_name
 

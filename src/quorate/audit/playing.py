@@ -10,7 +10,7 @@ from quorate.audit.trial import Simulator, Trial
 from quorate.audit.trial_objects import trial_objects
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.ports import Mapper, RehearsalError
 
 MALFORMED = "an object is not as the API defines it"
@@ -41,8 +41,11 @@ class Task:
 
 
 def play_all(
-    suspicions: Sequence[Suspicion], new_simulator: Callable[[], Simulator], mapper: Mapper, on_progress: Callable[[str], None]
-) -> dict[str, AuditProof]:  # fmt: skip
+    suspicions: Sequence[Suspicion],
+    new_simulator: Callable[[], Simulator],
+    mapper: Mapper,
+    on_progress: Callable[[str], None],
+) -> dict[str, AuditProof]:
     """Return the proof of each finding, by its key. Of trials that differ in names only, the first stands for all."""
     proofs = {s.finding.key: s.finding.proof for s in suspicions if isinstance(s.finding.proof, AuditProof)}
     first: dict[str, Finding] = {}
@@ -80,8 +83,9 @@ def _task(group: Sequence[Suspicion], new_simulator: Callable[[], Simulator]) ->
     changes = tuple(s.finding.fix.changes for s in group)
     plays = tuple(
         (position, s.finding.proof, w.title if w is not None else "")
-        for position, (s, w) in enumerate(zip(group, workloads, strict=True)) if not isinstance(s.finding.proof, AuditProof)
-    )  # fmt: skip
+        for position, (s, w) in enumerate(zip(group, workloads, strict=True))
+        if not isinstance(s.finding.proof, AuditProof)
+    )
     objects = trial_objects(workloads[0], (c for own in changes for c in own)) if workloads[0] is not None else ()
     return Task(new_simulator, objects, changes, plays)
 

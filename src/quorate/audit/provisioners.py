@@ -6,16 +6,32 @@ from quorate.contract.plan import Obj
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.pod_data import NO_PROVISIONER
 
-ZONAL = frozenset({
-    "ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs", "pd.csi.storage.gke.io", "kubernetes.io/gce-pd",
-    "disk.csi.azure.com", "kubernetes.io/azure-disk", "diskplugin.csi.alibabacloud.com", "blockvolume.csi.oraclecloud.com",
-    "vpc.block.csi.ibm.io", "csi.hetzner.cloud", "csi.scaleway.com",
-})  # fmt: skip
+ZONAL = frozenset(
+    {
+        "ebs.csi.aws.com",
+        "ebs.csi.eks.amazonaws.com",
+        "kubernetes.io/aws-ebs",
+        "pd.csi.storage.gke.io",
+        "kubernetes.io/gce-pd",
+        "disk.csi.azure.com",
+        "kubernetes.io/azure-disk",
+        "diskplugin.csi.alibabacloud.com",
+        "blockvolume.csi.oraclecloud.com",
+        "vpc.block.csi.ibm.io",
+        "csi.hetzner.cloud",
+        "csi.scaleway.com",
+    }
+)
 """Provisioners of disks that only the nodes of one zone can attach."""
 EXPANDING = ZONAL | {
-    "cinder.csi.openstack.org", "csi.vsphere.vmware.com", "dobs.csi.digitalocean.com", "driver.longhorn.io", "rbd.csi.ceph.com",
-    "rook-ceph.rbd.csi.ceph.com", "topolvm.io",
-}  # fmt: skip
+    "cinder.csi.openstack.org",
+    "csi.vsphere.vmware.com",
+    "dobs.csi.digitalocean.com",
+    "driver.longhorn.io",
+    "rbd.csi.ceph.com",
+    "rook-ceph.rbd.csi.ceph.com",
+    "topolvm.io",
+}
 """Provisioners that can expand volumes."""
 IN_SEVERAL_ZONES = lazy_regex(r"regional|_zrs$|high-availability", re.IGNORECASE)
 _FOLDERS = lazy_regex(r"local-path|hostpath|openebs\.io/local$|(?:^|[-./])(?:nfs|efs|smb|s3|blob|gcsfuse)(?:[-./]|$)")

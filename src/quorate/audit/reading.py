@@ -26,13 +26,18 @@ from quorate.audit.resources import (
 from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import Indexer
 
-ROLES_OF_EVERYONE = frozenset({
-    "system:basic-user", "system:discovery", "system:public-info-viewer", "system:service-account-issuer-discovery",
-    "system:cluster-trust-bundle-discovery",
-})  # fmt: skip
+ROLES_OF_EVERYONE = frozenset(
+    {
+        "system:basic-user",
+        "system:discovery",
+        "system:public-info-viewer",
+        "system:service-account-issuer-discovery",
+        "system:cluster-trust-bundle-discovery",
+    }
+)
 """Every cluster binds them to all service accounts. They allow nothing about claims."""
 
 

@@ -7,7 +7,7 @@ from typing import Literal
 from quorate.audit.changes import ObjectRef
 from quorate.audit.checks import check_named
 from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided, is_at_least
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 Status = Literal["found", "could not tell", "ignored", "passed", "skipped"]
 
@@ -87,12 +87,15 @@ def combined(results: Sequence[AuditResult], source: str, unread: Sequence[str] 
     """Return one result for several audits of manifests, to which no baseline has been applied yet."""
     findings = {(f.key, f.place): f for r in results for f in r.findings}
     return AuditResult(
-        "manifests", source, by_severity(list(findings.values())),
+        "manifests",
+        source,
+        by_severity(list(findings.values())),
         tuple(dict.fromkeys(u for r in results for u in r.undecided)),
         tuple(dict.fromkeys(c for r in results for c in r.checks)),
         {id: why for r in results for id, why in r.skipped.items()},
         tuple(chain.from_iterable(r.workloads for r in results)),
-        tuple(dict.fromkeys(w for r in results for w in r.warnings)), tuple(unread),
+        tuple(dict.fromkeys(w for r in results for w in r.warnings)),
+        tuple(unread),
         {id: severity for r in results for id, severity in r.severities.items()},
         tuple(chain.from_iterable(r.ignored for r in results)),
-    )  # fmt: skip
+    )

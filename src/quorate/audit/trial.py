@@ -8,7 +8,7 @@ from quorate.audit.changes import Change, with_changes
 from quorate.audit.finding import AuditProof, Severity
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.alerts.report import Alert
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.deploy import DeployedWorld
@@ -109,9 +109,14 @@ class Comparison:
             if severity(after) < severity(before):
                 application = trial.application(objects)
                 return AuditProof(
-                    "played", f"{situation} {consequence(before, application)}", drill.name,
-                    *verdict_texts(before, after), before.why, fix_helps=True, at_most=supported_severity(before, application),
-                )  # fmt: skip
+                    "played",
+                    f"{situation} {consequence(before, application)}",
+                    drill.name,
+                    *verdict_texts(before, after),
+                    before.why,
+                    fix_helps=True,
+                    at_most=supported_severity(before, application),
+                )
         names = [d if isinstance(d, str) else d.name for d, _ in self.drills]
         drills = " and ".join(names)
         text = (

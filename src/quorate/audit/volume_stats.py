@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ClaimKey = tuple[str, str]
 """(namespace, name) of a PersistentVolumeClaim."""

@@ -11,7 +11,7 @@ from quorate.diagnosis.events import instant
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Ref
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, bound_content, is_ready, source_claim, status_of
 
 Obj = dict[str, Any]

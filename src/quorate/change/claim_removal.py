@@ -15,7 +15,7 @@ from quorate.diagnosis.external_owners import owner_of_object
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Create, Delete, Patch, Ref
 from quorate.kernel.clock import HOUR, MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter.names import (
     CLASSES,
     DEFAULT_CLASS,
@@ -165,12 +165,15 @@ def restored_claim(claim: Claim, snapshot: str) -> Obj:
     meta, spec = claim.obj["metadata"], claim.obj["spec"]
     kept = {k: spec[k] for k in ("accessModes", "storageClassName", "volumeMode") if k in spec}
     return {
-        "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": meta["name"], "namespace": meta["namespace"]},
+        "apiVersion": "v1",
+        "kind": "PersistentVolumeClaim",
+        "metadata": {"name": meta["name"], "namespace": meta["namespace"]},
         "spec": {
-            **kept, "resources": {"requests": {"storage": claim.size}},
+            **kept,
+            "resources": {"requests": {"storage": claim.size}},
             "dataSource": {"apiGroup": GROUP, "kind": KIND, "name": snapshot},
         },
-    }  # fmt: skip
+    }
 
 
 @dataclass(frozen=True, slots=True)
@@ -193,10 +196,18 @@ def _decide_backup(claim: Claim, name: str, class_name: str, seen: _Backup) -> D
     if seen.snapshot is None:
         labels = {"app.kubernetes.io/managed-by": "quorate", SAVED_CLAIM: meta["uid"]}
         source = {"persistentVolumeClaimName": meta["name"]}
-        return Do(f"create {what}", Create(ref, {
-            "apiVersion": f"{GROUP}/v1", "kind": KIND, "metadata": {"name": name, "namespace": ref.namespace, "labels": labels},
-            "spec": {"source": source, "volumeSnapshotClassName": class_name},
-        }))  # fmt: skip
+        return Do(
+            f"create {what}",
+            Create(
+                ref,
+                {
+                    "apiVersion": f"{GROUP}/v1",
+                    "kind": KIND,
+                    "metadata": {"name": name, "namespace": ref.namespace, "labels": labels},
+                    "spec": {"source": source, "volumeSnapshotClassName": class_name},
+                },
+            ),
+        )
     if seen.content is not None and seen.content["spec"]["deletionPolicy"] != "Retain":
         content = seen.content["metadata"]
         patch = Patch(content_ref(content["name"]), {"spec": {"deletionPolicy": "Retain"}})

@@ -10,7 +10,7 @@ from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.latest import latest_time
 from quorate.diagnosis.managed_fields import managed_fields_of, spec_writes
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.objects import quantity
 from quorate.objects.claims import annotation, requested_storage
@@ -163,10 +163,16 @@ def claims_of(seen: Inventory) -> list[Claim]:
             since = instant(unused.get("lastTransitionTime"))
         backup = max(backups.get(key_of(obj), 0), backups.get(obj["metadata"]["uid"], 0))
         return Claim(
-            obj, tuple(users), owner, pod_name(set_name, ordinal) if set_name else "", idle,
-            None if users or since is None else max(since, created), exact,
-            volumes.get(obj["spec"].get("volumeName") or ""), backup if backup >= created else None,
-        )  # fmt: skip
+            obj,
+            tuple(users),
+            owner,
+            pod_name(set_name, ordinal) if set_name else "",
+            idle,
+            None if users or since is None else max(since, created),
+            exact,
+            volumes.get(obj["spec"].get("volumeName") or ""),
+            backup if backup >= created else None,
+        )
 
     return sorted(map(claim, seen.list(CLAIMS)), key=lambda c: (-quantity.parse(c.size), key_of(c.obj)))
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.diagnosis.fixing.steps import Create, Delete, Patch
 from quorate.kernel.clock import MINUTE, Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 
 class RefusedError(Exception):

@@ -48,13 +48,17 @@ def deny_all(namespace: str) -> tuple[Ref, Obj]:
 def network_test(namespace: str, image: str) -> Iterator[tuple[Ref, Obj]]:
     user = {"runAsNonRoot": True, "runAsUser": 65534, "seccompProfile": {"type": "RuntimeDefault"}}
     container = {
-        "name": "test", "image": image, "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}},
+        "name": "test",
+        "image": image,
+        "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}},
         "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
-    }  # fmt: skip
+    }
     pod = {
-        "automountServiceAccountToken": False, "securityContext": user, "serviceAccountName": ACCOUNT,
+        "automountServiceAccountToken": False,
+        "securityContext": user,
+        "serviceAccountName": ACCOUNT,
         "terminationGracePeriodSeconds": 1,
-    }  # fmt: skip
+    }
     listening = {"command": ["httpd", "-f", "-p", str(PORT)], "readinessProbe": {"tcpSocket": {"port": PORT}}}
     testing = {"command": ["sh", "-c", TEST]}
     labels = {"labels": {DRILL: LISTENER}}

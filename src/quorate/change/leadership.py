@@ -10,7 +10,7 @@ from quorate.controllers.statefulset.names import pod_name
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.software.configuration import configuration_of
 from quorate.software.recognition import recognise
 

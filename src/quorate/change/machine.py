@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from quorate.change.decision import Decision, Do
 from quorate.change.view import SetView
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Begin = Callable[[SetView], Do]
 """Returns the first write of a change, which stores its record."""

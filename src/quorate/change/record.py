@@ -12,7 +12,7 @@ import orjson
 from quorate.change.decision import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
 from quorate.diagnosis.fixing.steps import Create, Delete, Patch
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 Obj = dict[str, Any]
 C = TypeVar("C")

@@ -10,8 +10,16 @@ from typing import Any
 
 Obj = dict[str, Any]
 
-SERVER_FIELDS = ("uid", "resourceVersion", "generation", "creationTimestamp", "managedFields", "selfLink", "deletionTimestamp",
-                 "deletionGracePeriodSeconds")  # fmt: skip
+SERVER_FIELDS = (
+    "uid",
+    "resourceVersion",
+    "generation",
+    "creationTimestamp",
+    "managedFields",
+    "selfLink",
+    "deletionTimestamp",
+    "deletionGracePeriodSeconds",
+)
 IMMUTABLE = ("serviceName", "podManagementPolicy")
 """The fields that can be changed beside the claim templates. Another selector would give up the pods."""
 FROZEN = 2**31 - 1

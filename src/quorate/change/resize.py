@@ -28,7 +28,7 @@ from quorate.change.view import SetView, claim_ref, is_growing, open_rollout, or
 from quorate.controllers.statefulset.names import parse_pod_name, pod_name
 from quorate.diagnosis.fixing.steps import Create, Delete, Patch
 from quorate.kernel.clock import MINUTE
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.claims import requested_storage
 from quorate.objects.conditions import find_condition
 from quorate.objects.owners import is_controlled_by
@@ -281,8 +281,12 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
 def _result(view: SetView, change: Change) -> Done:
     if not change.aborting:
         return Done(f"{view.ref.label} has {_new_fields(change)}", (*_small(view, change), *_afterwards(view, change)))
-    grown = [n for n, c in view.claims.items() for t, s in change.sizes.items()
-             if n.startswith(f"{t}-{view.name}-") and compare(requested_storage(c), s) >= 0]  # fmt: skip
+    grown = [
+        n
+        for n, c in view.claims.items()
+        for t, s in change.sizes.items()
+        if n.startswith(f"{t}-{view.name}-") and compare(requested_storage(c), s) >= 0
+    ]
     stay = "stays" if len(grown) == 1 else "stay"
     notes = (f"{', '.join(sorted(grown))} {stay} larger ({_sizes(change)}): a volume never shrinks",) if grown else ()
     if waiting := [n for n in sorted(grown) if is_growing(view.claims[n])]:
@@ -351,9 +355,13 @@ def _taken_from(obj: Obj, change: Change) -> Change:
         manifest = {**manifest, "spec": {**spec, **{f: first[f] for f in WRITTEN if f in first}}}
     managers = [m for m in meta.get("managedFields") or () if not m.get("subresource") and m["manager"] != MANAGER]
     return replace(
-        change, uid=meta["uid"], generation=meta["generation"], manifest=manifest, managers=change.managers or managers,
+        change,
+        uid=meta["uid"],
+        generation=meta["generation"],
+        manifest=manifest,
+        managers=change.managers or managers,
         replacements=change.replacements + bool(change.uid and change.uid != meta["uid"]),
-    )  # fmt: skip
+    )
 
 
 def _content(change: Change) -> Obj:

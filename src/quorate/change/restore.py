@@ -28,7 +28,7 @@ from quorate.controllers.statefulset.names import CLAIMS, PODS, claim_name
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter
 from quorate.diagnosis.fixing.steps import Create, Ref
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.objects.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.objects.config_references import config_references
@@ -262,9 +262,11 @@ def _volume_snapshot(namespace: str, claim: str, content: Obj) -> Iterator[tuple
     handle = status_of(content).get("snapshotHandle") or (original.get("source") or {}).get("snapshotHandle")
     kept = {f: original[f] for f in ("driver", "sourceVolumeMode", "volumeSnapshotClassName") if original.get(f)}
     spec = {
-        **kept, "deletionPolicy": "Retain", "source": {"snapshotHandle": handle},
+        **kept,
+        "deletionPolicy": "Retain",
+        "source": {"snapshotHandle": handle},
         "volumeSnapshotRef": {"name": claim, "namespace": namespace},
-    }  # fmt: skip
+    }
     ref, obj = content_ref(name), {"apiVersion": f"{GROUP}/v1", "kind": "VolumeSnapshotContent", "spec": spec}
     yield ref, {**obj, "metadata": {"name": name, "labels": {DRILL: namespace}}}
     source = {"source": {"volumeSnapshotContentName": name}}
@@ -283,11 +285,12 @@ def _class_for(source: Obj, classes: Sequence[Obj], driver: str) -> Obj:
 def _claim(namespace: str, name: str, source: Obj, storage_class: Obj, volume_snapshot: Obj) -> tuple[Ref, Obj]:
     sizes = requested_storage(source), str(status_of(volume_snapshot).get("restoreSize") or "0")
     spec = {
-        "accessModes": source["spec"]["accessModes"], "volumeMode": volume_mode(source),
+        "accessModes": source["spec"]["accessModes"],
+        "volumeMode": volume_mode(source),
         "storageClassName": storage_class["metadata"]["name"],
         "resources": {"requests": {"storage": sizes[0] if compare(*sizes) > 0 else sizes[1]}},
         "dataSource": {"apiGroup": GROUP, "kind": KIND, "name": name},
-    }  # fmt: skip
+    }
     return new_object("PersistentVolumeClaim", CLAIMS, namespace, name, spec=spec)
 
 

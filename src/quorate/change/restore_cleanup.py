@@ -13,7 +13,7 @@ from quorate.change.velero import OF_RESTORE, RESTORES
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Delete, Patch, Ref
 from quorate.kernel.clock import MINUTE
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter.names import CONTENTS
 from quorate.nodes.csi.snapshotter.names import content_ref as content_ref_of
 from quorate.objects.pod import is_terminating

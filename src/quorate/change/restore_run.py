@@ -14,7 +14,7 @@ from quorate.controllers.statefulset.names import CLAIMS
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Create, Patch, Ref
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import quantity
 from quorate.objects.ages import human_duration
 from quorate.objects.claims import requested_storage
@@ -54,9 +54,13 @@ class Result:
 
     @property
     def summary(self) -> str:
-        parts = [] if self.taken is None or self.loss is None else [
-            f"{self.member} has the data of {time_text(self.taken)}, {human_duration(self.loss)} before the drill"
-        ]  # fmt: skip
+        parts = (
+            []
+            if self.taken is None or self.loss is None
+            else [
+                f"{self.member} has the data of {time_text(self.taken)}, {human_duration(self.loss)} before the drill"
+            ]
+        )
         parts += [
             f"{what} after {human_duration(time)}"
             for what, time in (("ready", self.ready), ("verified", self.verified))
@@ -68,11 +72,15 @@ class Result:
         """Return it for -o json, which is also its line in the ConfigMap."""
         seconds = {"dataAgeSeconds": self.loss, "readySeconds": self.ready, "verifiedSeconds": self.verified}
         return {
-            "at": time_text(self.at), "verdict": self.verdict, "member": self.member, "backup": self.backup,
+            "at": time_text(self.at),
+            "verdict": self.verdict,
+            "member": self.member,
+            "backup": self.backup,
             "dataOf": None if self.taken is None else time_text(self.taken),
             **{k: None if v is None else v // SECOND for k, v in seconds.items()},
-            "sizeBytes": self.size, "summary": self.summary,
-        }  # fmt: skip
+            "sizeBytes": self.size,
+            "summary": self.summary,
+        }
 
 
 def perform(

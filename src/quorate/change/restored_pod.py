@@ -16,13 +16,31 @@ from quorate.objects.pod import condition
 Obj = dict[str, Any]
 
 POD_FIELDS = (
-    "enableServiceLinks", "nodeSelector", "os", "runtimeClassName", "securityContext", "shareProcessNamespace",
-    "terminationGracePeriodSeconds", "tolerations",
-)  # fmt: skip
+    "enableServiceLinks",
+    "nodeSelector",
+    "os",
+    "runtimeClassName",
+    "securityContext",
+    "shareProcessNamespace",
+    "terminationGracePeriodSeconds",
+    "tolerations",
+)
 CONTAINER_FIELDS = (
-    "name", "image", "imagePullPolicy", "command", "args", "workingDir", "envFrom", "resources", "securityContext", "volumeMounts",
-    "volumeDevices", "startupProbe", "livenessProbe", "readinessProbe",
-)  # fmt: skip
+    "name",
+    "image",
+    "imagePullPolicy",
+    "command",
+    "args",
+    "workingDir",
+    "envFrom",
+    "resources",
+    "securityContext",
+    "volumeMounts",
+    "volumeDevices",
+    "startupProbe",
+    "livenessProbe",
+    "readinessProbe",
+)
 OWN_VOLUMES = ("configMap", "downwardAPI", "emptyDir", "ephemeral", "image", "projected", "secret")
 """The kinds of volumes that no other pod can see."""
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"

@@ -36,7 +36,7 @@ from quorate.change.rollout_state import (
 from quorate.change.view import SetView, ordinals, revision_of
 from quorate.controllers.statefulset.names import pod_name
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.pod import is_ready, is_terminating
 
 Obj = dict[str, Any]

@@ -25,7 +25,7 @@ from quorate.change.rollout_state import (
 from quorate.change.view import SetView, ordinals
 from quorate.controllers.statefulset.names import pod_name
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.pod import is_ready
 
 Obj = dict[str, Any]

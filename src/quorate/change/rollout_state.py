@@ -9,7 +9,7 @@ from quorate.change.view import SetView, ordinals, revision_of
 from quorate.controllers.statefulset.names import PODS, pod_name
 from quorate.diagnosis.fixing.steps import Delete, Patch, Ref
 from quorate.kernel.clock import HOUR, SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.ages import human_duration
 
 Obj = dict[str, Any]

@@ -12,7 +12,7 @@ from quorate.change.view import SetView, listed_if_allowed, read_view
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Create, Delete, Patch
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.ages import human_duration
 
 Obj = dict[str, Any]

@@ -60,10 +60,13 @@ def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) ->
     """Return the Restore that creates the claims with these labels in namespace `target`, whose name it has."""
     meta = {"name": target, "namespace": backup["metadata"]["namespace"]}
     spec = {
-        "backupName": backup["metadata"]["name"], "includedNamespaces": [source], "namespaceMapping": {source: target},
-        "includedResources": ["persistentvolumeclaims", SNAPSHOTS, CONTENTS], "labelSelector": {"matchLabels": labels},
+        "backupName": backup["metadata"]["name"],
+        "includedNamespaces": [source],
+        "namespaceMapping": {source: target},
+        "includedResources": ["persistentvolumeclaims", SNAPSHOTS, CONTENTS],
+        "labelSelector": {"matchLabels": labels},
         "restorePVs": True,
-    }  # fmt: skip
+    }
     obj = {"apiVersion": "velero.io/v1", "kind": "Restore", "metadata": meta, "spec": spec}
     return Ref("Restore", RESTORES, meta["namespace"], target), obj
 

@@ -7,7 +7,7 @@ from quorate.controllers.statefulset.names import CLAIMS, PODS, STATEFULSETS, cl
 from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnosis.fixing.steps import Ref
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import requested_storage
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import condition, is_ready, is_terminating

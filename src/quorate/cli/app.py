@@ -9,9 +9,15 @@ from quorate.cli.help_text import MAX_WIDTH
 from quorate.cli.overview import ABOUT, VERSION_HELP
 
 app = typer.Typer(
-    name="quorate", cls=GroupedCommands, no_args_is_help=True, add_completion=False, rich_markup_mode=None, help=ABOUT,
-    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": MAX_WIDTH}, pretty_exceptions_enable=False,
-)  # fmt: skip
+    name="quorate",
+    cls=GroupedCommands,
+    no_args_is_help=True,
+    add_completion=False,
+    rich_markup_mode=None,
+    help=ABOUT,
+    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": MAX_WIDTH},
+    pretty_exceptions_enable=False,
+)
 
 
 def _version(wanted: bool) -> None:

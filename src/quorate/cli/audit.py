@@ -120,10 +120,21 @@ def audit(
     if list_checks:
         return audit_output.print_checks(checks, output)
     source = audit_input.Source(
-        tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release,
-        namespace, everywhere, tuple(dump or ()), kubeconfig, context, kubernetes_version,
-        prometheus=prometheus, alertmanager=alertmanager,
-    )  # fmt: skip
+        tuple(paths or ()),
+        tuple(kustomize or ()),
+        chart,
+        tuple(values or ()),
+        tuple(set_values or ()),
+        release,
+        namespace,
+        everywhere,
+        tuple(dump or ()),
+        kubeconfig,
+        context,
+        kubernetes_version,
+        prometheus=prometheus,
+        alertmanager=alertmanager,
+    )
     source.check()
     audit_policies.check_options(policies, enforce, source, fix, output)
     if policies:
@@ -141,9 +152,13 @@ def audit(
         if changed:
             given = None
             result = audit_changed(
-                source.paths, checks, configuration, namespace=namespace or "",
-                version=kubernetes_version.removeprefix("v"), on_progress=tell,
-            )  # fmt: skip
+                source.paths,
+                checks,
+                configuration,
+                namespace=namespace or "",
+                version=kubernetes_version.removeprefix("v"),
+                on_progress=tell,
+            )
         else:
             given = source.read(tell)
             result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
@@ -157,10 +172,15 @@ def audit(
         namespaces = given.namespaces if given is not None else ()
         result = audit_accepted.compared(result, known, namespaces, baseline_file)
         report = Report(
-            result, threshold, namespaces, writers_of(result.findings, given) if given is not None else {},
-            audit_output.kubeconfig_options(source), show_ignored, verbose,
+            result,
+            threshold,
+            namespaces,
+            writers_of(result.findings, given) if given is not None else {},
+            audit_output.kubeconfig_options(source),
+            show_ignored,
+            verbose,
             is_fixed=fixes is not None and bool(fixes.fixed) and not dry_run,
-        )  # fmt: skip
+        )
         for file, opened_file in report_files.items():
             opened_file.write(audit_output.file_content(report, file))
     audit_output.print_report(report, output)

@@ -19,8 +19,7 @@ ConfigFile = Annotated[
     Option("--config", help="What to ignore, and severities; by default .quorate.yaml, here or above.", metavar="FILE"),
 ]
 BaselineFile = Annotated[
-    Path | None,
-    Option("--baseline", help="Count only findings that this baseline does not have.", metavar="FILE"),
+    Path | None, Option("--baseline", help="Count only findings that this baseline does not have.", metavar="FILE")
 ]
 WriteBaseline = Annotated[
     Path | None, Option(help="Accept the present findings: write them to this baseline.", metavar="FILE")

@@ -22,8 +22,7 @@ Only = Annotated[
     Option("--check", help="Only this check (repeatable).", metavar="ID", autocompletion=complete_check),
 ]
 Skip = Annotated[
-    list[str] | None,
-    Option("--skip", help="Not this check (repeatable).", metavar="ID", autocompletion=complete_check),
+    list[str] | None, Option("--skip", help="Not this check (repeatable).", metavar="ID", autocompletion=complete_check)
 ]
 ListChecks = Annotated[bool, Option("--list", help="List the checks and exit.")]
 Explain = Annotated[

@@ -29,9 +29,15 @@ def check_options(fix: bool, dry_run: bool, has_other_mode: bool) -> None:
 
 
 def fix_files(
-    given: "AuditInput", result: "AuditResult", checks: "Sequence[Check]", configuration: "Configuration", selection: "Selection",
-    namespace: str, dry_run: bool, on_progress: Callable[[str], None],
-) -> "Combination":  # fmt: skip
+    given: "AuditInput",
+    result: "AuditResult",
+    checks: "Sequence[Check]",
+    configuration: "Configuration",
+    selection: "Selection",
+    namespace: str,
+    dry_run: bool,
+    on_progress: Callable[[str], None],
+) -> "Combination":
     """Raises UsageError if a file has changed meanwhile, or cannot be replaced."""
     from quorate.assemble import audit_fixing
     from quorate.edge.manifest_files import ManifestFileError

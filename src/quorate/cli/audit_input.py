@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated
 from quorate.cli import diagnose_complete, rehearse_input
 from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.names import dns1123_label_errors
 
 if TYPE_CHECKING:
@@ -30,10 +30,12 @@ Release = rehearse_input.Release
 Namespace = Annotated[
     str | None,
     Option(
-        "--namespace", "-n", autocompletion=diagnose_complete.namespace,
+        "--namespace",
+        "-n",
+        autocompletion=diagnose_complete.namespace,
         help="This namespace of the cluster or the dump. For manifests: that of the objects that name none.",
     ),
-]  # fmt: skip
+]
 Everywhere = Annotated[bool, Option("--all-namespaces", "-A", help="All namespaces of the cluster.")]
 Dump = Annotated[
     list[Path] | None,
@@ -156,10 +158,15 @@ class Source:
                 )
         documents = rehearse_input.read_input(
             rehearse_input.Input(
-                list(self.paths), list(self.kustomize), self.chart, self.values, self.settings, self.release,
+                list(self.paths),
+                list(self.kustomize),
+                self.chart,
+                self.values,
+                self.settings,
+                self.release,
                 namespace=self.namespace,
             )
-        )  # fmt: skip
+        )
         check_complete(documents)
         source = " ".join((*self.paths, *self.kustomize, *([self.chart] if self.chart else [])))
         if all(d.skipped for d in documents):

@@ -68,10 +68,20 @@ def checklist(
         raise UsageError(f"no such checklist: {name} (there are {', '.join(NAMES)})")
     check_format(output, FORMATS)
     source = audit_input.Source(
-        tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release, namespace,
-        dump=tuple(dump or ()), kubeconfig=kubeconfig, context=context, command=f"checklist {name}", prometheus=prometheus,
+        tuple(paths or ()),
+        tuple(kustomize or ()),
+        chart,
+        tuple(values or ()),
+        tuple(set_values or ()),
+        release,
+        namespace,
+        dump=tuple(dump or ()),
+        kubeconfig=kubeconfig,
+        context=context,
+        command=f"checklist {name}",
+        prometheus=prometheus,
         alertmanager=alertmanager,
-    )  # fmt: skip
+    )
     configuration = audit_accepted.read_configuration(config)
     with exit_on_signals(), shown_progress() as tell, audit_input.usage_errors(source.command):
         given = _read_incident(source, tell) if name == "incident" else source.read(tell)

@@ -41,14 +41,23 @@ def claim_row(claim: Claim, price: float) -> Row:
     meta, spec = claim.obj["metadata"], claim.obj["spec"]
     volume = claim.volume or {"spec": {}}
     return {
-        "namespace": meta["namespace"], "name": meta["name"], "state": "used" if claim.users else "unused",
-        "usedBy": list(claim.users), "unusedSince": _time(claim.since),
+        "namespace": meta["namespace"],
+        "name": meta["name"],
+        "state": "used" if claim.users else "unused",
+        "usedBy": list(claim.users),
+        "unusedSince": _time(claim.since),
         "unusedSinceIs": None if claim.since is None else "exact" if claim.exact else "at least",
-        "owner": claim.owner, "ownerState": claim.idle, "pod": claim.member, "size": claim.size,
-        "storageClass": storage_class_name(claim.obj), "volume": spec.get("volumeName") or "",
-        "reclaimPolicy": volume["spec"].get("persistentVolumeReclaimPolicy") or "", "lastBackup": _time(claim.backup),
-        "deleteAfter": _time(claim.delete_after), "costPerMonth": _cost(claim.size if spec.get("volumeName") else "0", price),
-    }  # fmt: skip
+        "owner": claim.owner,
+        "ownerState": claim.idle,
+        "pod": claim.member,
+        "size": claim.size,
+        "storageClass": storage_class_name(claim.obj),
+        "volume": spec.get("volumeName") or "",
+        "reclaimPolicy": volume["spec"].get("persistentVolumeReclaimPolicy") or "",
+        "lastBackup": _time(claim.backup),
+        "deleteAfter": _time(claim.delete_after),
+        "costPerMonth": _cost(claim.size if spec.get("volumeName") else "0", price),
+    }
 
 
 def _volume_row(volume: dict[str, Any], price: float) -> Row:
@@ -56,12 +65,23 @@ def _volume_row(volume: dict[str, Any], price: float) -> Row:
     claim, spec = volume["spec"].get("claimRef") or {}, volume["spec"]
     since = status_of(volume).get("lastPhaseTransitionTime")
     return {
-        "namespace": claim.get("namespace") or "", "name": claim.get("name") or "", "state": "released", "usedBy": [],
-        "unusedSince": since, "unusedSinceIs": "exact" if since else None, "owner": "", "ownerState": "", "pod": "",
-        "size": capacity(volume), "storageClass": storage_class_name(volume), "volume": volume["metadata"]["name"],
-        "reclaimPolicy": spec.get("persistentVolumeReclaimPolicy") or "", "lastBackup": None, "deleteAfter": None,
+        "namespace": claim.get("namespace") or "",
+        "name": claim.get("name") or "",
+        "state": "released",
+        "usedBy": [],
+        "unusedSince": since,
+        "unusedSinceIs": "exact" if since else None,
+        "owner": "",
+        "ownerState": "",
+        "pod": "",
+        "size": capacity(volume),
+        "storageClass": storage_class_name(volume),
+        "volume": volume["metadata"]["name"],
+        "reclaimPolicy": spec.get("persistentVolumeReclaimPolicy") or "",
+        "lastBackup": None,
+        "deleteAfter": None,
         "costPerMonth": _cost(capacity(volume), price),
-    }  # fmt: skip
+    }
 
 
 def _cost(size: str, price: float) -> float | None:
@@ -116,19 +136,28 @@ def _claim_cells(row: Row, now: Instant) -> Row:
     reason = f" ({state})" if state else ""
     until = row["deleteAfter"] or ""
     return {
-        "NAMESPACE": row["namespace"], "CLAIM": row["name"], "SIZE": row["size"], "CLASS": row["storageClass"],
-        "UNUSED FOR": "in use" if row["usedBy"] else _age(row, now), "BELONGS TO": f"{belonged}{reason}",
+        "NAMESPACE": row["namespace"],
+        "CLAIM": row["name"],
+        "SIZE": row["size"],
+        "CLASS": row["storageClass"],
+        "UNUSED FOR": "in use" if row["usedBy"] else _age(row, now),
+        "BELONGS TO": f"{belonged}{reason}",
         "LAST BACKUP": f"{_since(row['lastBackup'], now)} ago" if row["lastBackup"] else "none found",
         "IF DELETED": {"Retain": KEPT, "": ""}.get(row["reclaimPolicy"], LOST),
-        "KEPT UNTIL": until[:10] + (" (over)" if until and parse_time(until) < now else ""), "A MONTH": _money(row["costPerMonth"]),
-    }  # fmt: skip
+        "KEPT UNTIL": until[:10] + (" (over)" if until and parse_time(until) < now else ""),
+        "A MONTH": _money(row["costPerMonth"]),
+    }
 
 
 def _volume_cells(row: Row, now: Instant) -> Row:
     return {
-        "VOLUME": row["volume"], "SIZE": row["size"], "CLASS": row["storageClass"], "RELEASED FOR": _age(row, now),
-        "CLAIM WAS": f"{row['namespace']}/{row['name']}", "A MONTH": _money(row["costPerMonth"]),
-    }  # fmt: skip
+        "VOLUME": row["volume"],
+        "SIZE": row["size"],
+        "CLASS": row["storageClass"],
+        "RELEASED FOR": _age(row, now),
+        "CLAIM WAS": f"{row['namespace']}/{row['name']}",
+        "A MONTH": _money(row["costPerMonth"]),
+    }
 
 
 def _money(cost: float | None) -> str:

@@ -19,9 +19,12 @@ Examples:
 """
 
 app = typer.Typer(
-    cls=Group, help="Read or advance the clock of a simulated cluster (a world).", no_args_is_help=True, rich_markup_mode=None,
+    cls=Group,
+    help="Read or advance the clock of a simulated cluster (a world).",
+    no_args_is_help=True,
+    rich_markup_mode=None,
     epilog=EPILOG,
-)  # fmt: skip
+)
 
 
 def _print_time(kubeconfig: Path | None, advance: str | None) -> None:

@@ -12,15 +12,20 @@ from quorate.cli.parameters import Typed
 
 Completion = Callable[..., list[str]]
 RESOURCES = {
-    "node": "nodes", "pod": "pods", "namespace": "namespaces", "storage_class": "storageclasses.storage.k8s.io",
+    "node": "nodes",
+    "pod": "pods",
+    "namespace": "namespaces",
+    "storage_class": "storageclasses.storage.k8s.io",
     "claim": "persistentvolumeclaims",
-}  # fmt: skip
+}
 """The resource whose names complete a fault's parameter."""
 WORKLOADS = ("statefulsets", "deployments", "daemonsets")
 WORDS = {
-    "component": ("kube-controller-manager", "kube-scheduler"), "probe": ("readiness", "liveness"),
-    "operations": ("create", "update", "delete"), "resource": ("pods", "persistentvolumeclaims", *WORKLOADS),
-}  # fmt: skip
+    "component": ("kube-controller-manager", "kube-scheduler"),
+    "probe": ("readiness", "liveness"),
+    "operations": ("create", "update", "delete"),
+    "resource": ("pods", "persistentvolumeclaims", *WORKLOADS),
+}
 
 
 def one_of(*words: str) -> Completion:

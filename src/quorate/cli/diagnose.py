@@ -9,7 +9,7 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.parameters import Argument, Option
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 if TYPE_CHECKING:
     from quorate.assemble.diagnosing import DiagnosisRequest
@@ -89,8 +89,7 @@ def diagnose(
         str | None, Option(help="Run this playbook.", autocompletion=diagnose_complete.playbook)
     ] = None,
     playbooks: Annotated[
-        Path | None,
-        Option(help="A folder of your own playbooks and phrases of logs; they precede the built-in ones."),
+        Path | None, Option(help="A folder of your own playbooks and phrases of logs; they precede the built-in ones.")
     ] = None,
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
@@ -116,27 +115,21 @@ def diagnose(
         ),
     ] = "text",
     verbose: Annotated[
-        bool,
-        Option("--verbose", "-v", help="Show all evidence, the playbook, the timeline, and healthy objects too."),
+        bool, Option("--verbose", "-v", help="Show all evidence, the playbook, the timeline, and healthy objects too.")
     ] = False,
     fix: Annotated[bool, Option("--fix", help="Fix it: show the changes, ask, apply them, check again.")] = False,
     yes: Annotated[bool, Option("--yes", "-y", help="With --fix: do not ask.")] = False,
     dry_run: Annotated[bool, Option("--dry-run", help="With --fix: only show the changes.")] = False,
     remedy: Annotated[
         str | None,
-        Option(
-            help="With --fix: use this remedy instead of the cause's.",
-            autocompletion=diagnose_complete.remedy,
-        ),
+        Option(help="With --fix: use this remedy instead of the cause's.", autocompletion=diagnose_complete.remedy),
     ] = None,
     values: Annotated[
-        list[str] | None,
-        Option("--set", help="With --fix: a parameter of the remedy.", metavar="KEY=VALUE"),
+        list[str] | None, Option("--set", help="With --fix: a parameter of the remedy.", metavar="KEY=VALUE")
     ] = None,
     timeout: Annotated[str, Option(help="With --fix: how long to wait until everything is healthy.")] = "5m",
     schema: Annotated[
-        bool,
-        Option("--schema", help="Print the JSON schema of -o json and exit.", callback=_schema, is_eager=True),
+        bool, Option("--schema", help="Print the JSON schema of -o json and exit.", callback=_schema, is_eager=True)
     ] = False,
 ) -> None:
     """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""

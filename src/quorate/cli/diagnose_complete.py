@@ -13,9 +13,23 @@ if TYPE_CHECKING:
     from quorate.edge.cluster_client import ClusterClient
 
 WORDS = (
-    "statefulset/", "deployment/", "daemonset/", "pod/", "pvc/", "node/", "pdb/", "job/", "cronjob/", "hpa/", "service/",
-    "ingress/", "namespace/", "networkpolicy/", "resourcequota/", "apiservice/",
-)  # fmt: skip
+    "statefulset/",
+    "deployment/",
+    "daemonset/",
+    "pod/",
+    "pvc/",
+    "node/",
+    "pdb/",
+    "job/",
+    "cronjob/",
+    "hpa/",
+    "service/",
+    "ingress/",
+    "namespace/",
+    "networkpolicy/",
+    "resourcequota/",
+    "apiservice/",
+)
 TIMEOUTS = (2.0, 5.0)
 """Seconds to wait for a connection, and for a response."""
 

@@ -23,9 +23,13 @@ def fix_request(options: FixOptions, diagnosis_request: "DiagnosisRequest") -> "
     from quorate.assemble.fixing import FixRequest
 
     return FixRequest(
-        diagnosis_request, options.remedy or "", _values(options.values), yes=options.yes, dry_run=options.dry_run,
+        diagnosis_request,
+        options.remedy or "",
+        _values(options.values),
+        yes=options.yes,
+        dry_run=options.dry_run,
         within=_duration(options.timeout),
-    )  # fmt: skip
+    )
 
 
 def run_fix(request: "FixRequest", cluster: "ClusterClient", output: str) -> int:

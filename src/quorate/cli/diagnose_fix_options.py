@@ -3,7 +3,7 @@
 import sys
 
 from quorate.cli.errors import UsageError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 FORMATS = ("text", "json", "yaml")
 
@@ -24,8 +24,11 @@ def check(options: FixOptions, *, watch: bool, dump: bool, output: str) -> None:
     """Raises UsageError if the options cannot be combined."""
     if not options.fix:
         is_set = {
-            "--yes": options.yes, "--dry-run": options.dry_run, "--remedy": bool(options.remedy), "--set": bool(options.values),
-        }  # fmt: skip
+            "--yes": options.yes,
+            "--dry-run": options.dry_run,
+            "--remedy": bool(options.remedy),
+            "--set": bool(options.values),
+        }
         alone = next((name for name, is_set in is_set.items() if is_set), None)
         if alone:
             raise UsageError(f"{alone} requires --fix")

@@ -29,7 +29,13 @@ def print_text(result: DiagnosisResult, *, verbose: bool, one: bool, full: bool 
         else:
             console.print("There are no workloads, pods or claims here: -n chooses another namespace, -A all")
     terminal.show(
-        console, result.diagnoses, one=one, verbose=verbose, full=full, live=result.requests > 0, shared=result.shared,
+        console,
+        result.diagnoses,
+        one=one,
+        verbose=verbose,
+        full=full,
+        live=result.requests > 0,
+        shared=result.shared,
         about=result.node.message if result.node is not None else "",
-    )  # fmt: skip
+    )
     terminal.notes(console, result.evidence.remarks, result.evidence.unread)

@@ -12,9 +12,12 @@ from quorate.cli.help import Command, Group
 from quorate.cli.parameters import Argument, Option
 
 app = typer.Typer(
-    cls=Group, help="Try on a live cluster what must work in an emergency.", no_args_is_help=True, rich_markup_mode=None,
+    cls=Group,
+    help="Try on a live cluster what must work in an emergency.",
+    no_args_is_help=True,
+    rich_markup_mode=None,
     epilog="Example:\n  quorate drill restore statefulset/db -n prod   restore its newest backup beside it",
-)  # fmt: skip
+)
 EPILOG = """\
 Examples:
   quorate drill restore statefulset/db -n prod --check-command 'kubectl exec $POD -n $NAMESPACE -- psql -U postgres -c "select 1"'
@@ -53,8 +56,7 @@ def restore(
         str, Option(help="Image with sh, nc and httpd, to test the isolation.", metavar="IMAGE")
     ] = "",
     no_network_test: Annotated[
-        bool,
-        Option("--no-network-test", help="Restore without a test that this cluster enforces NetworkPolicies."),
+        bool, Option("--no-network-test", help="Restore without a test that this cluster enforces NetworkPolicies.")
     ] = False,
     keep: Annotated[bool, Option("--keep", help="Leave the restored member running, until --abort.")] = False,
     abort: Annotated[bool, Option("--abort", help="Only remove what earlier drills have left.")] = False,

@@ -52,8 +52,7 @@ UNTIL_CLEARED = "you clear it"
 COMPLETION_WAIT = 1.0
 """Seconds that shell completion waits for the world."""
 Output = Annotated[
-    str,
-    Option("--output", "-o", help="text, json or yaml.", autocompletion=complete.one_of("text", "json", "yaml")),
+    str, Option("--output", "-o", help="text, json or yaml.", autocompletion=complete.one_of("text", "json", "yaml"))
 ]
 
 app = typer.Typer(
@@ -278,9 +277,8 @@ def _hint(parameter: Parameter, positional: bool) -> Any:
     completion = complete.parameter(parameter.name)
     if positional:
         return Annotated[
-            type,
-            Argument(help=parameter.about, metavar=metavar, show_default=show_default, autocompletion=completion),
-        ]  # fmt: skip
+            type, Argument(help=parameter.about, metavar=metavar, show_default=show_default, autocompletion=completion)
+        ]
     return Annotated[
         type,
         Option(
@@ -294,7 +292,9 @@ def _hint(parameter: Parameter, positional: bool) -> Any:
 
 
 app.add_typer(
-    typer.Typer(cls=Inject, no_args_is_help=True, rich_markup_mode=None), name="inject", no_args_is_help=True,
+    typer.Typer(cls=Inject, no_args_is_help=True, rich_markup_mode=None),
+    name="inject",
+    no_args_is_help=True,
     help="Inject a fault; quorate fault inject FAULT --help lists its parameters.",
     epilog=INJECT,
-)  # fmt: skip
+)

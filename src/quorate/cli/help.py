@@ -9,10 +9,24 @@ from quorate.cli.help_text import epilog_text
 from quorate.cli.values import SimpleValues
 
 VALUES = {
-    "--alert": "FILE", "--dns": "PORT", "--dump": "PATH", "--every": "DURATION", "--from": "FILE", "--kubeconfig": "FILE",
-    "--node-monitor-grace-period": "DURATION", "--nodes": "N", "--now": "TIME", "--output": "FORMAT", "--playbook": "NAME",
-    "--playbooks": "DIR", "--seed": "N", "--speed": "X", "--timeout": "DURATION", "--verify": "DIR", "--zones": "N",
-}  # fmt: skip
+    "--alert": "FILE",
+    "--dns": "PORT",
+    "--dump": "PATH",
+    "--every": "DURATION",
+    "--from": "FILE",
+    "--kubeconfig": "FILE",
+    "--node-monitor-grace-period": "DURATION",
+    "--nodes": "N",
+    "--now": "TIME",
+    "--output": "FORMAT",
+    "--playbook": "NAME",
+    "--playbooks": "DIR",
+    "--seed": "N",
+    "--speed": "X",
+    "--timeout": "DURATION",
+    "--verify": "DIR",
+    "--zones": "N",
+}
 """What the help calls the values of options without a metavar; for others it is the last word of the option."""
 
 

@@ -53,9 +53,19 @@ def inventory(
 
     check_format(output, FORMATS)
     source = audit_input.Source(
-        tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release, namespace,
-        everywhere, tuple(dump or ()), kubeconfig, context, command="inventory",
-    )  # fmt: skip
+        tuple(paths or ()),
+        tuple(kustomize or ()),
+        chart,
+        tuple(values or ()),
+        tuple(set_values or ()),
+        release,
+        namespace,
+        everywhere,
+        tuple(dump or ()),
+        kubeconfig,
+        context,
+        command="inventory",
+    )
     with shown_progress() as tell:
         given = source.read(tell)
         found = inventory_of(given)

@@ -21,8 +21,7 @@ It lists and watches, and never writes. Forbidden resources are reported and ski
 
 def metrics(
     kubeconfig: Annotated[
-        Path | None,
-        Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount."),
+        Path | None, Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.")
     ] = None,
     context: cluster_options.Context = None,
     namespace: Annotated[

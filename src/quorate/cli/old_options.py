@@ -1,9 +1,10 @@
 """Accept the old names of renamed options. They are hidden from --help and completion."""
 
 RENAMED = {
-    "--authorization": "--authorization-mode", "--data": "--data-dir",
+    "--authorization": "--authorization-mode",
+    "--data": "--data-dir",
     "--node-monitor-grace": "--node-monitor-grace-period",
-}  # fmt: skip
+}
 
 
 def with_current_names(words: list[str]) -> list[str]:

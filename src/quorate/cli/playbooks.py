@@ -24,14 +24,12 @@ FORMATS = ("text", "json", "yaml")
 
 def playbooks(
     name: Annotated[
-        str | None,
-        Argument(help="Print this one's YAML.", metavar="NAME", autocompletion=diagnose_complete.playbook),
+        str | None, Argument(help="Print this one's YAML.", metavar="NAME", autocompletion=diagnose_complete.playbook)
     ] = None,
     checks: Annotated[bool, Option("--checks", help="List the checks that a playbook can use.")] = False,
     verify: Annotated[Path | None, Option(help="Verify the playbooks and phrases of this folder.")] = None,
     output: Annotated[
-        str,
-        Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
+        str, Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
     ] = "text",
 ) -> None:
     """List the playbooks of quorate diagnose, or the checks that they can use."""
@@ -102,10 +100,16 @@ def _list(output: str) -> None:
         book = built_in(name)
         rows.append(
             {
-                "name": name, "title": book.title, "source": book.source, "kinds": list(book.kinds), "alerts": list(book.alerts),
-                "symptoms": list(book.symptoms), "steps": len(book.steps), "rules": len(book.rules),
+                "name": name,
+                "title": book.title,
+                "source": book.source,
+                "kinds": list(book.kinds),
+                "alerts": list(book.alerts),
+                "symptoms": list(book.symptoms),
+                "steps": len(book.steps),
+                "rules": len(book.rules),
             }
-        )  # fmt: skip
+        )
     _print(rows, output, ("name", "title", "source"))
 
 

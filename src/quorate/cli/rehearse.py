@@ -11,7 +11,7 @@ from quorate.cli.output_format import check_format
 from quorate.cli.parameters import Option
 from quorate.cli.rehearse_alerts import with_alerts_value
 from quorate.edge.memory import loading_modules
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 EPILOG = """\
 Columns:
@@ -151,9 +151,17 @@ def rehearse(
         print_schema()
         return
     given = rehearse_input.Input(
-        paths or [], kustomize or [], chart, tuple(values or ()), tuple(set_values or ()), release, from_cluster,
-        namespace, kubeconfig, context,
-    )  # fmt: skip
+        paths or [],
+        kustomize or [],
+        chart,
+        tuple(values or ()),
+        tuple(set_values or ()),
+        release,
+        from_cluster,
+        namespace,
+        kubeconfig,
+        context,
+    )
     if not list_drills:
         given.check(taken_as_rules(alerts))
     rehearse_fixes.check_folder(write_fixes, given, no_fixes)
@@ -171,15 +179,22 @@ def rehearse(
         cluster = rehearse_cluster.cluster_options(nodes, zones, cpu, memory, replicas)
         judge_alerts = alert_judge(alerts)
         with (
-            exit_on_signals(), shown_progress() as tell,
-            OutputFile(trace, "trace") as trace_file, OutputFile(page, "report") as page_file,
-        ):  # fmt: skip
+            exit_on_signals(),
+            shown_progress() as tell,
+            OutputFile(trace, "trace") as trace_file,
+            OutputFile(page, "report") as page_file,
+        ):
             tell("reading")
             report = rehearse_manifests(
-                known.manifests, selected, seed=seed, judgement=judgement, cluster=cluster, prove=not no_fixes,
+                known.manifests,
+                selected,
+                seed=seed,
+                judgement=judgement,
+                cluster=cluster,
+                prove=not no_fixes,
                 recording=Recording(trace is not None, page is not None, judge_alerts.scrape if judge_alerts else None),
                 on_progress=tell,
-            )  # fmt: skip
+            )
             if judge_alerts is not None:
                 tell("evaluating alerts")
                 report = judge_alerts(report)

@@ -16,8 +16,7 @@ if TYPE_CHECKING:
     from quorate.rehearsal.rehearse import Report
 
 WriteFixes = Annotated[
-    Path | None,
-    Option(help="Write the manifests with all fixes as a kustomization to this new folder.", metavar="DIR"),
+    Path | None, Option(help="Write the manifests with all fixes as a kustomization to this new folder.", metavar="DIR")
 ]
 
 

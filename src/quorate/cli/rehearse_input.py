@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 from quorate.cli import diagnose_complete
 from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Argument, Option
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 if TYPE_CHECKING:
     from quorate.edge.manifests import Manifest
@@ -38,16 +38,17 @@ FromCluster = Annotated[
 Namespace = Annotated[
     str | None,
     Option(
-        "--namespace", "-n", help="With --from-cluster or --chart: the namespace; by default the context's.",
+        "--namespace",
+        "-n",
+        help="With --from-cluster or --chart: the namespace; by default the context's.",
         autocompletion=diagnose_complete.namespace,
     ),
-]  # fmt: skip
+]
 Kubeconfig = Annotated[
     Path | None, Option(help="With --from-cluster: kubeconfig; by default $KUBECONFIG or ~/.kube/config.")
 ]
 Context = Annotated[
-    str | None,
-    Option(help="With --from-cluster: context of the kubeconfig.", autocompletion=diagnose_complete.context),
+    str | None, Option(help="With --from-cluster: context of the kubeconfig.", autocompletion=diagnose_complete.context)
 ]
 
 
@@ -95,10 +96,15 @@ class Input:
 def arguments(given: Input) -> list[str]:
     """Return the words of the command line that give this input."""
     options: dict[str, Sequence[object]] = {
-        "--kustomize": given.kustomize, "--chart": [given.chart], "--values": given.values, "--set-values": given.settings,
-        "--release": [given.release], "--namespace": [given.namespace], "--kubeconfig": [given.kubeconfig],
+        "--kustomize": given.kustomize,
+        "--chart": [given.chart],
+        "--values": given.values,
+        "--set-values": given.settings,
+        "--release": [given.release],
+        "--namespace": [given.namespace],
+        "--kubeconfig": [given.kubeconfig],
         "--context": [given.context],
-    }  # fmt: skip
+    }
     words = [word for option, values in options.items() for value in values if value for word in (option, str(value))]
     return [*given.paths, *(["--from-cluster"] if given.from_cluster else []), *words]
 

@@ -21,10 +21,12 @@ Quorum = Annotated[
 SoftwareId = Annotated[
     str,
     Option(
-        "--as", help="Judge by the rules of this software; by default as recognised.", metavar="SOFTWARE",
+        "--as",
+        help="Judge by the rules of this software; by default as recognised.",
+        metavar="SOFTWARE",
         autocompletion=_complete,
     ),
-]  # fmt: skip
+]
 SettingPairs = Annotated[
     list[str] | None,
     Option("--set", help="A setting of the software, such as takeover=10s (repeatable).", metavar="NAME=VALUE"),

@@ -27,7 +27,7 @@ from quorate.edge.api_writer import live_writer
 from quorate.edge.cluster_client import ClusterClient
 from quorate.edge.user_checks import UserChecks
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.ages import human_duration
 from quorate.observe.restore_drills import HISTORY
 
@@ -75,9 +75,14 @@ class RestoreDrill:
             options = self.options
             try:
                 drill = plan_drill(
-                    self.writer, view, backup, secrets=options.secrets, test_image=options.test_image, deadline=options.deadline,
+                    self.writer,
+                    view,
+                    backup,
+                    secrets=options.secrets,
+                    test_image=options.test_image,
+                    deadline=options.deadline,
                     settled=0 if options.check_command else 10 * SECOND,
-                )  # fmt: skip
+                )
             except RefusedError as error:
                 return self._end("refused", str(error))
             leftovers = read_leftovers(self.writer, self.namespace, self.name)
@@ -157,10 +162,11 @@ class RestoreDrill:
 
     def _without_backup(self, view: SetView, *, dry_run: bool) -> int:
         result = Result(
-            view.now, "failed",
+            view.now,
+            "failed",
             f"no member of {view.ref.label} has a VolumeSnapshot of all its claims that is ready to use, and no complete backup of "
             "Velero has them",
-        )  # fmt: skip
+        )
         notes = [f"what there is: kubectl get volumesnapshots -n {self.namespace}"]
         return self._end("failed", result.summary, notes + ([] if dry_run else self._note(result)), result)
 

@@ -49,13 +49,11 @@ def rollout(
         list[str] | None, Option(help="New image of a container (repeatable).", metavar="[CONTAINER=]IMAGE")
     ] = None,
     file: Annotated[
-        Path | None,
-        Option("--file", "-f", help="A manifest with the new pod template; its other fields are ignored."),
+        Path | None, Option("--file", "-f", help="A manifest with the new pod template; its other fields are ignored.")
     ] = None,
     canary: Annotated[bool, Option("--canary", help="Stop after the first member, until you promote.")] = False,
     batch: Annotated[
-        int | None,
-        Option(help="Members between two judgements, after the first; 1 at first.", metavar="N", min=1),
+        int | None, Option(help="Members between two judgements, after the first; 1 at first.", metavar="N", min=1)
     ] = None,
     dwell: Annotated[
         str | None, Option(help="How long a new member has to stay ready; 30s at first.", metavar="DURATION")
@@ -304,8 +302,9 @@ def _template(writer: "ClusterWriter", view: "SetView", images: list[str], file:
             raise UsageError(f"--image {text}: write it as CONTAINER=IMAGE; the containers are {', '.join(names)}")
         parts = {
             part: [{**c, "image": new} if c["name"] == name else c for c in template["spec"][part]]
-            for part in ("initContainers", "containers") if template["spec"].get(part)
-        }  # fmt: skip
+            for part in ("initContainers", "containers")
+            if template["spec"].get(part)
+        }
         template = {**template, "spec": {**template["spec"], **parts}}
     patch = Patch(view.ref, [{"op": "replace", "path": "/spec/template", "value": template}], "json")
     try:

@@ -6,7 +6,7 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.parameters import Option
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 if TYPE_CHECKING:
     from quorate.observe.alerting import Rule

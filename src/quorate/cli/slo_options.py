@@ -14,17 +14,20 @@ if TYPE_CHECKING:
 Slo = Annotated[
     list[Path] | None,
     Option(
-        "--slo", metavar="FILE",
+        "--slo",
+        metavar="FILE",
         help="Objectives, in Sloth's format or OpenSLO; `quorate watch init` writes such a file. Also a folder. Repeatable.",
     ),
-]  # fmt: skip
+]
 Period = Annotated[
     str,
     Option(
-        "--period", metavar="DAYS", autocompletion=one_of("7d", "28d", "30d", "90d"),
+        "--period",
+        metavar="DAYS",
+        autocompletion=one_of("7d", "28d", "30d", "90d"),
         help="The period of objectives whose file names none, as Sloth's does not: 7d to 90d.",
     ),
-]  # fmt: skip
+]
 
 
 def objectives_of(slo: list[Path] | None, period: str = "30d") -> tuple["Objective", ...]:

@@ -34,10 +34,7 @@ File = Annotated[Path, Argument(help="The snapshot.", dir_okay=False)]
 
 
 @app.command(cls=Command, epilog="Example:\n  quorate snapshot save before.snap")
-def save(
-    file: File,
-    kubeconfig: Kubeconfig = None,
-) -> None:
+def save(file: File, kubeconfig: Kubeconfig = None) -> None:
     """Save all objects of the running world, its revision, time and seed to one file (mode 0600)."""
     from quorate.edge.snapshot import SnapshotError, unpack, write_snapshot
     from quorate.edge.world_client import WorldClient, WorldError

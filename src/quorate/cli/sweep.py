@@ -57,18 +57,16 @@ def sweep(
     drill: Annotated[
         list[str] | None,
         Option(
-            help="The drill (repeatable); by default chaos, a day of accidents.", metavar="NAME", autocompletion=complete_drill
+            help="The drill (repeatable); by default chaos, a day of accidents.",
+            metavar="NAME",
+            autocompletion=complete_drill,
         ),
     ] = None,
     own_drills: Annotated[
         list[Path] | None,
-        Option(
-            "--drills", help="Add the drills and chaos experiments in this folder (repeatable).", metavar="DIR"
-        ),
+        Option("--drills", help="Add the drills and chaos experiments in this folder (repeatable).", metavar="DIR"),
     ] = None,
-    seeds: Annotated[
-        str, Option(help="How many seeds, or the first and the last: 100-199.", metavar="N|N-N")
-    ] = "1000",
+    seeds: Annotated[str, Option(help="How many seeds, or the first and the last: 100-199.", metavar="N|N-N")] = "1000",
     replicas: Annotated[
         list[str] | None,
         Option(help="Numbers of replicas to try, such as 3,5 or kafka=3,5 (repeatable).", metavar="[NAME=]N,..."),
@@ -76,7 +74,8 @@ def sweep(
     setting: Annotated[
         list[str] | None,
         Option(
-            "--set", help="Values to try for a setting of the software, such as takeover=10s,30s (repeatable).",
+            "--set",
+            help="Values to try for a setting of the software, such as takeover=10s,30s (repeatable).",
             metavar="NAME=VALUE,...",
         ),
     ] = None,
@@ -86,9 +85,7 @@ def sweep(
     memory: Annotated[str | None, Option(help="Memory of each node to try.", metavar="QUANTITY,...")] = None,
     quorum: rehearse_software.Quorum = None,
     software: rehearse_software.SoftwareId = "",
-    jobs: Annotated[
-        int | None, Option(help="Processes; by default one for each core.", metavar="N", min=1)
-    ] = None,
+    jobs: Annotated[int | None, Option(help="Processes; by default one for each core.", metavar="N", min=1)] = None,
     scheduler: Annotated[
         str | None, Option(help="Play on the Dask cluster of this scheduler.", metavar="ADDRESS")
     ] = None,
@@ -99,22 +96,25 @@ def sweep(
     output: Annotated[
         str,
         Option(
-            "--output", "-o", help="table, json, yaml, markdown, or csv with a line for each seed.", metavar="FORMAT",
+            "--output",
+            "-o",
+            help="table, json, yaml, markdown, or csv with a line for each seed.",
+            metavar="FORMAT",
             autocompletion=one_of("table", "json", "yaml", "markdown", "csv"),
         ),
     ] = "table",
     plot: Annotated[
-        Path | None,
-        Option(help="Draw how long the outages are, to this file (.html or .svg).", metavar="FILE"),
+        Path | None, Option(help="Draw how long the outages are, to this file (.html or .svg).", metavar="FILE")
     ] = None,
     fail_on: Annotated[
         str,
         Option(
-            help="Exit with 1 from this verdict on: fail or degraded; or never.", metavar="VERDICT",
+            help="Exit with 1 from this verdict on: fail or degraded; or never.",
+            metavar="VERDICT",
             autocompletion=one_of("fail", "degraded", "never"),
         ),
     ] = "fail",
-) -> None:  # fmt: skip
+) -> None:
     """Rehearse manifests with many seeds and several parameters, and report how long outages are and which seeds are the worst."""
     from quorate.cli.rehearse_output import failing_verdicts
     from quorate.cli.sweep_output import check_output
@@ -123,15 +123,32 @@ def sweep(
     check_output(output, plot)
     failing = failing_verdicts(fail_on)
     given = rehearse_input.Input(
-        paths or [], kustomize or [], chart, tuple(values or ()), tuple(set_values or ()), release, from_cluster,
-        namespace, kubeconfig, context,
-    )  # fmt: skip
+        paths or [],
+        kustomize or [],
+        chart,
+        tuple(values or ()),
+        tuple(set_values or ()),
+        release,
+        from_cluster,
+        namespace,
+        kubeconfig,
+        context,
+    )
     given.check()
     cluster = {"--nodes": nodes, "--zones": zones, "--cpu": cpu, "--memory": memory}
     parameters = [("--replicas", text) for text in replicas or ()] + [("--set", text) for text in setting or ()]
     parameters += [(option, text) for option, text in cluster.items() if text is not None]
     options = SweepOptions(
-        given, tuple(drill or ("chaos",)), tuple(own_drills or ()), seeds, tuple(parameters), quorum, software, jobs, scheduler,
-        journal, ctx.meta[ARGUMENTS],
-    )  # fmt: skip
+        given,
+        tuple(drill or ("chaos",)),
+        tuple(own_drills or ()),
+        seeds,
+        tuple(parameters),
+        quorum,
+        software,
+        jobs,
+        scheduler,
+        journal,
+        ctx.meta[ARGUMENTS],
+    )
     sys.exit(run_sweep(options, output, plot, failing))

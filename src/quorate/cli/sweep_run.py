@@ -19,7 +19,7 @@ from quorate.edge.dask_cluster import DaskCluster, DaskError
 from quorate.edge.journal import Journal, JournalError
 from quorate.edge.manifests import ManifestError
 from quorate.edge.parallel import ParallelMap, WorkerError
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.cluster_options import ZONES
 from quorate.rehearsal.sweep import grid
 from quorate.rehearsal.sweep.grid import Case, Combination, GridError

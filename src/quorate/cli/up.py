@@ -98,8 +98,7 @@ def up(
         ),
     ] = None,
     disable_admission_plugins: Annotated[
-        str,
-        Option(metavar="NAMES", help="Admission plugins to disable, by kube-apiserver's names: ServiceAccount,..."),
+        str, Option(metavar="NAMES", help="Admission plugins to disable, by kube-apiserver's names: ServiceAccount,...")
     ] = "",
     dns: Annotated[
         int | None,
@@ -165,17 +164,38 @@ def up(
             detached(state_folder() / f"{world.name}.log")
 
     options = UpOptions(
-        port=port, bind_address=bind_address, nodes=nodes, zones=zones,
-        kubeconfig=kubeconfig, token=token, tls=not http, data_dir=data_dir,
-        speed=speed, seed=seed, node_monitor_grace_period=grace, dns=dns, authorization=mode, snapshot=begin,
-        service_urls=service_urls, disabled_admission_plugins=disabled_plugins, service_cidr=service_cidr,
-        keep_context=keep_context, wait=wait, command=tuple(command or ()),
-    )  # fmt: skip
+        port=port,
+        bind_address=bind_address,
+        nodes=nodes,
+        zones=zones,
+        kubeconfig=kubeconfig,
+        token=token,
+        tls=not http,
+        data_dir=data_dir,
+        speed=speed,
+        seed=seed,
+        node_monitor_grace_period=grace,
+        dns=dns,
+        authorization=mode,
+        snapshot=begin,
+        service_urls=service_urls,
+        disabled_admission_plugins=disabled_plugins,
+        service_cidr=service_cidr,
+        keep_context=keep_context,
+        wait=wait,
+        command=tuple(command or ()),
+    )
     try:
         exit_code = run_up(options, announce)
     except (
-        ListenError, KubeconfigError, DataError, SnapshotError, RunningWorldError, NodesNotReadyError, ServiceRangeError,
-    ) as error:  # fmt: skip
+        ListenError,
+        KubeconfigError,
+        DataError,
+        SnapshotError,
+        RunningWorldError,
+        NodesNotReadyError,
+        ServiceRangeError,
+    ) as error:
         raise UsageError(str(error)) from None
     except KeyboardInterrupt:
         if command:

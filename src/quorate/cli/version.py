@@ -12,9 +12,7 @@ KUBERNETES = "1.36"
 EPILOG = "Example:\n  quorate version -o json"
 
 
-def version(
-    output: Annotated[str, Option("--output", "-o", help="text, json or yaml.")] = "text",
-) -> None:
+def version(output: Annotated[str, Option("--output", "-o", help="text, json or yaml.")] = "text") -> None:
     """Print the versions of quorate, of the Kubernetes that it behaves as, and of Python."""
     versions = {"quorate": __version__, "kubernetes": KUBERNETES, "python": platform.python_version()}
     match output:

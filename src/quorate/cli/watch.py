@@ -75,8 +75,7 @@ def watch(
     port: Annotated[int, Option(help="Port of the page; 0 takes a free one.", min=0, max=65535, metavar="PORT")] = PORT,
     listen: Annotated[str, Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
     token_file: Annotated[
-        Path | None,
-        Option(help="The page's token; by default $QUORATE_WATCH_TOKEN, or a random one.", metavar="FILE"),
+        Path | None, Option(help="The page's token; by default $QUORATE_WATCH_TOKEN, or a random one.", metavar="FILE")
     ] = None,
     page_url: Annotated[
         str, Option(help="The page's address in notifications, if a proxy serves it.", metavar="URL")

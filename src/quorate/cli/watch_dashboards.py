@@ -29,8 +29,10 @@ def dashboards(
     target: Annotated[
         str,
         Argument(
-            help="A folder to write to; or executive, on-call or debug to print that one.", metavar="DIR | NAME",
-            autocompletion=one_of("executive", "on-call", "debug"), show_default=False,
+            help="A folder to write to; or executive, on-call or debug to print that one.",
+            metavar="DIR | NAME",
+            autocompletion=one_of("executive", "on-call", "debug"),
+            show_default=False,
         ),
     ] = "",
     lag_query: Annotated[
@@ -42,14 +44,19 @@ def dashboards(
     output: Annotated[
         str,
         Option(
-            "--output", "-o", help="json, or configmap for the sidecar of Grafana's chart.", metavar="FORMAT",
+            "--output",
+            "-o",
+            help="json, or configmap for the sidecar of Grafana's chart.",
+            metavar="FORMAT",
             autocompletion=one_of(*FORMATS),
         ),
     ] = "json",
     schema: Annotated[
         str,
         Option(
-            "--schema", help="classic, which every Grafana reads, or v2 (dashboard.grafana.app/v2).", metavar="SCHEMA",
+            "--schema",
+            help="classic, which every Grafana reads, or v2 (dashboard.grafana.app/v2).",
+            metavar="SCHEMA",
             autocompletion=one_of("classic", "v2"),
         ),
     ] = "classic",
@@ -61,7 +68,7 @@ def dashboards(
         list[str] | None,
         Option(help="A label of the ConfigMaps instead of grafana_dashboard=1. Repeatable.", metavar="KEY=VALUE"),
     ] = None,
-) -> None:  # fmt: skip
+) -> None:
     """Write dashboards for Grafana: executive, on-call and debug."""
     from quorate.cli.rules import parse_labels
     from quorate.objects import go_yaml

@@ -45,8 +45,7 @@ def indicators(
     kubeconfig: cluster_options.Kubeconfig = None,
     context: cluster_options.Context = None,
     output: Annotated[
-        str,
-        Option("--output", "-o", help="table, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)),
+        str, Option("--output", "-o", help="table, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
     ] = "table",
 ) -> None:
     """Measure the indicators M1 to M15 against their targets."""

@@ -68,9 +68,19 @@ def init(
     if output_file is not None and output_file.is_file() and not overwrite:
         raise UsageError(f"{output_file} exists: name another file, or add --overwrite")
     source = audit_input.Source(
-        tuple(paths or ()), tuple(kustomize or ()), chart, tuple(values or ()), tuple(set_values or ()), release,
-        namespace, everywhere, tuple(dump or ()), kubeconfig, context, command="watch init",
-    )  # fmt: skip
+        tuple(paths or ()),
+        tuple(kustomize or ()),
+        chart,
+        tuple(values or ()),
+        tuple(set_values or ()),
+        release,
+        namespace,
+        everywhere,
+        tuple(dump or ()),
+        kubeconfig,
+        context,
+        command="watch init",
+    )
     with exit_on_signals(), shown_progress() as tell, OutputFile(output_file, "objectives") as file:
         try:
             candidates, warnings = candidates_in(source.read(tell), is_namespace_given=bool(namespace))

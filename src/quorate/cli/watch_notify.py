@@ -21,8 +21,7 @@ def notify(
     destinations: Annotated[
         list[str],
         Argument(
-            help="As for --notify: a URL, slack:URL, mailto:ADDRESS, env:NAME, file:PATH or -.",
-            metavar="DESTINATION",
+            help="As for --notify: a URL, slack:URL, mailto:ADDRESS, env:NAME, file:PATH or -.", metavar="DESTINATION"
         ),
     ],
 ) -> None:

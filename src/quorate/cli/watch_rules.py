@@ -8,7 +8,7 @@ from quorate.cli import rules as options
 from quorate.cli import slo_options
 from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 EPILOG = """\
 A StatefulSet that no file names has the default objective: a majority of its members is ready for 99.9 % of the period.
@@ -27,8 +27,7 @@ APPLY_LIMIT = 256 * 1024
 """The size of all annotations of an object, in one of which `kubectl apply` keeps a copy."""
 
 Interval = Annotated[
-    str,
-    Option(help="How often the rules are evaluated, 5s to 2m; best the scrape interval.", metavar="DURATION"),
+    str, Option(help="How often the rules are evaluated, 5s to 2m; best the scrape interval.", metavar="DURATION")
 ]
 ObjectivesOnly = Annotated[bool, Option("--objectives-only", help="Omit the alerts of `quorate rules`.")]
 NoDefault = Annotated[bool, Option("--no-default", help="Give no objective to StatefulSets that no file names.")]

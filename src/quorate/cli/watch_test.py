@@ -45,19 +45,16 @@ def test(
     ] = None,
     with_ours: Annotated[bool, Option("--with-ours", help="With --rules: Quorate's own rules, too.")] = False,
     slo: Annotated[
-        list[Path] | None,
-        Option(help="Objectives (repeatable): their rules, with Quorate's own.", metavar="FILE"),
+        list[Path] | None, Option(help="Objectives (repeatable): their rules, with Quorate's own.", metavar="FILE")
     ] = None,
     expect: Annotated[
-        Path | None,
-        Option(help="What alerts must do, as lines 'NAME: {drill: DRILL, within: 10m}'.", metavar="FILE"),
+        Path | None, Option(help="What alerts must do, as lines 'NAME: {drill: DRILL, within: 10m}'.", metavar="FILE")
     ] = None,
     only: Annotated[
         list[str] | None, Option(help="Only this alert, or a pattern: 'Kube*' (repeatable).", metavar="NAME")
     ] = None,
     drill: Annotated[
-        list[str] | None,
-        Option(help="Only this drill (repeatable).", metavar="NAME", autocompletion=complete_drill),
+        list[str] | None, Option(help="Only this drill (repeatable).", metavar="NAME", autocompletion=complete_drill)
     ] = None,
     list_drills: Annotated[bool, Option("--list", help="List the drills and exit.")] = False,
     strict: Annotated[bool, Option("--strict", help="Also fail for an alert that fires in no drill.")] = False,
@@ -79,10 +76,14 @@ def test(
     output: Annotated[
         str,
         Option(
-            "--output", "-o", help="table, json, yaml, markdown or junit.", metavar="FORMAT", autocompletion=one_of(*FORMATS)
+            "--output",
+            "-o",
+            help="table, json, yaml, markdown or junit.",
+            metavar="FORMAT",
+            autocompletion=one_of(*FORMATS),
         ),
     ] = "table",
-) -> None:  # fmt: skip
+) -> None:
     """Test alerts: each must fire in its drill, and stay silent in good changes."""
     from quorate.assemble import alert_tests
     from quorate.cli.progress import shown_progress
@@ -98,9 +99,17 @@ def test(
         _print_drills(output)
         return
     given = rehearse_input.Input(
-        paths or [], kustomize or [], chart, tuple(values or ()), tuple(set_values or ()), release, from_cluster,
-        namespace, kubeconfig, context,
-    )  # fmt: skip
+        paths or [],
+        kustomize or [],
+        chart,
+        tuple(values or ()),
+        tuple(set_values or ()),
+        release,
+        from_cluster,
+        namespace,
+        kubeconfig,
+        context,
+    )
     is_built_in = given == rehearse_input.Input([], [])
     if not is_built_in:
         given.check("--namespace, --context and --kubeconfig belong to --from-cluster")

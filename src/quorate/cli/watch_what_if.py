@@ -48,7 +48,9 @@ def what_if(
     namespace: Annotated[
         str | None,
         Option(
-            "--namespace", "-n", autocompletion=diagnose_complete.namespace,
+            "--namespace",
+            "-n",
+            autocompletion=diagnose_complete.namespace,
             help="Tell only about this namespace; by default about all.",
         ),
     ] = None,
@@ -59,7 +61,7 @@ def what_if(
     output: Annotated[
         str, Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
     ] = "text",
-) -> None:  # fmt: skip
+) -> None:
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
     from quorate.assemble.what_if import of_one_namespace
     from quorate.assemble.what_if_copy import ask

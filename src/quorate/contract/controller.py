@@ -7,7 +7,7 @@ from quorate.contract.plan import Key, Obj, Plan
 from quorate.contract.ports import Reader
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 Keys = Callable[[Reader, Obj | None, Obj | None], Iterable[Key]]
 

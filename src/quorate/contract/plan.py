@@ -12,7 +12,7 @@ from collections.abc import Hashable
 from typing import Any, Literal
 
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 Obj = dict[str, Any]
 """An API object as parsed JSON. Committed objects are never changed in place."""

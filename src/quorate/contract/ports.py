@@ -47,14 +47,26 @@ class Writer(Protocol):
     def update(self, resource: str, obj: Obj, subresource: Subresource = "") -> Obj: ...
 
     def patch(
-        self, resource: str, namespace: str, name: str, body: Any,
-        type: Literal["merge", "strategic", "json"] = "merge", subresource: Subresource = "",
-    ) -> Obj: ...  # fmt: skip
+        self,
+        resource: str,
+        namespace: str,
+        name: str,
+        body: Any,
+        type: Literal["merge", "strategic", "json"] = "merge",
+        subresource: Subresource = "",
+    ) -> Obj: ...
 
     def delete(
-        self, resource: str, namespace: str, name: str, *, uid: str | None = None, resource_version: str | None = None,
-        grace_seconds: int | None = None, propagation: str | None = None,
-    ) -> Obj: ...  # fmt: skip
+        self,
+        resource: str,
+        namespace: str,
+        name: str,
+        *,
+        uid: str | None = None,
+        resource_version: str | None = None,
+        grace_seconds: int | None = None,
+        propagation: str | None = None,
+    ) -> Obj: ...
 
     def evict(self, namespace: str, name: str, grace_seconds: int | None = None) -> Obj:
         """Return the pod as it is now, or its last state if it is deleted."""

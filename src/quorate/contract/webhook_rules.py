@@ -6,7 +6,7 @@ API server applies them where Kubernetes calls webhooks.
 
 from fnmatch import fnmatchcase
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 FAULT_USER = "quorate:faults"
 """User for the writes of injected faults. Simulated webhooks do not apply to it."""

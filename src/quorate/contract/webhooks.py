@@ -6,7 +6,7 @@ A simulated world answers them with functions (`apiserver.admission`); `quorate 
 from collections.abc import Callable, Sequence
 from typing import Any, Protocol
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Obj = dict[str, Any]
 

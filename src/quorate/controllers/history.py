@@ -44,9 +44,12 @@ def new_revision(owner: Obj, number: int, name: str, hash_label: str, revision_h
         metadata["annotations"] = meta["annotations"]
     metadata["ownerReferences"] = [controller_reference(owner)]
     return {
-        "apiVersion": "apps/v1", "kind": "ControllerRevision", "metadata": metadata, "data": template_patch(template),
+        "apiVersion": "apps/v1",
+        "kind": "ControllerRevision",
+        "metadata": metadata,
+        "data": template_patch(template),
         "revision": number,
-    }  # fmt: skip
+    }
 
 
 def delete_revisions(revisions: Iterable[Obj]) -> list[Delete]:

@@ -4,7 +4,7 @@ from functools import lru_cache
 
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import by_kind
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"

@@ -6,7 +6,7 @@ from quorate.diagnosis.case import Case, plural
 from quorate.diagnosis.creation_failures import CreationFailure
 from quorate.diagnosis.finding import Advice, Assessment, Finding
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 LONGEST_RETRY: Duration = 1000 * SECOND
 """The longest pause of a controller between two tries that fail."""

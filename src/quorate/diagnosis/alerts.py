@@ -16,7 +16,7 @@ from quorate.diagnosis.suggestions import nearest
 from quorate.diagnosis.target import Target, TargetError
 from quorate.diagnosis.telemetry import kind_of
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ from quorate.diagnosis.events import instant
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.workload import Obj
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import condition
 
 API_SERVICES = "apiservices.apiregistration.k8s.io"
@@ -27,11 +27,14 @@ def api_service(obj: Obj) -> ApiService:
     found = condition(obj, "Available") or {}
     ref = obj["spec"].get("service") or {}
     return ApiService(
-        str(obj["metadata"]["name"]), str(obj["spec"].get("group") or ""),
+        str(obj["metadata"]["name"]),
+        str(obj["spec"].get("group") or ""),
         (str(ref.get("namespace") or ""), str(ref.get("name") or "")) if ref else None,
-        found.get("status") != "False", str(found.get("reason") or ""), str(found.get("message") or ""),
+        found.get("status") != "False",
+        str(found.get("reason") or ""),
+        str(found.get("message") or ""),
         instant(found.get("lastTransitionTime")),
-    )  # fmt: skip
+    )
 
 
 def service_of_group(evidence: Evidence, group: str) -> ApiService | None:

@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.diagnosis.case import Case
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.int_or_percent import scaled_value
 
 Obj = dict[str, Any]

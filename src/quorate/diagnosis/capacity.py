@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.node_states import node_states
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_finished
 from quorate.objects.pod_resources import totals
 from quorate.objects.quantity import parse

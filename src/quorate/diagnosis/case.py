@@ -20,7 +20,7 @@ from quorate.diagnosis.standbys import is_standby
 from quorate.diagnosis.unseen import UNNAMED_CONTAINER, is_from_text
 from quorate.diagnosis.workload import WORKLOADS, desired_pods, pods_of
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.claims import storage_class_name, waits_for_consumer
 from quorate.objects.pod import claim_names
 from quorate.objects.selectors import selector

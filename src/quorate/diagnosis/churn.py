@@ -5,7 +5,7 @@ import re
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 OFTEN = 3

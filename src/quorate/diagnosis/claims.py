@@ -6,7 +6,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.events import Event, instant
 from quorate.diagnosis.finding import Assessment
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import has_class, storage_class_name, waits_for_consumer
 
 Obj = dict[str, Any]

@@ -18,7 +18,7 @@ from quorate.diagnosis.job_changes import for_job, for_pod
 from quorate.diagnosis.kind_names import built_in_names, built_in_resource
 from quorate.diagnosis.told_names import with_told_names
 from quorate.diagnosis.unseen import without_unseen
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import api_resources
 from quorate.objects.claims import requested_storage

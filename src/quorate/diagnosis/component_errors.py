@@ -6,7 +6,7 @@ from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Subject
 from quorate.diagnosis.log_lines import parse_lines
 from quorate.diagnosis.workload import KINDS, pods_of
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 RECENT = 12
 """An error counts if it is among so many last lines: what came before has mostly been overcome."""

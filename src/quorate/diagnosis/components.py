@@ -7,22 +7,60 @@ from typing import Any
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Subject, subject_of
 from quorate.diagnosis.workload import ROLLED_OUT, WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import is_ready
 
 Obj = dict[str, Any]
 
-_GENERAL = frozenset({
-    "kubernetes", "finalizer", "finalizers", "controller", "operator", "cleanup", "clean", "protection", "resources", "resource", "delete",
-    "deletion", "example", "test", "cluster", "service", "ingress", "namespace", "manager", "storage", "apps", "volume", "driver",
-    "provisioner", "external", "kube-system", "default",
-})  # fmt: skip
+_GENERAL = frozenset(
+    {
+        "kubernetes",
+        "finalizer",
+        "finalizers",
+        "controller",
+        "operator",
+        "cleanup",
+        "clean",
+        "protection",
+        "resources",
+        "resource",
+        "delete",
+        "deletion",
+        "example",
+        "test",
+        "cluster",
+        "service",
+        "ingress",
+        "namespace",
+        "manager",
+        "storage",
+        "apps",
+        "volume",
+        "driver",
+        "provisioner",
+        "external",
+        "kube-system",
+        "default",
+    }
+)
 """Words that tell nothing about whose a finalizer, a driver or an API group is."""
 
 NETWORK_PLUGINS = (
-    "calico", "canal", "cilium", "flannel", "weave", "antrea", "kindnet", "ovnkube", "multus", "aws-node", "azure-cni", "kube-router", "cni"
-)  # fmt: skip
+    "calico",
+    "canal",
+    "cilium",
+    "flannel",
+    "weave",
+    "antrea",
+    "kindnet",
+    "ovnkube",
+    "multus",
+    "aws-node",
+    "azure-cni",
+    "kube-router",
+    "cni",
+)
 """Names of their pods, which run on each node."""
 
 

@@ -15,7 +15,7 @@ from quorate.diagnosis.rollback import advice_with_rollback
 from quorate.diagnosis.secret_makers import maker_of, maker_of_another
 from quorate.diagnosis.unseen import is_from_text
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]

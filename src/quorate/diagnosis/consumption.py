@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.workload import workload_of
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.quantity import parse
 

@@ -6,7 +6,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.events import Event, instant, parse_event
 from quorate.diagnosis.managed_fields import managed_fields_of, spec_writes
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Obj = dict[str, Any]
 
@@ -50,11 +50,24 @@ class Peers:
     processed_after: list[str]
 
 
-MANAGER_CONTROLLERS = frozenset({
-    "statefulset-controller", "deployment-controller", "daemonset-controller", "replicaset-controller", "job-controller",
-    "cronjob-controller", "persistentvolume-controller", "node-controller", "taint-eviction-controller", "disruption-controller",
-    "horizontal-pod-autoscaler", "attachdetach-controller", "endpoint-slice-controller", "resource-quota-controller",
-})  # fmt: skip
+MANAGER_CONTROLLERS = frozenset(
+    {
+        "statefulset-controller",
+        "deployment-controller",
+        "daemonset-controller",
+        "replicaset-controller",
+        "job-controller",
+        "cronjob-controller",
+        "persistentvolume-controller",
+        "node-controller",
+        "taint-eviction-controller",
+        "disruption-controller",
+        "horizontal-pod-autoscaler",
+        "attachdetach-controller",
+        "endpoint-slice-controller",
+        "resource-quota-controller",
+    }
+)
 """The controllers of the controller manager, by the names in their events."""
 WATCHED = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps", "DaemonSet": "daemonsets.apps"}
 

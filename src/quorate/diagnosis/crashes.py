@@ -12,7 +12,7 @@ from quorate.diagnosis.pod_state import Exit, PodState
 from quorate.diagnosis.probing import concerns
 from quorate.diagnosis.unseen import UNSEEN_EXIT_CODE
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import grace_period
 
@@ -129,11 +129,7 @@ def describe_exit(exit: Exit | None) -> str:
         return f"exit code {exit.code}, out of memory"
     if signal:
         return f"exit code {exit.code}, ended by {SIGNALS.get(signal, f'signal {signal}')}"
-    descriptions = {
-        0: "it completed normally",
-        126: "its command cannot be executed",
-        127: "its command was not found",
-    }
+    descriptions = {0: "it completed normally", 126: "its command cannot be executed", 127: "its command was not found"}
     return f"exit code {exit.code}" + (f", {descriptions[exit.code]}" if exit.code in descriptions else "")
 
 

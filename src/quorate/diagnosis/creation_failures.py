@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Literal
 
 from quorate.diagnosis.events import Event, instant
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import condition
 

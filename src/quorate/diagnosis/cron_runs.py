@@ -6,7 +6,7 @@ from typing import Any
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import cron
 from quorate.objects.pod import condition
 

@@ -11,7 +11,7 @@ from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.finding import Advice, Subject, subject_of
 from quorate.diagnosis.workload import workload_of
 from quorate.kernel.clock import HOUR, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import is_finished
 from quorate.objects.quantity import parse

@@ -12,7 +12,7 @@ from quorate.diagnosis.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_ord
 from quorate.diagnosis.source_advice import advise_at_source
 from quorate.diagnosis.update_order import with_broken_first
 from quorate.diagnosis.workload import KINDS, Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
 """Errors that malformed objects (a dump edited by hand) raise in a cause."""

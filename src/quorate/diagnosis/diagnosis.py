@@ -9,7 +9,7 @@ from quorate.diagnosis.symptoms import Symptom
 from quorate.diagnosis.timeline import TimelineEntry
 from quorate.diagnosis.unseen import readable
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 Verdict = Literal["healthy", "progressing", "problem", "unknown"]
 """progressing: a change is in progress and nothing is wrong. unknown: there are symptoms, but no cause was found."""

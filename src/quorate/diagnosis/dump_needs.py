@@ -12,7 +12,7 @@ from quorate.diagnosis.connections.listening import servers_of
 from quorate.diagnosis.connections.settings import settings_of
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.target import Target
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.network_policies import POLICIES
 from quorate.objects.owners import controller_of

@@ -21,7 +21,7 @@ from quorate.diagnosis.template_changes import recent_update, update_that_began_
 from quorate.diagnosis.timeline import shorten, timeline_of
 from quorate.diagnosis.unseen import is_from_text, is_unnamed, without_unseen
 from quorate.diagnosis.workload import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.ages import human_duration
 
 
@@ -99,14 +99,7 @@ def _missing_resources(case: Case) -> list[str]:
     return [f"{resource}: not among the data that was read" for resource in left_out]
 
 
-IMPORTANT_RESOURCES = (
-    "events",
-    "pods",
-    "nodes",
-    "persistentvolumeclaims",
-    "resourcequotas",
-    LEASES,
-)
+IMPORTANT_RESOURCES = ("events", "pods", "nodes", "persistentvolumeclaims", "resourcequotas", LEASES)
 
 DNS_CAUSES = ("headless-service-missing", "service-not-headless", "service-selector-mismatch", "dns-not-ready")
 """Causes that break DNS between pods. The API shows no such symptom, so they imply the symptom "dns"."""

@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.kernel.clock import HOUR, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.times import parse_time
 
 Obj = dict[str, Any]

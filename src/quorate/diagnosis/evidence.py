@@ -10,7 +10,7 @@ from quorate.diagnosis.events import Event, about_of, parse_event
 from quorate.diagnosis.log_phrases import Phrase
 from quorate.diagnosis.telemetry import Sign
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import api_resources
 from quorate.objects.indexer import Indexer, check_indexable

@@ -3,7 +3,7 @@
 from quorate.diagnosis.evidence import Obj
 from quorate.diagnosis.finding import Subject
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.selectors import of_labels
 
 EFFECTS = {

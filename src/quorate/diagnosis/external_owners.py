@@ -6,20 +6,30 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry, spec_writes
 from quorate.diagnosis.workload import WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 
 Obj = dict[str, Any]
 
 GITOPS = {
-    "argocd-controller": "Argo CD", "argocd-application-controller": "Argo CD", "kustomize-controller": "Flux", "helm-controller": "Flux",
-    "flux": "Flux", "fleetagent": "Fleet", "fleet-agent": "Fleet", "configsync": "Config Sync", "kapp-controller": "kapp",
-}  # fmt: skip
+    "argocd-controller": "Argo CD",
+    "argocd-application-controller": "Argo CD",
+    "kustomize-controller": "Flux",
+    "helm-controller": "Flux",
+    "flux": "Flux",
+    "fleetagent": "Fleet",
+    "fleet-agent": "Fleet",
+    "configsync": "Config Sync",
+    "kapp-controller": "kapp",
+}
 """Field managers of GitOps tools."""
 OWNER_LABELS = {
-    "argocd.argoproj.io/tracking-id": "Argo CD", "argocd.argoproj.io/instance": "Argo CD", "kustomize.toolkit.fluxcd.io/name": "Flux",
-    "helm.toolkit.fluxcd.io/name": "Flux", "configmanagement.gke.io/managed": "Config Sync",
-}  # fmt: skip
+    "argocd.argoproj.io/tracking-id": "Argo CD",
+    "argocd.argoproj.io/instance": "Argo CD",
+    "kustomize.toolkit.fluxcd.io/name": "Flux",
+    "helm.toolkit.fluxcd.io/name": "Flux",
+    "configmanagement.gke.io/managed": "Config Sync",
+}
 INTERACTIVE_MANAGERS = ("kubectl", "k9s", "lens", "Mozilla", "headlamp", "rancher", "oc", "dashboard", "quorate-fix")
 
 

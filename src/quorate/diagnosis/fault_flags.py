@@ -22,7 +22,22 @@ FAULT = lazy_regex(
     r"problem|problems|broken|inaccurate)$"
 )
 """Words by which the name of a flag says that it does harm,"""
-CARE = {"report", "reporting", "handling", "handler", "retry", "recovery", "detection", "logging", "tracking", "alert", "page", "over", "no", "fix"}  # fmt: skip
+CARE = {
+    "report",
+    "reporting",
+    "handling",
+    "handler",
+    "retry",
+    "recovery",
+    "detection",
+    "logging",
+    "tracking",
+    "alert",
+    "page",
+    "over",
+    "no",
+    "fix",
+}
 """and those by which it says that it deals with that."""
 INJECTS = lazy_regex(
     r"^(?:fails?|break|crash|delay|slow\w*|overloads?|flood|triggers?|injects?|simulates?|causes?|introduces?)\b"

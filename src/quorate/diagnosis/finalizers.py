@@ -6,7 +6,7 @@ from typing import Any
 from quorate.diagnosis.components import Component, find_component, words_of
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Subject
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import condition
 
 Obj = dict[str, Any]
@@ -21,9 +21,13 @@ BUILT_IN = {
 }
 """Finalizers that Kubernetes removes itself, and when."""
 ALIASES = {
-    "cattle": ("rancher",), "fluxcd": ("kustomize-controller", "helm-controller", "source-controller"), "k8s.aws": ("aws-load-balancer",),
-    "load-balancer-cleanup": ("cloud-controller",), "snapshot.storage": ("snapshot-controller",), "external-": ("csi",),
-}  # fmt: skip
+    "cattle": ("rancher",),
+    "fluxcd": ("kustomize-controller", "helm-controller", "source-controller"),
+    "k8s.aws": ("aws-load-balancer",),
+    "load-balancer-cleanup": ("cloud-controller",),
+    "snapshot.storage": ("snapshot-controller",),
+    "external-": ("csi",),
+}
 """Words in finalizers whose controllers have other names."""
 
 

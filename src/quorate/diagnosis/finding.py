@@ -5,7 +5,7 @@ from typing import Any, Literal
 
 from quorate.diagnosis.unseen import readable
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.objects.times import time_text
 
 Severity = Literal["problem", "notice", "progress"]

@@ -24,7 +24,7 @@ from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.reading import POLICIES_REQUEST, ListRequest
 from quorate.diagnosis.symptoms import symptoms_of
 from quorate.diagnosis.workload import KINDS, WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import api_resources
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import is_finished, is_ready
@@ -40,12 +40,16 @@ FIRST_LOGS = 3
 DNS = ("coredns", "kube-dns")
 OWNERS = {"ReplicaSet": "deployments.apps", "StatefulSet": "statefulsets.apps", "DaemonSet": "daemonsets.apps"}
 SECRET_MAKERS = (
-    "certificates.cert-manager.io", "certificaterequests.cert-manager.io", "externalsecrets.external-secrets.io",
-    "sealedsecrets.bitnami.com", "vaultstaticsecrets.secrets.hashicorp.com",
-)  # fmt: skip
+    "certificates.cert-manager.io",
+    "certificaterequests.cert-manager.io",
+    "externalsecrets.external-secrets.io",
+    "sealedsecrets.bitnami.com",
+    "vaultstaticsecrets.secrets.hashicorp.com",
+)
 EXPERIMENTS = (
-    *(f"{kind}.chaos-mesh.org" for kind in ("networkchaos", "podchaos", "stresschaos", "iochaos")), "chaosengines.litmuschaos.io",
-)  # fmt: skip
+    *(f"{kind}.chaos-mesh.org" for kind in ("networkchaos", "podchaos", "stresschaos", "iochaos")),
+    "chaosengines.litmuschaos.io",
+)
 """Custom resources that can be the cause of a workload's trouble. Those that a cluster does not serve cost no request."""
 
 
@@ -263,6 +267,16 @@ def _rest(progress: Progress) -> Iterator[Request]:
 
 
 STEPS: tuple[Callable[[Progress], Iterator[Request]], ...] = (
-    _first_logs, _by_state, _addresses, _culprits, _own_logs, _network, _operators, _components, _server_logs, _further_logs, _rest,
-)  # fmt: skip
+    _first_logs,
+    _by_state,
+    _addresses,
+    _culprits,
+    _own_logs,
+    _network,
+    _operators,
+    _components,
+    _server_logs,
+    _further_logs,
+    _rest,
+)
 """The most useful first. A step is asked again after each few requests, and only if those before it want nothing more."""

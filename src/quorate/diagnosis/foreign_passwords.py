@@ -11,7 +11,7 @@ from quorate.diagnosis.evidence import Obj
 from quorate.diagnosis.finding import Advice
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.workload import REVISION_RESOURCES
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Credentials = Mapping[tuple[str, str], str]
 """(Secret, key) -> variable."""

@@ -3,7 +3,7 @@
 from quorate.diagnosis.commands import patch_command
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.finding import Advice
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.quantity import parse
 
 

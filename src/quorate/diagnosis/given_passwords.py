@@ -15,7 +15,7 @@ from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Advice
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.workload import ROLLED_OUT
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]

@@ -11,8 +11,11 @@ _OF_A_GROUP = (
     (r"endpoint (?:health|status).*--cluster", "etcdctl endpoint health without --cluster"),
     (r"/minio/health/cluster", "/minio/health/ready"),
     (r"check_alarms|health/checks/alarms|quorum.critical", "rabbitmq-diagnostics check_running"),
-    (r"under-replicated-partitions|cluster_state:ok|\bceph (?:health|status)|\bcluster[ _-]health\b", "whether its port is open"),
-)  # fmt: skip
+    (
+        r"under-replicated-partitions|cluster_state:ok|\bceph (?:health|status)|\bcluster[ _-]health\b",
+        "whether its port is open",
+    ),
+)
 """What such probes run or ask, and what tells of one member alone."""
 SHORT = 300
 """A longer script decides by itself when it asks the group, such as only at the first start."""

@@ -10,35 +10,68 @@ from quorate.diagnosis.connections.missing import is_slip
 from quorate.diagnosis.finding import Assessment
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.suggestions import nearest
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.images import full_name, repository
 
 PullError = Literal[
-    "name", "never", "platform", "disk-full", "unresolved", "plain-http", "certificate", "limited", "ambiguous", "unauthorized",
-    "not-found", "damaged", "unreachable", "",
-]  # fmt: skip
+    "name",
+    "never",
+    "platform",
+    "disk-full",
+    "unresolved",
+    "plain-http",
+    "certificate",
+    "limited",
+    "ambiguous",
+    "unauthorized",
+    "not-found",
+    "damaged",
+    "unreachable",
+    "",
+]
 """ambiguous: the registry does not tell a repository that does not exist from one that needs a login. "": not known."""
 
 _ERRORS: tuple[tuple[PullError, str], ...] = (
-    ("platform", r"no match for platform|no matching manifest for|no image found in (manifest list|image index)|"
-     r"does not match the (specified|detected host) platform|operating system cannot be used on this platform"),
+    (
+        "platform",
+        r"no match for platform|no matching manifest for|no image found in (manifest list|image index)|"
+        r"does not match the (specified|detected host) platform|operating system cannot be used on this platform",
+    ),
     ("disk-full", r"no space left on device|disk quota exceeded|not enough space on the disk"),
     ("plain-http", r"server gave HTTP response to HTTPS client|first record does not look like a TLS handshake"),
-    ("certificate", r"x509:|certificate (has expired|signed by unknown|is not valid)|tls: (failed|bad|unknown|internal|handshake failure)"),
+    (
+        "certificate",
+        r"x509:|certificate (has expired|signed by unknown|is not valid)|tls: (failed|bad|unknown|internal|handshake failure)",
+    ),
     ("limited", r"toomanyrequests|429 too many|rate limit|pull QPS exceeded|quota exceeded"),
-    ("unresolved", r"no such host|server misbehaving|temporary failure in name resolution|name or service not known|"
-     r"lookup \S+( on \S+)?: (i/o timeout|read udp|dial udp)"),
-    ("damaged", r"unexpected commit digest|digest (mismatch|did not match)|invalid checksum|failed size validation|unsupported manifest|"
-     r"unsupported media type|invalid tar header|content digest \S+ not found|no longer supported since containerd|manifest (schema|type) .*(not supported|unsupported)|schema 1"),
-    ("ambiguous", r"repository does not exist or may require|repository \S+ not found: does not exist or no pull access|"
-     r"requested access to the resource is denied|name unknown.*(unauthorized|denied)"),
-    ("unauthorized", r"unauthorized|authentication required|\b40[13]\b|forbidden|access denied|denied:|insufficient_scope|"
-     r"no basic auth credentials|authorization failed|authorization token has expired|permission .*denied|no credentials"),
+    (
+        "unresolved",
+        r"no such host|server misbehaving|temporary failure in name resolution|name or service not known|"
+        r"lookup \S+( on \S+)?: (i/o timeout|read udp|dial udp)",
+    ),
+    (
+        "damaged",
+        r"unexpected commit digest|digest (mismatch|did not match)|invalid checksum|failed size validation|unsupported manifest|"
+        r"unsupported media type|invalid tar header|content digest \S+ not found|no longer supported since containerd|manifest (schema|type) .*(not supported|unsupported)|schema 1",
+    ),
+    (
+        "ambiguous",
+        r"repository does not exist or may require|repository \S+ not found: does not exist or no pull access|"
+        r"requested access to the resource is denied|name unknown.*(unauthorized|denied)",
+    ),
+    (
+        "unauthorized",
+        r"unauthorized|authentication required|\b40[13]\b|forbidden|access denied|denied:|insufficient_scope|"
+        r"no basic auth credentials|authorization failed|authorization token has expired|permission .*denied|no credentials",
+    ),
     ("not-found", r"not found|manifest unknown|does not exist|name unknown|\b404\b|manifest invalid"),
-    ("unreachable", r"timeout|timed out|connection refused|connection reset|network is unreachable|no route to host|"
-     r"deadline exceeded|EOF|\b50[0-4]\b|dial tcp|RegistryUnavailable|context canceled|proxyconnect"),
-)  # fmt: skip
+    (
+        "unreachable",
+        r"timeout|timed out|connection refused|connection reset|network is unreachable|no route to host|"
+        r"deadline exceeded|EOF|\b50[0-4]\b|dial tcp|RegistryUnavailable|context canceled|proxyconnect",
+    ),
+)
 """What containerd, CRI-O and Docker say, the most specific first."""
 ERRORS = tuple((kind, lazy_regex(pattern, re.I)) for kind, pattern in _ERRORS)
 

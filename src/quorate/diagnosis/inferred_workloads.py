@@ -12,9 +12,14 @@ from quorate.objects.pod import is_finished, is_ready
 Obj = dict[str, Any]
 
 OWN_LABELS = (
-    "controller-revision-hash", "pod-template-hash", "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index",
-    "topology.kubernetes.io/zone", "topology.kubernetes.io/region", "pod-template-generation",
-)  # fmt: skip
+    "controller-revision-hash",
+    "pod-template-hash",
+    "statefulset.kubernetes.io/pod-name",
+    "apps.kubernetes.io/pod-index",
+    "topology.kubernetes.io/zone",
+    "topology.kubernetes.io/region",
+    "pod-template-generation",
+)
 """Labels that a pod does not have from its template."""
 
 
@@ -100,7 +105,13 @@ def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
     else:
         status["desiredNumberScheduled"] = len(pods)
     return {
-        "apiVersion": ref.get("apiVersion") or ("batch/v1" if ref["kind"] == "Job" else "apps/v1"), "kind": ref["kind"],
-        "metadata": {"name": ref["name"], "namespace": namespace, "uid": ref.get("uid") or f"{ref['kind']}/{namespace}/{ref['name']}"},
-        "spec": spec, "status": status,
-    }  # fmt: skip
+        "apiVersion": ref.get("apiVersion") or ("batch/v1" if ref["kind"] == "Job" else "apps/v1"),
+        "kind": ref["kind"],
+        "metadata": {
+            "name": ref["name"],
+            "namespace": namespace,
+            "uid": ref.get("uid") or f"{ref['kind']}/{namespace}/{ref['name']}",
+        },
+        "spec": spec,
+        "status": status,
+    }

@@ -5,7 +5,7 @@ import re
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.finding import Advice
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import grace_period
 

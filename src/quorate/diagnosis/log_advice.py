@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.log_lines import parse_lines
 from quorate.diagnosis.log_messages import HARMLESS, message_in, phrases_for
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ADVICE: Mapping[str, str] = {
     "refused": "Check that the server runs, that it listens on this port, and that no NetworkPolicy or firewall is between them",
@@ -68,14 +68,14 @@ ADVICE: Mapping[str, str] = {
     "not-applied": "Correct what the message names where it is declared, and apply it again",
     "too-slow": "Let it do less at a time, or give it more time, and find out what it waits for",
     "too-many-files": "Raise the limit of open files (of the node's container runtime, or fs.inotify on the node), or look for files that it never closes",
-}  # fmt: skip
+}
 
 
 OF_PROBES: Mapping[str, str] = {
     "too-many-connections": "Find out which clients hold the connections: fewer or smaller pools, or a pooler between them. A probe that ends the server for "
     "this makes it worse",
     "login-denied": "Give the probe the user and password that the data of the server has: it keeps those of its first start",
-}  # fmt: skip
+}
 """What to do about kinds with a cause of their own, where a probe or an event says it."""
 
 

@@ -99,8 +99,15 @@ NAMED_LEVEL = lazy_regex(
     re.X,
 )
 SHORT_LEVELS: Mapping[str, Level] = {
-    "F": "fatal", "E": "error", "W": "warning", "I": "info", "60": "fatal", "50": "error", "40": "warning", "30": "info",
-}  # fmt: skip
+    "F": "fatal",
+    "E": "error",
+    "W": "warning",
+    "I": "info",
+    "60": "fatal",
+    "50": "error",
+    "40": "warning",
+    "30": "info",
+}
 """As klog and MongoDB write them, and the numbers of pino and bunyan."""
 _ORDER: tuple[Level, ...] = ("fatal", "error", "warning", "info")
 

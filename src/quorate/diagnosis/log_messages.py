@@ -11,7 +11,7 @@ from quorate.diagnosis.log_phrases import GENERAL, KINDS, Phrase, PhraseIndex, b
 from quorate.diagnosis.pod_state import has_outlived_crash
 from quorate.diagnosis.wrapped_errors import innermost
 from quorate.kernel.clock import MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import is_ready
 

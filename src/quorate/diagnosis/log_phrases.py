@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from quorate.diagnosis.literals import Alternatives, alternatives_of, literals_of, may_match
 from quorate.kernel.compiled import CompiledFolder
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 if TYPE_CHECKING:

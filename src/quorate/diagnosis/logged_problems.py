@@ -24,7 +24,7 @@ from quorate.diagnosis.side_issues import (
 )
 from quorate.diagnosis.unseen import UNNAMED_CONTAINER
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.software.configuration import image_name
 

@@ -4,7 +4,7 @@ from typing import Any
 
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Obj = dict[str, Any]
 
@@ -39,10 +39,13 @@ def managed_fields_of(obj: Obj) -> list[ManagedFieldsEntry]:
         fields = tuple(sorted(_paths(entry.get("fieldsV1") or {})))
         out.append(
             ManagedFieldsEntry(
-                str(entry.get("manager") or ""), str(entry.get("operation") or ""), instant(entry.get("time")), fields,
+                str(entry.get("manager") or ""),
+                str(entry.get("operation") or ""),
+                instant(entry.get("time")),
+                fields,
                 str(entry.get("subresource") or ""),
             )
-        )  # fmt: skip
+        )
     return sorted(out, key=lambda w: w.at or 0, reverse=True)
 
 

@@ -8,7 +8,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.connections.settings import pod_spec
 from quorate.diagnosis.hidden_files import source_of
 from quorate.diagnosis.target import workloads
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Obj = dict[str, Any]
 

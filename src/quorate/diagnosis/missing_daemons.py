@@ -11,7 +11,7 @@ from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Advice
 from quorate.diagnosis.scheduling import taint_text
 from quorate.diagnosis.workload import WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.taints import untolerated
 
 Obj = dict[str, Any]

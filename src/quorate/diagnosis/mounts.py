@@ -6,7 +6,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.events import Event
 from quorate.diagnosis.finding import Advice
 from quorate.diagnosis.pod_state import PodState
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 MULTI_ATTACH = lazy_regex(

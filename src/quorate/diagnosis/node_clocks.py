@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.ages import human_duration
 from quorate.objects.pod import condition

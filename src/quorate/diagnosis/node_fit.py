@@ -10,7 +10,7 @@ from typing import Any
 from quorate.diagnosis.capacity import could_hold
 from quorate.diagnosis.device_plugins import is_device, offers
 from quorate.diagnosis.evidence import Evidence
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod_resources import totals
 from quorate.objects.taints import NODE_STATE_TAINTS, untolerated
 from quorate.scheduler import reasons

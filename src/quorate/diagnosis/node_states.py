@@ -6,7 +6,7 @@ from typing import Any
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.evidence import Evidence
 from quorate.kernel.clock import DAY, MINUTE, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.ages import human_duration
 from quorate.objects.pod import condition
 from quorate.objects.times import time_text

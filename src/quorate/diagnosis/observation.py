@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from quorate.diagnosis.events import Event
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

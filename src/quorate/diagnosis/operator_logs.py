@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.log_lines import parse_lines
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]

@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import api_resources
 

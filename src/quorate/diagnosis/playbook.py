@@ -10,7 +10,7 @@ from pathlib import Path
 
 from quorate.kernel.clock import Duration
 from quorate.kernel.compiled import CompiledFolder
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 FOLDER = "quorate.diagnosis.playbooks"
 

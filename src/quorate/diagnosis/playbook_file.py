@@ -64,8 +64,19 @@ def parse(text: str | bytes, where: str) -> Playbook:
 
 
 PLAYBOOK = (
-    "name", "title", "source", "kinds", "alerts", "symptoms", "meaning", "steps", "rules", "widen", "suspects", "mitigation",
-)  # fmt: skip
+    "name",
+    "title",
+    "source",
+    "kinds",
+    "alerts",
+    "symptoms",
+    "meaning",
+    "steps",
+    "rules",
+    "widen",
+    "suspects",
+    "mitigation",
+)
 STEP, RULE = ("does", "checks"), ("id", "says", "checks", "within", "causes", "pattern")
 WIDEN, SUSPECT = ("within", "says", "checks"), ("says", "causes", "truth")
 

@@ -13,7 +13,7 @@ from quorate.diagnosis.playbook import Playbook, Rule
 from quorate.diagnosis.ranking import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnosis.rollback import reason_against_update
 from quorate.kernel.clock import MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.ages import human_duration
 
 Correlation = Literal["correlated", "not correlated", "no evidence"]
@@ -83,19 +83,31 @@ def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Se
         and not any(r.result == "correlated" for r, rule in zip(rules, book.rules, strict=True) if not rule.pattern)
     ):
         rules = [
-            run_ if rule.pattern else _checked(
-                _correlate(rule, [observe(n) for n in rule.checks], case, onset, max(rule.within, book.widen_within)), rule, case, findings
+            run_
+            if rule.pattern
+            else _checked(
+                _correlate(rule, [observe(n) for n in rule.checks], case, onset, max(rule.within, book.widen_within)),
+                rule,
+                case,
+                findings,
             )
             for run_, rule in zip(rules, book.rules, strict=True)
-        ]  # fmt: skip
+        ]
         lines = [line for n in book.widen_checks for line in observe(n).lines]
         widened = f"{book.widen_summary or 'nothing correlates in the given windows'}" + (
             f" | {'; '.join(lines[:6])}" if lines else ""
         )
     return PlaybookRun(
-        book.name, book.title, book.source, book.meaning, steps, tuple(rules), widened,
-        tuple(_dismissed(book, case, findings)), book.mitigation,
-    )  # fmt: skip
+        book.name,
+        book.title,
+        book.source,
+        book.meaning,
+        steps,
+        tuple(rules),
+        widened,
+        tuple(_dismissed(book, case, findings)),
+        book.mitigation,
+    )
 
 
 def _step(instruction: str, observations: list[Observation]) -> StepRun:
@@ -142,10 +154,18 @@ def _correlate(rule: Rule, observations: list[Observation], case: Case, onset: I
 
 OUTSIDE_CAUSES = frozenset(
     {
-        "node-lost", "evicted", "preempted", "claim-lost", "claim-terminating", "provisioner-silent", "controller-down",
-        "scheduler-silent", "terminating-stuck", "grace-period-running",
+        "node-lost",
+        "evicted",
+        "preempted",
+        "claim-lost",
+        "claim-terminating",
+        "provisioner-silent",
+        "controller-down",
+        "scheduler-silent",
+        "terminating-stuck",
+        "grace-period-running",
     }
-)  # fmt: skip
+)
 """Causes that an update of the workload does not bring about, whenever it happened."""
 
 

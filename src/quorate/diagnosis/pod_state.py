@@ -5,23 +5,44 @@ from typing import Any, Literal
 
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import condition, grace_period, is_finished, is_ready, is_terminating, phase
 
 Obj = dict[str, Any]
 
 Stage = Literal[
-    "ready", "succeeded", "terminating", "failed", "gated", "unscheduled", "lost", "creating", "image", "config", "init",
-    "crashing", "unready", "unseen", "placeholder", "standby",
-]  # fmt: skip
+    "ready",
+    "succeeded",
+    "terminating",
+    "failed",
+    "gated",
+    "unscheduled",
+    "lost",
+    "creating",
+    "image",
+    "config",
+    "init",
+    "crashing",
+    "unready",
+    "unseen",
+    "placeholder",
+    "standby",
+]
 """placeholder: it only keeps room free, and waits for a node as it is meant to. standby: it is not ready by design, as another pod leads. unseen: its status was not read, as in a manifest. lost: its node is unreachable. creating: bound, but its volumes or sandbox do not exist yet.
 image, config, init, crashing: a container waits for its image or configuration, an init container, or after a crash."""
 
-IMAGE_REASONS = frozenset({
-    "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable",
-    "SignatureValidationFailed",
-})  # fmt: skip
+IMAGE_REASONS = frozenset(
+    {
+        "ErrImagePull",
+        "ImagePullBackOff",
+        "InvalidImageName",
+        "ErrImageNeverPull",
+        "ImageInspectError",
+        "RegistryUnavailable",
+        "SignatureValidationFailed",
+    }
+)
 CONFIG_REASONS = frozenset(
     {"CreateContainerConfigError", "CreateContainerError", "PreStartHookError", "PreCreateHookError"}
 )
@@ -144,10 +165,17 @@ def state_of(
         container = min(_containers(pod), key=_order_of_blame, default=None)
         exit_ = exit_of((container[0].get("state") or {}).get("terminated")) if container else None
         return PodState(
-            pod, name, "failed", _ended(pod, exit_) or created, container[0]["name"] if container else "",
-            reason=status.get("reason") or (exit_.reason if exit_ else ""), message=status.get("message") or "", exit=exit_,
-            ordinal=ordinal, init=bool(container and container[1]),
-        )  # fmt: skip
+            pod,
+            name,
+            "failed",
+            _ended(pod, exit_) or created,
+            container[0]["name"] if container else "",
+            reason=status.get("reason") or (exit_.reason if exit_ else ""),
+            message=status.get("message") or "",
+            exit=exit_,
+            ordinal=ordinal,
+            init=bool(container and container[1]),
+        )
     if not phase(pod) and not (pod.get("status") or {}).get("containerStatuses"):
         return PodState(pod, name, "unseen", None, ordinal=ordinal)
     found_condition = condition(pod, "PodScheduled") or {}
@@ -157,9 +185,14 @@ def state_of(
             return PodState(pod, name, "placeholder", created, ordinal=ordinal)
         gated = bool(pod["spec"].get("schedulingGates")) or found_condition.get("reason") == "SchedulingGated"
         return PodState(
-            pod, name, "gated" if gated else "unscheduled", created, reason=found_condition.get("reason") or "",
-            message=found_condition.get("message") or "", ordinal=ordinal,
-        )  # fmt: skip
+            pod,
+            name,
+            "gated" if gated else "unscheduled",
+            created,
+            reason=found_condition.get("reason") or "",
+            message=found_condition.get("message") or "",
+            ordinal=ordinal,
+        )
     marked = node not in ready_nodes and marked_by_node_controller(pod)
     if marked or (node in unreachable_nodes and not (is_ready(pod) and _fresh(pod, now))):
         return PodState(pod, name, "lost", _changed(pod, "Ready") or created, ordinal=ordinal, restarts=_restarts(pod))
@@ -216,9 +249,19 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
         running = (status.get("state") or {}).get("running") or {}
         exit_ = (status.get("state") or {}).get("terminated") or (status.get("lastState") or {}).get("terminated")
         return PodState(
-            pod, name, stage, since, status["name"], init, waiting.get("reason") or "", waiting.get("message") or "",
-            exit_of(exit_), int(status.get("restartCount") or 0), ordinal, instant(running.get("startedAt")),
-        )  # fmt: skip
+            pod,
+            name,
+            stage,
+            since,
+            status["name"],
+            init,
+            waiting.get("reason") or "",
+            waiting.get("message") or "",
+            exit_of(exit_),
+            int(status.get("restartCount") or 0),
+            ordinal,
+            instant(running.get("startedAt")),
+        )
     done = containers_done(pod)
     others = [s for s in pod["status"].get("containerStatuses") or () if s not in done]
     # The Ready condition is False while containers run beside one that has done its work.
@@ -358,9 +401,13 @@ def exit_of(terminated: Obj | None) -> Exit | None:
     if not terminated:
         return None
     return Exit(
-        int(terminated.get("exitCode") or 0), int(terminated.get("signal") or 0), terminated.get("reason") or "",
-        terminated.get("message") or "", instant(terminated.get("startedAt")), instant(terminated.get("finishedAt")),
-    )  # fmt: skip
+        int(terminated.get("exitCode") or 0),
+        int(terminated.get("signal") or 0),
+        terminated.get("reason") or "",
+        terminated.get("message") or "",
+        instant(terminated.get("startedAt")),
+        instant(terminated.get("finishedAt")),
+    )
 
 
 def _restarts(pod: Obj) -> int:

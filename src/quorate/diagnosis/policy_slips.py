@@ -11,9 +11,19 @@ from quorate.objects.network_policies import POLICIES
 from quorate.objects.selectors import of_labels, selector
 
 HOMES = {
-    "kube-dns": "kube-system", "coredns": "kube-system", "ingress-nginx": "ingress-nginx", "nginx-ingress": "", "traefik": "", "kong": "",
-    "istio-ingressgateway": "istio-system", "haproxy-ingress": "", "contour": "", "envoy": "", "prometheus": "", "cert-manager": "cert-manager",
-}  # fmt: skip
+    "kube-dns": "kube-system",
+    "coredns": "kube-system",
+    "ingress-nginx": "ingress-nginx",
+    "nginx-ingress": "",
+    "traefik": "",
+    "kong": "",
+    "istio-ingressgateway": "istio-system",
+    "haproxy-ingress": "",
+    "contour": "",
+    "envoy": "",
+    "prometheus": "",
+    "cert-manager": "cert-manager",
+}
 """Values of labels of pods that serve the whole cluster, and the namespace in which they mostly run."""
 DNS_PORT = 53
 OF_NAMES = lazy_regex(r"\bDNS\b|\bresolv|\blookup\b|bad address|getaddrinfo|unknown host|no such host|\bnslookup\b", 2)
@@ -98,9 +108,14 @@ def _without_dns(case: Case, cause: str) -> Finding | None:
     assessment = Assessment().supports(0.8, f"it {what}", f"{case.label} spec.egress")
     assessment.supports(0.4, f"the text tells of names ({message[0]})", "the text")
     rule = {
-        "to": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "kube-system"}}, "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}],
+        "to": [
+            {
+                "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "kube-system"}},
+                "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}},
+            }
+        ],
         "ports": [{"protocol": "UDP", "port": DNS_PORT}, {"protocol": "TCP", "port": DNS_PORT}],
-    }  # fmt: skip
+    }
     path, value = ("/spec/egress/-", rule) if case.spec.get("egress") else ("/spec/egress", [rule])
     patch = json.dumps([{"op": "add", "path": path, "value": value}])
     advice = Advice(

@@ -17,7 +17,7 @@ from quorate.diagnosis.server_software import PORTS
 from quorate.diagnosis.unseen import is_from_text
 from quorate.diagnosis.workload import ROLLED_OUT
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]
@@ -169,9 +169,10 @@ def find_flaw(case: Case, pod: PodState, probe: Probe) -> ProbeFlaw | None:
         )
     if HTTP2.search(message):
         return ProbeFlaw(
-            "protocol", f"speaks HTTP/1 to port {port}, which speaks only HTTP/2, as gRPC does",
+            "protocol",
+            f"speaks HTTP/1 to port {port}, which speaks only HTTP/2, as gRPC does",
             {"httpGet": None, "grpc": {"port": port}} if isinstance(port, int) else None,
-        )  # fmt: skip
+        )
     found = STATUS.search(message)
     status = found[1] if found else ""
     # Go servers answer plain HTTP on a TLS port with status 400.

@@ -11,7 +11,7 @@ from quorate.diagnosis.fixing.revisions import template_of
 from quorate.diagnosis.log_lines import KNOWN_LINES, searcher
 from quorate.diagnosis.probing import LISTENS, OF_SERVER
 from quorate.diagnosis.target import workloads
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.images import repository
 
@@ -20,7 +20,7 @@ Obj = dict[str, Any]
 _SHELL = lazy_regex(r"^(?:\S*/)?(?:ba|da|a|z)?sh\b(?:\s+-\w+)*\s*")
 _NO_WORK = lazy_regex(
     r"^(?:exec\s+|do\s+|then\s+)*(?:\S*/)?(?:sleep\b|tail\s+-\w*[fF]\S*\s+/dev/null|pause\b|wait\b|cat$|echo\b|printf\b|trap\b|set\s|"
-    r"true\b|:|while\b|until\b|done\b|date$)",
+    r"true\b|:|while\b|until\b|done\b|date$)"
 )
 WORKER = lazy_regex(
     r"\bcelery\b.*\b(?:worker|beat)\b|\bcelery@\S+ ready|\bsidekiq\b|\bqueue:(?:work|listen)\b|\bhorizon\b|\brq worker\b|\bdramatiq\b|"

@@ -13,8 +13,7 @@ _WORDS = (
     r"|timed out|not (?:found|allowed|permitted|safe|supported)|no such|invalid|illegal|killed|unknown|missing|must (?:be|not)|aborting)\b"
 )
 COMPLAINT = lazy_regex(
-    _WORDS + r"|\"status\" ?: ?\"(?:red|yellow)\"|HEALTH_(?:ERR|WARN)|cluster_state:fail|CLUSTERDOWN",
-    re.I,
+    _WORDS + r"|\"status\" ?: ?\"(?:red|yellow)\"|HEALTH_(?:ERR|WARN)|cluster_state:fail|CLUSTERDOWN", re.I
 )
 """What stands in a line that says what went wrong, or in the answer of a server that is not well."""
 _ERROR = lazy_regex(_WORDS, re.I)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 
 from quorate.diagnosis.finding import Finding
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 MIN_CONFIDENCE = 0.2
 """Findings with less confidence are dropped."""

@@ -8,7 +8,7 @@ from quorate.diagnosis.called_server import label_of
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Advice
 from quorate.diagnosis.suggestions import nearest
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]

@@ -17,7 +17,7 @@ from quorate.diagnosis.pods_with_labels import services_selecting
 from quorate.diagnosis.request import DiagnosisRequest, cases_of
 from quorate.diagnosis.target import AmbiguousTargetError, TargetError
 from quorate.diagnosis.workload import CERTIFICATE_REQUESTS, KINDS, WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import api_resources
 from quorate.objects.network_policies import POLICIES
 from quorate.objects.owners import controller_of
@@ -41,16 +41,25 @@ class ListRequest:
 
 
 INITIAL_REQUESTS = (
-    ListRequest("pods"), ListRequest("events"), ListRequest("statefulsets.apps"), ListRequest("deployments.apps"),
-    ListRequest("services"), ListRequest("poddisruptionbudgets.policy"), ListRequest("nodes", "cluster"),
-)  # fmt: skip
+    ListRequest("pods"),
+    ListRequest("events"),
+    ListRequest("statefulsets.apps"),
+    ListRequest("deployments.apps"),
+    ListRequest("services"),
+    ListRequest("poddisruptionbudgets.policy"),
+    ListRequest("nodes", "cluster"),
+)
 """Lists for every diagnosis."""
 
 
 NAMESPACE_REQUESTS = (
-    ListRequest("daemonsets.apps"), ListRequest("persistentvolumeclaims"), ListRequest("resourcequotas"), ListRequest("cronjobs.batch"),
-    ListRequest("horizontalpodautoscalers.autoscaling"), ListRequest("ingresses.networking.k8s.io"),
-)  # fmt: skip
+    ListRequest("daemonsets.apps"),
+    ListRequest("persistentvolumeclaims"),
+    ListRequest("resourcequotas"),
+    ListRequest("cronjobs.batch"),
+    ListRequest("horizontalpodautoscalers.autoscaling"),
+    ListRequest("ingresses.networking.k8s.io"),
+)
 """Lists for a diagnosis of a whole namespace: kinds whose objects can have a problem although all pods are well."""
 
 
@@ -129,13 +138,17 @@ def owner_requests(evidence: Evidence, request: DiagnosisRequest) -> list[ListRe
 
 
 _STORAGE = (
-    ListRequest("storageclasses.storage.k8s.io", "cluster"), ListRequest("persistentvolumes", "cluster"),
-    ListRequest("volumeattachments.storage.k8s.io", "cluster"), ListRequest("csidrivers.storage.k8s.io", "cluster"),
-)  # fmt: skip
+    ListRequest("storageclasses.storage.k8s.io", "cluster"),
+    ListRequest("persistentvolumes", "cluster"),
+    ListRequest("volumeattachments.storage.k8s.io", "cluster"),
+    ListRequest("csidrivers.storage.k8s.io", "cluster"),
+)
 _ADMISSION = (
-    ListRequest("limitranges"), ListRequest("serviceaccounts"), ListRequest("namespaces", "cluster"),
+    ListRequest("limitranges"),
+    ListRequest("serviceaccounts"),
+    ListRequest("namespaces", "cluster"),
     ListRequest("validatingwebhookconfigurations.admissionregistration.k8s.io", "cluster"),
-)  # fmt: skip
+)
 
 
 POLICIES_REQUEST = ListRequest(POLICIES)
@@ -242,9 +255,11 @@ STEPS: tuple[Callable[[Evidence, DiagnosisRequest], list[ListRequest]], ...] = (
 """Each gives the next requests for what has been read so far. Raises TargetError."""
 
 _ROLES = (
-    ListRequest("rolebindings.rbac.authorization.k8s.io"), ListRequest("roles.rbac.authorization.k8s.io"),
-    ListRequest("clusterrolebindings.rbac.authorization.k8s.io", "cluster"), ListRequest("clusterroles.rbac.authorization.k8s.io", "cluster"),
-)  # fmt: skip
+    ListRequest("rolebindings.rbac.authorization.k8s.io"),
+    ListRequest("roles.rbac.authorization.k8s.io"),
+    ListRequest("clusterrolebindings.rbac.authorization.k8s.io", "cluster"),
+    ListRequest("clusterroles.rbac.authorization.k8s.io", "cluster"),
+)
 
 
 def logged_requests(evidence: Evidence) -> list[ListRequest]:

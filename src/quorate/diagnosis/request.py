@@ -24,7 +24,7 @@ from quorate.diagnosis.target import (
 )
 from quorate.diagnosis.telemetry import Sign
 from quorate.diagnosis.workload import ALONE, KINDS, WORKLOADS
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 
 ShowProgress = Callable[[str], None]
 """Takes what the diagnosis does now, for the user."""

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 from quorate.diagnosis.connections.settings import Setting
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.quantity import parse
 
@@ -23,7 +23,7 @@ _SETTINGS = (
     ("shared buffers", "", rf"\bshared_buffers\W+{_SIZE}\b"),
     ("buffer pool", "", rf"\binnodb[-_]buffer[-_]pool[-_]size\W+{_SIZE}\b"),
     ("heap", "", rf"(?:heap[._]+max[._]+size|MAX_HEAP_SIZE)\W+{_SIZE}\b"),
-)  # fmt: skip
+)
 """(what it limits, its unit if none is written, how it is written): of Java, Node.js, Go, Redis, MongoDB, PostgreSQL, MySQL, Neo4j, Cassandra."""
 PATTERNS = tuple((what, unit, lazy_regex(pattern, re.I)) for what, unit, pattern in _SETTINGS)
 

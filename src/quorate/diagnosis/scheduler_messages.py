@@ -3,7 +3,7 @@
 import re
 from functools import lru_cache
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 _HEAD = lazy_regex(r"^(\d+)/(\d+) nodes are available: ?")

@@ -10,7 +10,7 @@ from quorate.diagnosis.placement import affinity_terms, anti_terms, matches_affi
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.scheduler_messages import SchedulingFailure, parse
 from quorate.diagnosis.unseen import is_from_text
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.pod import condition
 from quorate.objects.taints import untolerated
 

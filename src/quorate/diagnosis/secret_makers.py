@@ -10,9 +10,14 @@ from quorate.diagnosis.operator_status import complaints
 Obj = dict[str, Any]
 
 _PLACES = (
-    ("secretName",), ("target", "name"), ("destination", "name"), ("secretTemplate", "name"), ("managedSecretReference", "secretName"),
-    ("writeConnectionSecretToRef", "name"), ("output", "secretName"),
-)  # fmt: skip
+    ("secretName",),
+    ("target", "name"),
+    ("destination", "name"),
+    ("secretTemplate", "name"),
+    ("managedSecretReference", "secretName"),
+    ("writeConnectionSecretToRef", "name"),
+    ("output", "secretName"),
+)
 """Where their specs name what is made. Kinds that name nothing make an object of their own name."""
 _OWN_NAME = ("SealedSecret", "ExternalSecret", "SopsSecret", "OnePasswordItem", "VaultSecret", "AzureKeyVaultSecret")
 

@@ -9,7 +9,7 @@ from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Finding
 from quorate.diagnosis.unseen import is_unnamed
 from quorate.kernel.clock import HOUR
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import claim_names
 

@@ -11,7 +11,7 @@ from quorate.diagnosis.finding import Finding
 from quorate.diagnosis.owner_settings import change_above, field_above, value_in
 from quorate.diagnosis.unseen import readable
 from quorate.diagnosis.vertical_autoscaling import vertical_autoscaler
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.quantity import compare
 

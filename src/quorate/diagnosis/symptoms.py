@@ -7,16 +7,9 @@ from quorate.diagnosis.log_messages import messages_of
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.quoted_errors import harmless_meaning
 from quorate.diagnosis.target import workloads
-from quorate.diagnosis.unseen import (
-    NO_ENDPOINTS,
-    UNNAMED_CONTAINER,
-    is_from_text,
-    is_unnamed,
-    readable,
-    without_unseen,
-)
+from quorate.diagnosis.unseen import NO_ENDPOINTS, UNNAMED_CONTAINER, is_from_text, is_unnamed, readable, without_unseen
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import condition, grace_period
 
 
@@ -34,17 +27,39 @@ class Symptom:
 
 
 SYMPTOMS = (
-    "dns", "unobserved", "terminating", "lost", "crashing", "failed", "image", "config", "init", "creating", "unscheduled",
-    "gated", "unready", "deadline", "not-rolled-out", "missing", "claim-pending",
-)  # fmt: skip
+    "dns",
+    "unobserved",
+    "terminating",
+    "lost",
+    "crashing",
+    "failed",
+    "image",
+    "config",
+    "init",
+    "creating",
+    "unscheduled",
+    "gated",
+    "unready",
+    "deadline",
+    "not-rolled-out",
+    "missing",
+    "claim-pending",
+)
 """Symptoms and stages of pods that a playbook can name, in the order in which they choose it: those of pods before those of counts."""
 
 STAGE_WORDS = {
-    "failed": "failed", "gated": "held back by scheduling gates", "unscheduled": "not scheduled",
-    "lost": "on a node that does not answer", "creating": "still being created", "image": "waiting for an image",
-    "config": "waiting for configuration", "init": "waiting for init containers", "crashing": "crashing",
-    "unready": "running but not ready", "terminating": "terminating",
-}  # fmt: skip
+    "failed": "failed",
+    "gated": "held back by scheduling gates",
+    "unscheduled": "not scheduled",
+    "lost": "on a node that does not answer",
+    "creating": "still being created",
+    "image": "waiting for an image",
+    "config": "waiting for configuration",
+    "init": "waiting for init containers",
+    "crashing": "crashing",
+    "unready": "running but not ready",
+    "terminating": "terminating",
+}
 
 
 def symptoms_of(case: Case) -> list[Symptom]:

@@ -16,7 +16,7 @@ from quorate.diagnosis.kind_names import (
 from quorate.diagnosis.suggestions import nearest
 from quorate.diagnosis.unfinished_change import change_of_set
 from quorate.diagnosis.workload import ALONE, KINDS, OTHERS, WORKLOADS, claim_owner, has_succeeded_since, workload_of
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects import api_resources
 
 Obj = dict[str, Any]

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 if TYPE_CHECKING:
     from quorate.diagnosis.alerts import Alert
@@ -56,9 +56,14 @@ def _telemetry(row: Mapping[str, Any]) -> Telemetry:
     queries = [row["query"].replace("METRIC", metric) for metric in row.get("metrics") or ("",)]
     queries += [row["also"]] if "also" in row else []
     return Telemetry(
-        row["kind"], re.compile(row["alerts"], re.I), " or ".join(queries), float(row["above"]), float(row["times"]),
-        row["unit"], row["message"],
-    )  # fmt: skip
+        row["kind"],
+        re.compile(row["alerts"], re.I),
+        " or ".join(queries),
+        float(row["above"]),
+        float(row["times"]),
+        row["unit"],
+        row["message"],
+    )
 
 
 def query_for(telemetry: Telemetry, namespace: str | None) -> str:

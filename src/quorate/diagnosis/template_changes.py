@@ -10,7 +10,7 @@ from quorate.diagnosis.events import instant
 from quorate.diagnosis.fixing.revisions import newest, template_of, unhealthy_pods
 from quorate.diagnosis.rollback import reason_against_update
 from quorate.kernel.clock import HOUR
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.ages import human_duration
 

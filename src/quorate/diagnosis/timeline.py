@@ -8,7 +8,7 @@ from quorate.diagnosis.events import Event, instant
 from quorate.diagnosis.managed_fields import SYSTEM_MANAGERS
 from quorate.diagnosis.pod_state import PodState
 from quorate.kernel.clock import HOUR, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Obj = dict[str, Any]
 

@@ -15,9 +15,18 @@ from quorate.kernel.clock import MINUTE
 DEGRADED = ("latency", "errors", "loss")
 """Kinds of signs that show what clients notice, but not why."""
 NAMES = (
-    "deployment", "statefulset", "daemonset", "destination_workload", "workload", "service", "destination_service_name",
-    "service_name", "app", "application", "job",
-)  # fmt: skip
+    "deployment",
+    "statefulset",
+    "daemonset",
+    "destination_workload",
+    "workload",
+    "service",
+    "destination_service_name",
+    "service_name",
+    "app",
+    "application",
+    "job",
+)
 """Labels that name a workload or its Service."""
 MAX_PODS = 2
 """Pods of one workload say the same."""

@@ -8,7 +8,7 @@ from quorate.diagnosis.connections.settings import pod_spec
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.suggestions import nearest
 from quorate.diagnosis.workload import WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 _REFERENCE = lazy_regex(r"(?<!\$)\$\(([A-Za-z_][\w.-]*)\)")
@@ -88,7 +88,11 @@ def _given(evidence: Evidence, namespace: str, container: Obj) -> set[str] | Non
                 names |= {f"{source.get('prefix') or ''}{k}" for k in config.get("data") or {}}
     if not evidence.was_read("services", namespace):
         return None
-    texts = (*(v.get("value") for v in container.get("env") or ()), *(container.get("command") or ()), *(container.get("args") or ()))  # fmt: skip
+    texts = (
+        *(v.get("value") for v in container.get("env") or ()),
+        *(container.get("command") or ()),
+        *(container.get("args") or ()),
+    )
     references = {n for text in texts for n in _REFERENCE.findall(str(text or ""))}
     services = (*evidence.list("services", namespace), {"metadata": {"name": "kubernetes"}})
     prefixes = tuple(

@@ -4,7 +4,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.evidence import Evidence
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 
 LABEL = "quorate.dev/change"

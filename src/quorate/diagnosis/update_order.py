@@ -9,7 +9,7 @@ from quorate.diagnosis.case import Case, names
 from quorate.diagnosis.commands import changes_template, is_complete, patch_command
 from quorate.diagnosis.finding import Advice
 from quorate.diagnosis.fixing.revisions import come_back_unchanged, reached_too_late
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 
 def with_broken_first(case: Case, advice: Advice) -> Advice:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.diagnosis.evidence import Evidence
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import is_finished, is_terminating
 from quorate.objects.selectors import selector
@@ -15,19 +15,29 @@ ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that replace their pods when their template changes."""
 
 WORKLOADS = {
-    "StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps", "DaemonSet": "daemonsets.apps",
-    "ReplicaSet": "replicasets.apps", "Job": "jobs.batch", "ReplicationController": "replicationcontrollers",
-}  # fmt: skip
+    "StatefulSet": "statefulsets.apps",
+    "Deployment": "deployments.apps",
+    "DaemonSet": "daemonsets.apps",
+    "ReplicaSet": "replicasets.apps",
+    "Job": "jobs.batch",
+    "ReplicationController": "replicationcontrollers",
+}
 ALONE = {"Pod": "pods", "PersistentVolumeClaim": "persistentvolumeclaims"}
 CERTIFICATE_REQUESTS = "certificatesigningrequests.certificates.k8s.io"
 OTHERS = {
-    "Service": "services", "Ingress": "ingresses.networking.k8s.io", "NetworkPolicy": "networkpolicies.networking.k8s.io",
-    "CronJob": "cronjobs.batch", "HorizontalPodAutoscaler": "horizontalpodautoscalers.autoscaling",
-    "ResourceQuota": "resourcequotas", "Namespace": "namespaces", "PersistentVolume": "persistentvolumes",
-    "APIService": "apiservices.apiregistration.k8s.io", "CertificateSigningRequest": CERTIFICATE_REQUESTS,
+    "Service": "services",
+    "Ingress": "ingresses.networking.k8s.io",
+    "NetworkPolicy": "networkpolicies.networking.k8s.io",
+    "CronJob": "cronjobs.batch",
+    "HorizontalPodAutoscaler": "horizontalpodautoscalers.autoscaling",
+    "ResourceQuota": "resourcequotas",
+    "Namespace": "namespaces",
+    "PersistentVolume": "persistentvolumes",
+    "APIService": "apiservices.apiregistration.k8s.io",
+    "CertificateSigningRequest": CERTIFICATE_REQUESTS,
     "ValidatingWebhookConfiguration": "validatingwebhookconfigurations.admissionregistration.k8s.io",
     "MutatingWebhookConfiguration": "mutatingwebhookconfigurations.admissionregistration.k8s.io",
-}  # fmt: skip
+}
 """Kinds without pods of their own. A diagnosis of everything shows them, and custom resources, only if they have a problem."""
 KINDS = WORKLOADS | ALONE | OTHERS
 """Kinds that a diagnosis of everything covers, and their resources. Objects of other kinds can be diagnosed by name."""
@@ -50,8 +60,10 @@ class Revision:
 
 
 REVISION_RESOURCES = {
-    "StatefulSet": "controllerrevisions.apps", "DaemonSet": "controllerrevisions.apps", "Deployment": "replicasets.apps",
-}  # fmt: skip
+    "StatefulSet": "controllerrevisions.apps",
+    "DaemonSet": "controllerrevisions.apps",
+    "Deployment": "replicasets.apps",
+}
 """Where the controller of a workload stores its revisions. A quota limits them as "count/RESOURCE"."""
 
 

@@ -7,7 +7,7 @@ import yaml
 from quorate.diagnosis.playbook import PlaybookError
 from quorate.diagnosis.suggestions import nearest
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import go_yaml
 from quorate.objects.times import parse_duration
 

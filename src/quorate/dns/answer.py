@@ -15,18 +15,7 @@ from ipaddress import AddressValueError, IPv4Address, IPv6Address
 
 from quorate.contract.ports import Reader
 from quorate.dns.indexes import SERVICES, cluster_addresses
-from quorate.dns.records import (
-    REFUSED,
-    REVERSE_ZONES,
-    SCHEMA,
-    SCHEMA_TTL,
-    ZONE,
-    Answer,
-    Record,
-    no_data,
-    nxdomain,
-    soa,
-)
+from quorate.dns.records import REFUSED, REVERSE_ZONES, SCHEMA, SCHEMA_TTL, ZONE, Answer, Record, no_data, nxdomain, soa
 from quorate.dns.reverse import address_from_labels, names_of_address
 from quorate.dns.services import ServiceTarget, address_records, external_name, service_targets, srv_records
 

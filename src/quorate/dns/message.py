@@ -88,9 +88,12 @@ class _Reply:
             header.aa, header.cd = result is not REFUSED, self.query.header.cd
             header.tc = count < needed
             out = DNSRecord(
-                header, questions=[question], rr=everything[: min(count, len(records))],
-                auth=everything[len(records) : min(count, needed)], ar=everything[needed:count],
-            )  # fmt: skip
+                header,
+                questions=[question],
+                rr=everything[: min(count, len(records))],
+                auth=everything[len(records) : min(count, needed)],
+                ar=everything[needed:count],
+            )
             self._add_options(out)
             return bytes(out.pack())
 

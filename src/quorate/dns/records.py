@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ZONE = "cluster.local"
 REVERSE_ZONES = ("in-addr.arpa", "ip6.arpa")

@@ -6,7 +6,7 @@ from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
 from quorate.dns.indexes import BY_SERVICE, ENDPOINT_SLICES, SERVICES, cluster_addresses
 from quorate.dns.records import ZONE, Record
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Port = tuple[str, str, int]
 """(name, protocol in lower case, number)."""

@@ -45,9 +45,13 @@ class ApiConnection:
     """
 
     def __init__(
-        self, server: str, credentials: Credentials, headers: Sequence[tuple[str, str]] = (), proxy: str = "",
+        self,
+        server: str,
+        credentials: Credentials,
+        headers: Sequence[tuple[str, str]] = (),
+        proxy: str = "",
         **tls: Any,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """`headers` are sent with every request; a name may occur several times.
 
         `tls` has the arguments of `tls_context`, and `server_hostname`: the name in the server's certificate.
@@ -62,9 +66,16 @@ class ApiConnection:
         self._pool: urllib3.PoolManager | None = None
 
     def request(
-        self, method: str, path: str, query: Mapping[str, str] | None = None, headers: Mapping[str, str] | None = None,
-        body: bytes | None = None, *, timeouts: tuple[float, float] = (CONNECT_TIMEOUT, READ_TIMEOUT), streamed: bool = False,
-    ) -> "urllib3.BaseHTTPResponse":  # fmt: skip
+        self,
+        method: str,
+        path: str,
+        query: Mapping[str, str] | None = None,
+        headers: Mapping[str, str] | None = None,
+        body: bytes | None = None,
+        *,
+        timeouts: tuple[float, float] = (CONNECT_TIMEOUT, READ_TIMEOUT),
+        streamed: bool = False,
+    ) -> "urllib3.BaseHTTPResponse":
         """Return the response, whatever its status. Raises ClusterError if there is none.
 
         It is a NoResponseError if other requests may have one.
@@ -80,9 +91,14 @@ class ApiConnection:
             if self._pool is None or credential.certificate != self._certificate:
                 self._pool, self._certificate = self._new_pool(credential.certificate), credential.certificate
             response = self._pool.request(
-                method, self.server + path + (f"?{urlencode(query)}" if query else ""), headers=sent, body=body,
-                timeout=urllib3.Timeout(connect=timeouts[0], read=timeouts[1]), retries=False, preload_content=not streamed,
-            )  # fmt: skip
+                method,
+                self.server + path + (f"?{urlencode(query)}" if query else ""),
+                headers=sent,
+                body=body,
+                timeout=urllib3.Timeout(connect=timeouts[0], read=timeouts[1]),
+                retries=False,
+                preload_content=not streamed,
+            )
         except (urllib3.exceptions.ReadTimeoutError, urllib3.exceptions.ProtocolError) as error:
             late = isinstance(error, urllib3.exceptions.ReadTimeoutError)
             reason = f"no response within {timeouts[1]:g} s" if late else "the server closed the connection"
@@ -163,7 +179,10 @@ def pool_manager(server: str, proxy: str, **options: Any) -> "urllib3.PoolManage
 EXPLANATIONS = (
     ("certificate has expired", "its certificate has expired: renew it, or check your clock"),
     ("Hostname mismatch", "its certificate is for another name: correct the server's address or set tls-server-name"),
-    ("IP address mismatch", "its certificate is for another address: correct the server's address or set tls-server-name"),
+    (
+        "IP address mismatch",
+        "its certificate is for another address: correct the server's address or set tls-server-name",
+    ),
     ("CERTIFICATE_VERIFY_FAILED", "its certificate is not trusted by this kubeconfig: fetch a new kubeconfig"),
     ("CERTIFICATE_EXPIRED", "your client certificate has expired: fetch a new kubeconfig"),
     ("CERTIFICATE_REQUIRED", "it requires a client certificate, and the kubeconfig has none"),
@@ -172,13 +191,19 @@ EXPLANATIONS = (
     ("Name or service not known", "its name cannot be resolved: is the VPN up, and is it the right context?"),
     ("nodename nor servname", "its name cannot be resolved: is the VPN up, and is it the right context?"),
     ("Failed to resolve", "its name cannot be resolved: is the VPN up, and is it the right context?"),
-    ("Proxy URL had", "the proxy has no usable address: correct proxy-url or HTTPS_PROXY (http://, https:// or socks5://)"),
+    (
+        "Proxy URL had",
+        "the proxy has no usable address: correct proxy-url or HTTPS_PROXY (http://, https:// or socks5://)",
+    ),
     ("Connection refused", "connection refused: is the cluster up, and is it the right --context?"),
     ("timed out", "it does not respond in time: is the VPN up, and is it the right --context?"),
     ("unreachable", "it cannot be reached: is the VPN up, and is it the right --context?"),
-    ("closed connection without response", "it closes the connection: is it restarting, or does it speak TLS (https://)?"),
+    (
+        "closed connection without response",
+        "it closes the connection: is it restarting, or does it speak TLS (https://)?",
+    ),
     ("Connection aborted", "it closes the connection: is it restarting, or does it speak TLS (https://)?"),
-)  # fmt: skip
+)
 """(text of an error, explanation), the more specific first."""
 
 

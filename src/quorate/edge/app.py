@@ -203,9 +203,13 @@ class App:
         return True
 
     async def _handle_with_webhooks(
-        self, handle: Callable[[WebhookResponses], Any], responses: WebhookResponses, calls: Any, headers: dict[str, str],
+        self,
+        handle: Callable[[WebhookResponses], Any],
+        responses: WebhookResponses,
+        calls: Any,
+        headers: dict[str, str],
         connection: Connection,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """Respond after all webhooks that the request needs have answered."""
         try:
             response = await self._call_webhooks(handle, responses, calls)
@@ -279,9 +283,14 @@ def _query(raw: bytes) -> dict[str, str]:
 
 def _respond_with_status(connection: Connection, code: int, reason: str, message: str) -> None:
     status = {
-        "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "message": message, "reason": reason,
+        "kind": "Status",
+        "apiVersion": "v1",
+        "metadata": {},
+        "status": "Failure",
+        "message": message,
+        "reason": reason,
         "code": code,
-    }  # fmt: skip
+    }
     connection.reply(code, orjson.dumps(status))
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from quorate.edge.manifest_folders import CHART, KUSTOMIZATIONS, SUFFIXES, read_by, references_of
 from quorate.edge.manifests import Manifest, ManifestError, check_complete, manifests_in, read_manifests
 from quorate.edge.rendering import Chart
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.yaml_documents import decode
 

@@ -202,9 +202,15 @@ def _custom_resources(discovery: Obj) -> Iterator[APIResource]:
         for version in versions:
             for row in version.get("resources") or ():
                 resource = APIResource(
-                    name, version["version"], (row.get("responseKind") or {}).get("kind") or "", row["resource"],
-                    row.get("singularResource") or "", row.get("scope") != "Cluster", "", tuple(row.get("shortNames") or ()),
-                )  # fmt: skip
+                    name,
+                    version["version"],
+                    (row.get("responseKind") or {}).get("kind") or "",
+                    row["resource"],
+                    row.get("singularResource") or "",
+                    row.get("scope") != "Cluster",
+                    "",
+                    tuple(row.get("shortNames") or ()),
+                )
                 if api_resources.by_resource(resource.group_resource) is None:
                     yield resource
 

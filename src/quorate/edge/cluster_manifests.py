@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.edge.cluster_client import ClusterClient, StatusError
 from quorate.edge.manifests import Manifest, ManifestError
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.claims import is_default, storage_class_name
 
 NEEDED = ("statefulsets.apps", "pods")
@@ -53,6 +53,7 @@ def _without_unused_classes(manifests: Sequence[Manifest]) -> list[Manifest]:
             claims += manifest.obj["spec"].get("volumeClaimTemplates") or ()
     used = {storage_class_name(claim) for claim in claims}
     return [
-        m for m in manifests
+        m
+        for m in manifests
         if m.obj["kind"] != "StorageClass" or m.obj["metadata"]["name"] in used or is_default(m.obj)
-    ]  # fmt: skip
+    ]

@@ -83,10 +83,14 @@ def _server(cluster: Entry) -> str:
 def _connection(cluster: Entry, user: Entry) -> ApiConnection:
     verify = not cluster.fields.get("insecure-skip-tls-verify")
     return ApiConnection(
-        _server(cluster), user_credentials(user, cluster), _headers(cluster, user), cluster.text("proxy-url"),
-        authority=cluster.content("certificate-authority") if verify else b"", verify=verify,
+        _server(cluster),
+        user_credentials(user, cluster),
+        _headers(cluster, user),
+        cluster.text("proxy-url"),
+        authority=cluster.content("certificate-authority") if verify else b"",
+        verify=verify,
         server_hostname=cluster.text("tls-server-name") or None,
-    )  # fmt: skip
+    )
 
 
 def _headers(cluster: Entry, user: Entry) -> list[tuple[str, str]]:

@@ -17,7 +17,7 @@ import httptools
 
 from quorate.apiserver.access.authenticate import Certificate
 from quorate.edge.simple_request import add_header, parse_simple
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 MAX_BODY_BYTES = 3 * 1024 * 1024
 """Bytes of a request body (kube-apiserver's limit)."""
@@ -75,10 +75,28 @@ class Connection(asyncio.Protocol):
     """`on_close` is called if the client disconnects during a response, `on_writable` when it reads again."""
 
     __slots__ = (
-        "_body", "_certificate", "_closing", "_header_bytes", "_headers", "_is_between", "_is_head", "_is_reading", "_listener",
-        "_loop", "_parser", "_parsing", "_request", "_target", "_transport", "_waiting", "active", "busy",
-        "on_close", "on_writable", "paused",
-    )  # fmt: skip
+        "_body",
+        "_certificate",
+        "_closing",
+        "_header_bytes",
+        "_headers",
+        "_is_between",
+        "_is_head",
+        "_is_reading",
+        "_listener",
+        "_loop",
+        "_parser",
+        "_parsing",
+        "_request",
+        "_target",
+        "_transport",
+        "_waiting",
+        "active",
+        "busy",
+        "on_close",
+        "on_writable",
+        "paused",
+    )
 
     def __init__(self, listener: Listener) -> None:
         self._listener = listener

@@ -4,7 +4,7 @@ import threading
 import time
 from collections.abc import Callable
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 EXPIRY_MARGIN = 10.0
 """Seconds before its expiry at which a credential is renewed."""

@@ -20,7 +20,7 @@ from quorate.edge.dump_scope import EVERYTHING, NamespaceFormat, Scope
 from quorate.edge.dump_slices import INDENTED_ITEMS, Form, Piece, SplitError, kind_of, kind_of_single, pieces
 from quorate.edge.dump_text import ParseError, parse_json, parse_yaml
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects import api_resources
 
 if TYPE_CHECKING:

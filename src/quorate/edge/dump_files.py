@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import IO, Any
 
 from quorate.diagnosis.unseen import UNNAMED_CONTAINER, is_unnamed
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 MANIFEST_SUFFIXES = (".json", ".yaml", ".yml")

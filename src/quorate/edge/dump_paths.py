@@ -5,9 +5,14 @@ from functools import lru_cache
 from quorate.objects import api_resources
 
 RESOURCE_ALIASES = {
-    "pvcs": "persistentvolumeclaims", "pvs": "persistentvolumes", "resourcequota": "resourcequotas", "limitrange": "limitranges",
-    "poddisruptionbudget": "poddisruptionbudgets", "storageclass": "storageclasses", "auth-cani-list": "",
-}  # fmt: skip
+    "pvcs": "persistentvolumeclaims",
+    "pvs": "persistentvolumes",
+    "resourcequota": "resourcequotas",
+    "limitrange": "limitranges",
+    "poddisruptionbudget": "poddisruptionbudgets",
+    "storageclass": "storageclasses",
+    "auth-cani-list": "",
+}
 
 
 def kind_from_path(path: str) -> api_resources.APIResource | None:

@@ -4,7 +4,7 @@ import re
 from functools import cached_property
 from typing import Any, Literal, NamedTuple
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import api_resources
 from quorate.objects.api_resources import APIResource
 
@@ -14,19 +14,28 @@ Decision = Literal["no", "yes", "later"]
 
 UNUSED = frozenset(
     {
-        "customresourcedefinitions.apiextensions.k8s.io", "apiservices.apiregistration.k8s.io", "componentstatuses",
-        "clusterroles.rbac.authorization.k8s.io", "clusterrolebindings.rbac.authorization.k8s.io",
-        "flowschemas.flowcontrol.apiserver.k8s.io", "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io",
+        "customresourcedefinitions.apiextensions.k8s.io",
+        "apiservices.apiregistration.k8s.io",
+        "componentstatuses",
+        "clusterroles.rbac.authorization.k8s.io",
+        "clusterrolebindings.rbac.authorization.k8s.io",
+        "flowschemas.flowcontrol.apiserver.k8s.io",
+        "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io",
         "certificatesigningrequests.certificates.k8s.io",
     }
-)  # fmt: skip
+)
 """Cluster-scoped resources that no cause reads."""
 OF_WORKLOADS = frozenset(
     {
-        "pods", "events", "events.events.k8s.io", "controllerrevisions.apps", "replicasets.apps", "endpoints",
+        "pods",
+        "events",
+        "events.events.k8s.io",
+        "controllerrevisions.apps",
+        "replicasets.apps",
+        "endpoints",
         "endpointslices.discovery.k8s.io",
     }
-)  # fmt: skip
+)
 """Resources whose objects contain the name of the workload that they belong to."""
 VOLUMES = "persistentvolumes"
 """Those that belong to claims of other namespaces matter only to what waits for a volume or a node."""

@@ -51,8 +51,11 @@ class ExecPlugin:
             done = subprocess.run(
                 [self._command, *self._arguments],
                 env={**os.environ, **self._variables, "KUBERNETES_EXEC_INFO": self._info},
-                stdin=None if self._interactive else subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=errors, check=False,
-            )  # fmt: skip
+                stdin=None if self._interactive else subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=errors,
+                check=False,
+            )
         except FileNotFoundError:
             hint = " ".join(self._settings.text("installHint").split())
             raise self._error(f"{self._command} is not installed", hint or "install it, or correct PATH") from None

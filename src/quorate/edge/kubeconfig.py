@@ -20,11 +20,7 @@ class KubeconfigError(Exception):
 
 
 def kubeconfig(
-    server: str,
-    token: str,
-    authority: bytes | None,
-    client: tuple[bytes, bytes] | None = None,
-    name: str = "quorate",
+    server: str, token: str, authority: bytes | None, client: tuple[bytes, bytes] | None = None, name: str = "quorate"
 ) -> dict[str, Any]:
     """Build a kubeconfig. Context `name` uses the token, "NAME-certificate" the client's (certificate, key) as PEM.
 
@@ -41,11 +37,14 @@ def kubeconfig(
         credentials = {"client-certificate-data": _base64(client[0]), "client-key-data": _base64(client[1])}
         users.append({"name": f"{name}{CERTIFICATE}", "user": credentials})
     return {
-        "apiVersion": "v1", "kind": "Config", "preferences": {}, "current-context": name,
+        "apiVersion": "v1",
+        "kind": "Config",
+        "preferences": {},
+        "current-context": name,
         "clusters": [{"name": name, "cluster": cluster}],
         "users": users,
         "contexts": [{"name": user["name"], "context": _context(name, str(user["name"]))} for user in users],
-    }  # fmt: skip
+    }
 
 
 def _context(cluster: str, user: str) -> dict[str, Any]:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.edge.api_connection import ClusterError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import go_yaml
 
 Obj = dict[str, Any]

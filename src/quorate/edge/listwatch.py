@@ -95,8 +95,11 @@ class ListWatch:
     def watch(self, kind: APIResource, version: str) -> WatchStream:
         """Watch a kind from resourceVersion `version`."""
         query = {
-            "watch": "1", "allowWatchBookmarks": "true", "resourceVersion": version, "timeoutSeconds": str(WATCH_SECONDS),
-        }  # fmt: skip
+            "watch": "1",
+            "allowWatchBookmarks": "true",
+            "resourceVersion": version,
+            "timeoutSeconds": str(WATCH_SECONDS),
+        }
         return WatchStream(self._request(path_of(kind, self.namespace), query, _accept(kind, ""), streamed=True))
 
     def now(self) -> Instant:

@@ -9,7 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from quorate.edge.atomic_file import move_into_place
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ENCODINGS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", b"": "utf-8"}
 """By byte-order mark."""

@@ -6,7 +6,7 @@ from pathlib import Path
 from shlex import quote
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import yaml_documents
 from quorate.objects.go_yaml import YamlError, load
 
@@ -53,9 +53,10 @@ def contents_of(folder: Path) -> FolderContents:
     kustomizations = {p.parent: references_of(p) for p in paths if p.name in KUSTOMIZATIONS}
     referenced = {path.resolve() for references in kustomizations.values() for path in references}
     plain = [
-        p for p in paths
+        p
+        for p in paths
         if p.suffix.lower() in SUFFIXES and p.resolve() not in referenced and not _is_below(p, list(kustomizations))
-    ]  # fmt: skip
+    ]
     files = tuple(p for p in plain if p.suffix in SUFFIXES)
     overlays = [k for k in kustomizations if k.resolve() not in referenced]
     if _share_a_base(overlays, kustomizations):

@@ -11,7 +11,7 @@ from typing import Any
 from quorate.contract.plan import Obj
 from quorate.edge.manifest_folders import SUFFIXES, ChoiceError, choose_environment, contents_of, is_kustomization
 from quorate.edge.rendering import Chart, RenderError, build_kustomization, render_chart
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import yaml_documents
 from quorate.objects.api_resources import built_in_resources

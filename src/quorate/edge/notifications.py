@@ -43,9 +43,15 @@ def post(address: str, body: bytes, key: str) -> None:
     try:
         with _pool(bare.scheme, bare.netloc) as pool:
             response = pool.request(
-                "POST", bare.geturl(), body=body, headers=headers, timeout=TIMEOUT, retries=False, redirect=False,
+                "POST",
+                bare.geturl(),
+                body=body,
+                headers=headers,
+                timeout=TIMEOUT,
+                retries=False,
+                redirect=False,
                 preload_content=False,
-            )  # fmt: skip
+            )
             response.close()
     except (urllib3.exceptions.HTTPError, OSError) as error:
         raise DeliveryError(_reason(error)) from None

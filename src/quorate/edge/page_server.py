@@ -18,7 +18,7 @@ from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 from quorate.edge.serve import ListenError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 MAX_STREAMS, MAX_CONNECTIONS = 32, 256
 MIN_COMPRESSED_BYTES = 8 * 1024

@@ -8,7 +8,7 @@ from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 if TYPE_CHECKING:
     from multiprocessing.connection import Connection

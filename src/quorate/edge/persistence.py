@@ -17,7 +17,7 @@ import orjson
 
 from quorate.edge.file_lock import try_lock
 from quorate.edge.persistence_file import INSERT, DataError, Row, Version, create, read, row
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 COMPACT_EVERY = 10_000
 """Revisions between compactions, and revisions that remain for watches to resume from."""

@@ -10,7 +10,7 @@ from urllib.parse import quote
 from zlib import crc32
 
 from quorate.edge.atomic_file import move_into_place
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 APPLICATION_ID = 0x51554F52
 """SQLite's application id of quorate's files: "QUOR"."""

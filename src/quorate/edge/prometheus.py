@@ -36,9 +36,12 @@ class Prometheus(MonitoringServer):
                 found += signs_of_alerts(alerts_in(self._get("/api/v1/alerts", {})))
             for telemetry in kinds():
                 fields = {
-                    "query": query_for(telemetry, namespace), "step": f"{STEP // SECOND}", "timeout": "10s",
-                    "start": f"{(now - WINDOW) / SECOND:.0f}", "end": f"{now / SECOND:.0f}",
-                }  # fmt: skip
+                    "query": query_for(telemetry, namespace),
+                    "step": f"{STEP // SECOND}",
+                    "timeout": "10s",
+                    "start": f"{(now - WINDOW) / SECOND:.0f}",
+                    "end": f"{now / SECOND:.0f}",
+                }
                 answer = self._get("/api/v1/query_range", fields)
                 if answer["status"] == "success":
                     found += _signs_of(telemetry, answer["data"], now)

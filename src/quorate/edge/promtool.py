@@ -92,9 +92,15 @@ class Promtool:
         # Its databases go with the folder, also after Ctrl-C. With less garbage collection it takes a third less time.
         env = {"GOGC": "400", "GOMAXPROCS": "1", **os.environ, "TMPDIR": folder}
         return subprocess.run(
-            [self._program, *words], cwd=folder, env=env, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-            encoding="utf-8", check=False,
-        )  # fmt: skip
+            [self._program, *words],
+            cwd=folder,
+            env=env,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            encoding="utf-8",
+            check=False,
+        )
 
 
 def _json(data: Obj) -> str:
@@ -119,16 +125,21 @@ def _test_file(task: EngineTask, number: int) -> Obj:
     """A unit test that expects no alert and no result of any query, so that promtool prints each one that there is."""
     end = (task.scrapes - 1) * task.interval
     return {
-        "rule_files": [f"{number}.rules.json"], "group_eval_order": [group["name"] for group in task.groups],
+        "rule_files": [f"{number}.rules.json"],
+        "group_eval_order": [group["name"] for group in task.groups],
         # Without rules all samples can be loaded at once.
         "evaluation_interval": f"{task.interval if task.groups else max(end, 1)}s",
-        "tests": [{
-            "interval": f"{task.interval}s",
-            "input_series": [{"series": series, "values": values} for series, values in task.series.items()],
-            "promql_expr_test": [{"expr": query, "eval_time": f"{end}s"} for query in task.queries],
-            "alert_rule_test": [{"alertname": name, "eval_time": f"{at * task.interval}s"} for name, at in task.alerts],
-        }],
-    }  # fmt: skip
+        "tests": [
+            {
+                "interval": f"{task.interval}s",
+                "input_series": [{"series": series, "values": values} for series, values in task.series.items()],
+                "promql_expr_test": [{"expr": query, "eval_time": f"{end}s"} for query in task.queries],
+                "alert_rule_test": [
+                    {"alertname": name, "eval_time": f"{at * task.interval}s"} for name, at in task.alerts
+                ],
+            }
+        ],
+    }
 
 
 def _result(task: EngineTask, output: str) -> EngineResult:
@@ -146,8 +157,10 @@ def _result(task: EngineTask, output: str) -> EngineResult:
     if "FAILED:" in output and not (failed_rules or answers or alerts):
         raise PromtoolError(f"promtool cannot evaluate the rules: {' '.join(output.partition('FAILED:')[2].split())}")
     return EngineResult(
-        tuple(answers.get(query, []) for query in task.queries), failed_rules, tuple(alerts.get(a, ()) for a in task.alerts)
-    )  # fmt: skip
+        tuple(answers.get(query, []) for query in task.queries),
+        failed_rules,
+        tuple(alerts.get(a, ()) for a in task.alerts),
+    )
 
 
 def _without_series(error: str) -> str:

@@ -13,7 +13,7 @@ from quorate.edge.cluster_client import ClusterClient, ClusterError
 from quorate.edge.listwatch import METADATA_ONLY, ListWatch, StatusError, WatchStream
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MILLISECOND, SECOND, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects import api_resources
 from quorate.objects.indexer import Indexer, Obj, key_of
 
@@ -46,9 +46,14 @@ class Reflector:
     """Starts with `start`. Its threads call `log` with a line for the user when a resource fails or recovers."""
 
     def __init__(
-        self, cluster: ClusterClient, resources: Iterable[str], log: Callable[[str], None], namespace: str = "",
-        on_change: OnChange | None = None, with_managers: Container[str] = (),
-    ) -> None:  # fmt: skip
+        self,
+        cluster: ClusterClient,
+        resources: Iterable[str],
+        log: Callable[[str], None],
+        namespace: str = "",
+        on_change: OnChange | None = None,
+        with_managers: Container[str] = (),
+    ) -> None:
         """`with_managers`: the resources whose managedFields are kept."""
         self._with_managers = with_managers
         self.log, self._on_change = log, on_change

@@ -6,7 +6,7 @@ from pathlib import Path
 from shlex import quote
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import built_in_resources
 
 KUBERNETES_VERSION = "1.36.0"

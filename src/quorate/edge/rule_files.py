@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import yaml_documents
 from quorate.objects.go_yaml import YamlError
 

@@ -19,7 +19,7 @@ from pathlib import Path
 from quorate.edge.file_lock import try_lock
 from quorate.edge.kubeconfig import KubeconfigError
 from quorate.edge.kubeconfig_merge import current_world, foreign_names, remove_world
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 DEFAULT_NAME = "quorate"
 STOP_TIMEOUT = 30.0

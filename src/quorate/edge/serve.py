@@ -20,7 +20,7 @@ from quorate.edge.persistence import Persistence
 from quorate.edge.persistence_file import DataError
 from quorate.edge.signals import handle_signals
 from quorate.kernel.clock import WallClock
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.loop import SimulationLoop
 
 CERTIFIED_ADMIN = "quorate-admin"
@@ -105,9 +105,14 @@ class SideServer(Protocol):
 
 
 def serve(
-    api: Api, simulation_loop: SimulationLoop, wall: WallClock, options: ServingOptions, session: Session,
-    persistence: Persistence | None = None, side_server: SideServer | None = None,
-) -> None:  # fmt: skip
+    api: Api,
+    simulation_loop: SimulationLoop,
+    wall: WallClock,
+    options: ServingOptions,
+    session: Session,
+    persistence: Persistence | None = None,
+    side_server: SideServer | None = None,
+) -> None:
     """Serve until interrupted, or until `session` ends, which starts when the server accepts requests.
 
     Raises ListenError, DataError if the disk cannot be written, and what `session` raises.

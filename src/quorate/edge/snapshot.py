@@ -19,7 +19,7 @@ import orjson
 
 from quorate import __version__
 from quorate.edge.atomic_file import replace_file
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 MARK = b"quorate-snapshot "
 FORMAT = 1
@@ -56,9 +56,12 @@ class WorldSnapshot:
 
 def pack(snapshot: WorldSnapshot) -> bytes:
     header = {
-        "quorate": __version__, "revision": snapshot.revision, "now": snapshot.now, "seed": snapshot.seed,
+        "quorate": __version__,
+        "revision": snapshot.revision,
+        "now": snapshot.now,
+        "seed": snapshot.seed,
         "objects": len(snapshot.objects),
-    }  # fmt: skip
+    }
     lines = [orjson.dumps(header)]
     lines += [b'["%s",%s]' % (resource.encode(), raw) for resource, raw in snapshot.objects]
     lines.append(b"")

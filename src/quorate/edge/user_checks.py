@@ -45,9 +45,16 @@ class UserChecks:
             with _kubectl_variables(self.cluster, self.namespace) as variables:
                 environment = {**os.environ, **variables, "POD": pod, "NAMESPACE": self.namespace}
                 ended = subprocess.run(
-                    self.command, shell=True, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                    errors="replace", timeout=self.timeout, check=False,
-                )  # fmt: skip
+                    self.command,
+                    shell=True,
+                    env=environment,
+                    stdin=subprocess.DEVNULL,
+                    capture_output=True,
+                    text=True,
+                    errors="replace",
+                    timeout=self.timeout,
+                    check=False,
+                )
         except subprocess.TimeoutExpired:
             return f"{self.command} has not ended within {self.timeout} s"
         if not ended.returncode:

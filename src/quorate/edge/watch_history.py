@@ -81,9 +81,12 @@ class History:
             raise HistoryError(f"{self.path}: {error}") from None
 
     def write(
-        self, now: Instant, entries: Iterable[EntryRow], states: Mapping[str, bytes | None],
+        self,
+        now: Instant,
+        entries: Iterable[EntryRow],
+        states: Mapping[str, bytes | None],
         outages: Mapping[str, tuple[Instant, Iterable[OutageRow]]],
-    ) -> None:  # fmt: skip
+    ) -> None:
         """`states`: JSON, or None if deleted. `outages` replace those of the workload that start at the instant or later."""
         with self._transaction() as db:
             db.executemany("insert into entries values (?, ?, ?, ?)", entries)

@@ -16,7 +16,7 @@ import orjson
 from quorate.contract.plan import Obj
 from quorate.contract.webhooks import WebhookCall, WebhookCallError
 from quorate.edge.webhook_trust import check_name, trust, verification_error
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 MAX_RESPONSE_BYTES = 3 * 1024 * 1024
 """Bytes of a response."""
@@ -33,9 +33,11 @@ CODES = {
 }
 CODES_WITH_BODY = (403, 406, 415)
 ERRNO = {
-    errno.ECONNREFUSED: "connect: connection refused", errno.EHOSTUNREACH: "connect: no route to host",
-    errno.ENETUNREACH: "connect: network is unreachable", errno.ETIMEDOUT: "connect: connection timed out",
-}  # fmt: skip
+    errno.ECONNREFUSED: "connect: connection refused",
+    errno.EHOSTUNREACH: "connect: no route to host",
+    errno.ENETUNREACH: "connect: network is unreachable",
+    errno.ETIMEDOUT: "connect: connection timed out",
+}
 
 
 @dataclass(slots=True)

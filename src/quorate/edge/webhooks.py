@@ -15,7 +15,7 @@ from quorate.apiserver.admission.dynamic.functions import ALLOWED, WebhookFuncti
 from quorate.contract.plan import Obj
 from quorate.contract.webhooks import WebhookCall, WebhookCallError, WebhookPending
 from quorate.edge.webhook_post import post
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.kernel.loop import SimulationLoop
 from quorate.kernel.random_streams import RandomStreams

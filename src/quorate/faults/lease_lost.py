@@ -10,7 +10,7 @@ from quorate.faults.injection.fault import FaultError, subject, unknown
 from quorate.faults.injection.ports import World
 from quorate.faults.injection.targets import add_webhook_rule, controllers_of, remove_webhook_rule
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.loop import TimerHandle
 from quorate.kernel.random_streams import RandomStreams
 

@@ -11,14 +11,8 @@ from quorate.faults.injection.targets import annotate, annotations_of, nodes_nam
 from quorate.kernel.random_streams import RandomStreams
 from quorate.objects.node_labels import ZONE
 
-PARAMETERS = (
-    subject("node", "name of the node", ""),
-    subject("zone", "all nodes in this zone instead", ""),
-)
-EXAMPLES = (
-    "quorate fault inject node-down node-0",
-    "quorate fault inject node-down --zone zone-a --for 10m",
-)
+PARAMETERS = (subject("node", "name of the node", ""), subject("zone", "all nodes in this zone instead", ""))
+EXAMPLES = ("quorate fault inject node-down node-0", "quorate fault inject node-down --zone zone-a --for 10m")
 DOWN = "sim.quorate.dev/down"
 
 

@@ -1,7 +1,7 @@
 """Delays between retries."""
 
 from quorate.kernel.clock import MILLISECOND, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

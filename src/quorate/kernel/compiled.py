@@ -28,9 +28,12 @@ class CompiledFolder(Generic[T]):
     """
 
     def __init__(
-        self, folder: Path, parse: Callable[[str, bytes], T], depends_on: Iterable[str],
+        self,
+        folder: Path,
+        parse: Callable[[str, bytes], T],
+        depends_on: Iterable[str],
         summary: Callable[[T], Any] = lambda _: None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         self.folder = folder
         self.parse, self.summary = parse, summary
         self._depends_on = (*_ALWAYS, *depends_on)

@@ -3,7 +3,7 @@
 from base64 import b64decode
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 RESOURCE = "certificatesigningrequests.certificates.k8s.io"
 

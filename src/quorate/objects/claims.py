@@ -136,9 +136,13 @@ def with_claim_ref(volume: Obj, claim: Obj) -> Obj:
     updated = volume
     if not is_reserved or not ref or ref.get("uid") != meta["uid"]:
         claim_ref = {
-            "kind": "PersistentVolumeClaim", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"],
-            "apiVersion": "v1", "resourceVersion": meta["resourceVersion"],
-        }  # fmt: skip
+            "kind": "PersistentVolumeClaim",
+            "namespace": meta["namespace"],
+            "name": meta["name"],
+            "uid": meta["uid"],
+            "apiVersion": "v1",
+            "resourceVersion": meta["resourceVersion"],
+        }
         updated = {**volume, "spec": {**volume["spec"], "claimRef": claim_ref}}
     if not is_reserved and annotation(volume, BOUND_BY_CONTROLLER) is None:
         updated = with_annotations(updated, {BOUND_BY_CONTROLLER: "yes"})

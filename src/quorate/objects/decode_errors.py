@@ -19,9 +19,15 @@ _GO_KINDS = {str: "string", bool: "bool", int: "int64", float: "float64", list: 
 _TIME_LAYOUT = ("2006", "-", "01", "-", "02", "T", "15", ":", "04", ":", "05", "Z07:00")
 _MICRO_LAYOUT = (*_TIME_LAYOUT[:-1], ".000000", "Z07:00")
 _TIME_PARTS = {
-    "2006": r"\d{4}", "01": r"\d\d", "02": r"\d\d", "15": r"\d\d", "04": r"\d\d", "05": r"\d\d(\.\d+)?",
-    ".000000": r"\.\d{6}", "Z07:00": r"(Z|[+-]\d\d:\d\d)",
-}  # fmt: skip
+    "2006": r"\d{4}",
+    "01": r"\d\d",
+    "02": r"\d\d",
+    "15": r"\d\d",
+    "04": r"\d\d",
+    "05": r"\d\d(\.\d+)?",
+    ".000000": r"\.\d{6}",
+    "Z07:00": r"(Z|[+-]\d\d:\d\d)",
+}
 
 
 class DecodeError(ValueError):
@@ -166,9 +172,13 @@ def _go_type(type: Type) -> str:
             return "runtime.RawExtension"
         case _:
             return {
-                "double": "float64", "bytes": "[]uint8", "int-or-string": "int32", "time": "string",
-                "microtime": "string", "quantity": "resource.Quantity",
-            }.get(type.scalar, type.scalar)  # fmt: skip
+                "double": "float64",
+                "bytes": "[]uint8",
+                "int-or-string": "int32",
+                "time": "string",
+                "microtime": "string",
+                "quantity": "resource.Quantity",
+            }.get(type.scalar, type.scalar)
 
 
 def _element(type: Type) -> Type:

@@ -20,9 +20,15 @@ Step = Callable[..., Any]
 STORED_AS_JSON = "io.k8s.apiextensions-apiserver."
 """Prefix of the types of CustomResourceDefinitions."""
 SHARED_BY_PODS = {
-    "io.k8s.api.core.v1.PodSpec": ("containers", "initContainers", "affinity", "tolerations", "topologySpreadConstraints"),
+    "io.k8s.api.core.v1.PodSpec": (
+        "containers",
+        "initContainers",
+        "affinity",
+        "tolerations",
+        "topologySpreadConstraints",
+    ),
     "io.k8s.api.core.v1.PodStatus": ("conditions",),
-}  # fmt: skip
+}
 """The large fields that many pods have in common: those of a template, those that change in the same second."""
 
 _OMITTED: Any = object()
@@ -172,8 +178,14 @@ def _zero_of(type: Type) -> Any:
             return object_step(type)({})
         case "scalar":
             return {
-                "string": "", "int32": 0, "int64": 0, "bool": False, "double": 0, "quantity": "0", "int-or-string": 0,
-            }.get(type.scalar)  # fmt: skip
+                "string": "",
+                "int32": 0,
+                "int64": 0,
+                "bool": False,
+                "double": 0,
+                "quantity": "0",
+                "int-or-string": 0,
+            }.get(type.scalar)
         case _:
             return None
 

@@ -9,10 +9,21 @@ from unicodedata import category
 from quorate.kernel.lazy_regex import lazy_regex
 
 _POSIX_CLASSES = {
-    "alnum": "0-9A-Za-z", "alpha": "A-Za-z", "ascii": r"\x00-\x7F", "blank": r"\t ", "cntrl": r"\x00-\x1F\x7F",
-    "digit": "0-9", "graph": "!-~", "lower": "a-z", "print": " -~", "punct": r"!-/:-@\[-`{-~",
-    "space": r"\t\n\v\f\r ", "upper": "A-Z", "word": "0-9A-Za-z_", "xdigit": "0-9A-Fa-f",
-}  # fmt: skip
+    "alnum": "0-9A-Za-z",
+    "alpha": "A-Za-z",
+    "ascii": r"\x00-\x7F",
+    "blank": r"\t ",
+    "cntrl": r"\x00-\x1F\x7F",
+    "digit": "0-9",
+    "graph": "!-~",
+    "lower": "a-z",
+    "print": " -~",
+    "punct": r"!-/:-@\[-`{-~",
+    "space": r"\t\n\v\f\r ",
+    "upper": "A-Z",
+    "word": "0-9A-Za-z_",
+    "xdigit": "0-9A-Fa-f",
+}
 _PLAIN = frozenset("abBdDfnrsStvwW")
 _HEX = lazy_regex(r"\{([0-9a-fA-F]+)\}|([0-9a-fA-F]{2})")
 _INVALID_HEX = lazy_regex(r"\{0*(?:10[0-9a-fA-F]{4}|[0-9a-fA-F]{0,5}).?|.{0,2}", re.DOTALL)

@@ -33,5 +33,12 @@ def controller_references(owner: Obj) -> list[Obj]:
 @lru_cache(maxsize=4096)
 def _references(api_version: str, kind: str, name: str, uid: str) -> list[Obj]:
     return [
-        {"apiVersion": api_version, "kind": kind, "name": name, "uid": uid, "controller": True, "blockOwnerDeletion": True}
-    ]  # fmt: skip
+        {
+            "apiVersion": api_version,
+            "kind": kind,
+            "name": name,
+            "uid": uid,
+            "controller": True,
+            "blockOwnerDeletion": True,
+        }
+    ]

@@ -18,18 +18,29 @@ Obj = dict[str, Any]
 Scope = tuple[str, str, tuple[str, ...]]
 """(scope name, operator, values); a plain scope has the operator "Exists"."""
 
-COUNTED_BY_NAME = frozenset({
-    "configmaps", "secrets", "services", "replicationcontrollers", "resourcequotas", "persistentvolumeclaims", "pods",
-})  # fmt: skip
+COUNTED_BY_NAME = frozenset(
+    {"configmaps", "secrets", "services", "replicationcontrollers", "resourcequotas", "persistentvolumeclaims", "pods"}
+)
 """Resources that are also counted under their own name, not only under "count/..."."""
 NEVER_COUNTED = frozenset({"events", "namespaces", "bindings"})
 """Resources that no quota counts."""
 MUST_SPECIFY = frozenset({"cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"})
 """Resources that every container must specify if a quota limits them."""
-_POD_RESOURCES = frozenset({
-    "pods", "count/pods", "cpu", "memory", "ephemeral-storage", "requests.cpu", "requests.memory",
-    "requests.ephemeral-storage", "limits.cpu", "limits.memory", "limits.ephemeral-storage",
-})  # fmt: skip
+_POD_RESOURCES = frozenset(
+    {
+        "pods",
+        "count/pods",
+        "cpu",
+        "memory",
+        "ephemeral-storage",
+        "requests.cpu",
+        "requests.memory",
+        "requests.ephemeral-storage",
+        "limits.cpu",
+        "limits.memory",
+        "limits.ephemeral-storage",
+    }
+)
 _PLAIN = ("cpu", "memory", "ephemeral-storage")
 _CLASS_INFIX = ".storageclass.storage.k8s.io/"
 _SERVICE_RESOURCES = frozenset({"services", "count/services", "services.nodeports", "services.loadbalancers"})
@@ -195,9 +206,11 @@ def _service_usage(spec: Obj) -> ResourceList:
         explicit = spec.get("allocateLoadBalancerNodePorts") is False
         node_ports = sum(1 for port in ports if port.get("nodePort")) if explicit else len(ports)
     return {
-        "services": "1", "count/services": "1", "services.nodeports": from_value(node_ports),
+        "services": "1",
+        "count/services": "1",
+        "services.nodeports": from_value(node_ports),
         "services.loadbalancers": "1" if kind == "LoadBalancer" else "0",
-    }  # fmt: skip
+    }
 
 
 def unspecified_resources(pod: Obj, names: Iterable[str]) -> str:

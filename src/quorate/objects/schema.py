@@ -25,7 +25,7 @@ from typing import Any, Literal
 
 import orjson
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource
 
 TypeKind = Literal["object", "map", "list", "scalar", "any"]
@@ -39,9 +39,19 @@ class Type:
     """One type, with the attributes that the module describes. Types are shared and immutable."""
 
     __slots__ = (
-        "_fields", "_rows", "element", "keys", "kind", "list_type", "map_type", "merge_key", "name", "open",
-        "patch_strategy", "scalar",
-    )  # fmt: skip
+        "_fields",
+        "_rows",
+        "element",
+        "keys",
+        "kind",
+        "list_type",
+        "map_type",
+        "merge_key",
+        "name",
+        "open",
+        "patch_strategy",
+        "scalar",
+    )
 
     def __init__(
         self,
@@ -115,9 +125,18 @@ ANY = Type("any")
 _SCALARS = {
     name: Type("scalar", scalar=name)
     for name in (
-        "string", "int32", "int64", "bool", "double", "bytes", "quantity", "int-or-string", "time", "microtime",
+        "string",
+        "int32",
+        "int64",
+        "bool",
+        "double",
+        "bytes",
+        "quantity",
+        "int-or-string",
+        "time",
+        "microtime",
     )
-}  # fmt: skip
+}
 _ZEROS: dict[str, Zero] = {"p": "pointer", "o": "omitted", "a": "always"}
 
 

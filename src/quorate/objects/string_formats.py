@@ -25,9 +25,29 @@ _EMAIL = lazy_regex(r"(?:.*<)?[^\s<>@,;:\\\"()\[\]]+@[^\s<>@,;:\\\"()\[\]]+>?")
 _DATE = lazy_regex(r"\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])", re.ASCII)
 _TIME = lazy_regex(r"([01]\d|2[0-3]):[0-5]\d:[0-5]\d(.\d+)?(z|[+-]\d\d:\d\d)", re.ASCII | re.IGNORECASE)
 _COUNT_AND_UNIT = lazy_regex(r"((\d+)\s*([A-Za-zµ]+))")
-_DURATION_UNITS = frozenset({
-    "ns", "nano", "us", "µs", "micro", "ms", "milli", "s", "sec", "m", "min", "h", "hr", "hour", "d", "day", "w", "week", "wk",
-})  # fmt: skip
+_DURATION_UNITS = frozenset(
+    {
+        "ns",
+        "nano",
+        "us",
+        "µs",
+        "micro",
+        "ms",
+        "milli",
+        "s",
+        "sec",
+        "m",
+        "min",
+        "h",
+        "hr",
+        "hour",
+        "d",
+        "day",
+        "w",
+        "week",
+        "wk",
+    }
+)
 _CARD = lazy_regex(
     r"(?:4[0-9]{12}(?:[0-9]{3})?|5[1-5][0-9]{14}|6(?:011|5[0-9][0-9])[0-9]{12}|3[47][0-9]{13}"
     r"|3(?:0[0-5]|[68][0-9])[0-9]{11}|(?:2131|1800|35\d{3})\d{11})"
@@ -159,19 +179,37 @@ def _uuid(version: str, variant: str = "") -> Rule:
 
 
 FORMATS: dict[str, Rule] = {
-    "bsonobjectid": matching("[0-9a-fA-F]{24}"), "uri": is_uri,
-    "email": lambda text: _EMAIL.fullmatch(text) is not None, "hostname": is_hostname, "ipv4": is_ipv4, "ipv6": is_ipv6,
-    "cidr": is_cidr, "mac": lambda text: _MAC.fullmatch(text) is not None, "uuid": _uuid(""), "uuid3": _uuid("3"),
-    "uuid4": _uuid("4", "[89abAB]"), "uuid5": _uuid("5", "[89abAB]"),
-    "isbn": lambda text: _isbn10(text) or _isbn13(text), "isbn10": _isbn10, "isbn13": _isbn13, "creditcard": _card,
-    "ssn": matching(r"\d{3}[- ]?\d{2}[- ]?\d{4}"), "hexcolor": matching("#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})"),
-    "rgbcolor": lambda text: _RGB.fullmatch(text) is not None, "byte": is_base64, "password": _anything,
-    "date": is_date, "duration": is_duration, "datetime": is_date_time,
+    "bsonobjectid": matching("[0-9a-fA-F]{24}"),
+    "uri": is_uri,
+    "email": lambda text: _EMAIL.fullmatch(text) is not None,
+    "hostname": is_hostname,
+    "ipv4": is_ipv4,
+    "ipv6": is_ipv6,
+    "cidr": is_cidr,
+    "mac": lambda text: _MAC.fullmatch(text) is not None,
+    "uuid": _uuid(""),
+    "uuid3": _uuid("3"),
+    "uuid4": _uuid("4", "[89abAB]"),
+    "uuid5": _uuid("5", "[89abAB]"),
+    "isbn": lambda text: _isbn10(text) or _isbn13(text),
+    "isbn10": _isbn10,
+    "isbn13": _isbn13,
+    "creditcard": _card,
+    "ssn": matching(r"\d{3}[- ]?\d{2}[- ]?\d{4}"),
+    "hexcolor": matching("#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})"),
+    "rgbcolor": lambda text: _RGB.fullmatch(text) is not None,
+    "byte": is_base64,
+    "password": _anything,
+    "date": is_date,
+    "duration": is_duration,
+    "datetime": is_date_time,
     "quantity": is_quantity,
     "k8sshortname": matching("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?"),
-    "k8slongname": lambda text: len(text) <= 253 and bool(
-        re.fullmatch(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*", text)),
-}  # fmt: skip
+    "k8slongname": lambda text: (
+        len(text) <= 253
+        and bool(re.fullmatch(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*", text))
+    ),
+}
 """Checks by the format's name without dashes."""
 NUMBERS = {"integer": ("int32", "int64"), "number": ("float", "double")}
 

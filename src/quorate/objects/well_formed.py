@@ -14,17 +14,28 @@ Note = Callable[[str], None]
 
 META = "io.k8s.apimachinery.pkg.apis.meta.v1"
 SCALARS: dict[str, tuple[type, ...]] = {
-    "int32": (int,), "int64": (int,), "bool": (bool,), "double": (int, float),
-    "quantity": (str, int, float), "int-or-string": (str, int),
-}  # fmt: skip
+    "int32": (int,),
+    "int64": (int,),
+    "bool": (bool,),
+    "double": (int, float),
+    "quantity": (str, int, float),
+    "int-or-string": (str, int),
+}
 """The JSON types of scalars; of all others it is a string."""
-CUSTOM = Type("object", fields={
-    "metadata": Field("metadata", type_named(f"{META}.ObjectMeta")),
-    "spec": Field("spec", Type("map", element=ANY)),
-    "status": Field("status", Type("object", fields={
-        "conditions": Field("conditions", Type("list", element=type_named(f"{META}.Condition"))),
-    })),
-})  # fmt: skip
+CUSTOM = Type(
+    "object",
+    fields={
+        "metadata": Field("metadata", type_named(f"{META}.ObjectMeta")),
+        "spec": Field("spec", Type("map", element=ANY)),
+        "status": Field(
+            "status",
+            Type(
+                "object",
+                fields={"conditions": Field("conditions", Type("list", element=type_named(f"{META}.Condition")))},
+            ),
+        ),
+    },
+)
 """What all custom resources have in common, if they have it."""
 _WRONG = object()
 

@@ -6,7 +6,7 @@ from functools import lru_cache
 from importlib import resources
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import go_yaml
 from quorate.observe.set_label import expand
@@ -50,10 +50,17 @@ def rules() -> tuple[Rule, ...]:
         for rule in document["rules"]:
             out.append(
                 Rule(
-                    name, document["group"], rule["alert"], expand(rule["expr"].rstrip()), rule["for"], rule["severity"],
-                    rule["summary"], rule["description"], rule.get("needs") == "quorate",
+                    name,
+                    document["group"],
+                    rule["alert"],
+                    expand(rule["expr"].rstrip()),
+                    rule["for"],
+                    rule["severity"],
+                    rule["summary"],
+                    rule["description"],
+                    rule.get("needs") == "quorate",
                 )
-            )  # fmt: skip
+            )
     return tuple(out)
 
 
@@ -94,13 +101,19 @@ def rule_groups(rules: Iterable[Rule], runbooks: str = "") -> dict[str, Any]:
     """
     groups: dict[str, list[dict[str, Any]]] = {}
     for rule in rules:
-        groups.setdefault(rule.group, []).append({
-            "alert": rule.alert, "expr": rule.expr, "for": rule.for_, "labels": {"severity": rule.severity},
-            "annotations": {
-                "summary": rule.summary, "description": rule.description,
-                **runbook_annotation(rule.alert, runbooks),
-            },
-        })  # fmt: skip
+        groups.setdefault(rule.group, []).append(
+            {
+                "alert": rule.alert,
+                "expr": rule.expr,
+                "for": rule.for_,
+                "labels": {"severity": rule.severity},
+                "annotations": {
+                    "summary": rule.summary,
+                    "description": rule.description,
+                    **runbook_annotation(rule.alert, runbooks),
+                },
+            }
+        )
     return {"groups": [{"name": name, "rules": entries} for name, entries in groups.items()]}
 
 

@@ -16,9 +16,12 @@ def _info(field: str, specs: str, obj: Obj) -> Iterable[Sample]:
     for status in _statuses(field, obj):
         spec = specs_by_name.get(status["name"]) or {}
         labels = [
-            ("container", status["name"]), ("image_spec", spec.get("image", "")), ("image", status.get("image", "")),
-            ("image_id", status.get("imageID", "")), ("container_id", status.get("containerID", "")),
-        ]  # fmt: skip
+            ("container", status["name"]),
+            ("image_spec", spec.get("image", "")),
+            ("image", status.get("image", "")),
+            ("image_id", status.get("imageID", "")),
+            ("container_id", status.get("containerID", "")),
+        ]
         if field == "initContainer":
             labels.append(("restart_policy", spec.get("restartPolicy", "")))
         yield tuple(labels), 1

@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.quantity import milli, value
 from quorate.objects.times import parse_time
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.observe.family import Sample, seconds, text
 from quorate.observe.kinds import volumesnapshot

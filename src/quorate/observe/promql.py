@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from quorate.kernel.clock import HOUR, MILLISECOND, MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 _TOKEN = lazy_regex(

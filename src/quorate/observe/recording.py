@@ -15,8 +15,10 @@ INTERVAL = 30 * SECOND
 SET = "cluster, namespace, statefulset"
 """The labels that identify a StatefulSet."""
 WANTED, WITHOUT_QUORUM, WITHOUT_MEMBER = (
-    "quorate:members_wanted:min15m", "quorate:without_quorum:bool", "quorate:without_member:bool",
-)  # fmt: skip
+    "quorate:members_wanted:min15m",
+    "quorate:without_quorum:bool",
+    "quorate:without_member:bool",
+)
 
 
 def quoted(text: str) -> str:

@@ -3,7 +3,7 @@
 from typing import Literal
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 
 Result = Literal["completed", "reverted", "superseded"]
 RESULTS: tuple[Result, ...] = ("completed", "reverted", "superseded")

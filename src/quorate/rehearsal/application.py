@@ -275,10 +275,13 @@ class Application(Members):
             return MemberSituation("down", reason=self._unavailable_member(name, None).cause)
         serves, runs = self.serves(name), self.is_running(pod)
         return MemberSituation(
-            "serving" if serves else "running" if runs else "down", self._leads(name), is_ready(pod),
-            pod["spec"].get("nodeName") or "", revision_hash(pod),
+            "serving" if serves else "running" if runs else "down",
+            self._leads(name),
+            is_ready(pod),
+            pod["spec"].get("nodeName") or "",
+            revision_hash(pod),
             "" if serves else self._unavailable_member(name, pod).cause,
-        )  # fmt: skip
+        )
 
     # -- states of a member
 
@@ -301,9 +304,13 @@ class Application(Members):
         if last is not None and last[0] is pod and last[1] is node and last[2] == power_cuts:
             return last[3]
         state = MemberState(
-            True, self._volume(pod) if self._holds_data else None, self._process(pod),
-            address=pod["metadata"]["uid"], segment=network_of(node) if node is not None else "", zone=_zone(node),
-        )  # fmt: skip
+            True,
+            self._volume(pod) if self._holds_data else None,
+            self._process(pod),
+            address=pod["metadata"]["uid"],
+            segment=network_of(node) if node is not None else "",
+            zone=_zone(node),
+        )
         self._states[name] = pod, node, power_cuts, state
         return state
 

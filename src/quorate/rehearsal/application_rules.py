@@ -6,7 +6,7 @@ from functools import cached_property
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.application_spec import ApplicationSpec, Member
 from quorate.rehearsal.models.rules import GroupRules, Range
 from quorate.rehearsal.models.sharded import shards_of
@@ -83,9 +83,14 @@ def spec_of(sets: Sequence[SoftwareSet]) -> ApplicationSpec:
     opens = max(MIN_START, main.recognised.seconds(main.recognised.software.start)[1])
     start = _duration(main.settings, START, opens)
     return ApplicationSpec(
-        tuple(s.workload for s in sets), tuple(members), main.recognised, rules, start, needs_names=_needs_names(main, members),
+        tuple(s.workload for s in sets),
+        tuple(members),
+        main.recognised,
+        rules,
+        start,
+        needs_names=_needs_names(main, members),
         loses_host_name=_loses_host_name(main),
-    )  # fmt: skip
+    )
 
 
 def _rules(main: SoftwareSet, members: Sequence[Member], no_vote: frozenset[int]) -> GroupRules:
@@ -117,22 +122,34 @@ def _rules(main: SoftwareSet, members: Sequence[Member], no_vote: frozenset[int]
     every_member_has_all = copies == data
     risk_level = quorum if every_member_has_all and synchronous else data - copies + 1
     return GroupRules(
-        software.leadership, quorum, votes, copies=0 if every_member_has_all and data > 1 else copies,
-        risk_level=risk_level if recognised.holds_data and software.known else -1, synchronous=synchronous,
-        acknowledging=data if software.waits_for_all else max(2, quorum) if data > 1 else 1, arbiters=arbiters, no_vote=no_vote,
-        shards=shards, parts_go_on=bool(recognised.found(software.parts_go_on)), watched=software.watched,
+        software.leadership,
+        quorum,
+        votes,
+        copies=0 if every_member_has_all and data > 1 else copies,
+        risk_level=risk_level if recognised.holds_data and software.known else -1,
+        synchronous=synchronous,
+        acknowledging=data if software.waits_for_all else max(2, quorum) if data > 1 else 1,
+        arbiters=arbiters,
+        no_vote=no_vote,
+        shards=shards,
+        parts_go_on=bool(recognised.found(software.parts_go_on)),
+        watched=software.watched,
         stops_without_votes=stops,
-        takeover=_takeover(main), form=form, resumes=software.resumes,
-        by_address=software.by_address, shrinks=software.shrinks,
+        takeover=_takeover(main),
+        form=form,
+        resumes=software.resumes,
+        by_address=software.by_address,
+        shrinks=software.shrinks,
         by_zone=bool(recognised.found(software.zone_aware)),
         needs_bootstrap=recognised.manual_step("full stop", "lost majority") is not None,
         stays_blocked=recognised.manual_step("lost majority") is not None,
         joins_empty=recognised.manual_step("lost disk") is None and not _needs_names(main, members),
         copies_stay=software.leadership == "fixed" and not software.wipes_copies,
         unsaved=0 if recognised.found(software.saved_if) else round(software.unsaved * SECOND),
-        stale_leader=_range(recognised, software.stale_leader), fences=software.synchronous or software.votes == "elsewhere",
+        stale_leader=_range(recognised, software.stale_leader),
+        fences=software.synchronous or software.votes == "elsewhere",
         replication_lag=0 if workload.has_quorum and quorum <= data // 2 else GroupRules().replication_lag,
-    )  # fmt: skip
+    )
 
 
 def _quorum(recognised: Recognised, data: int, copies: int, needed: int) -> int:

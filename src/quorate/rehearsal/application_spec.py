@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.rehearsal.models.rules import GroupRules
 from quorate.rehearsal.models.sharded import shards_of
 from quorate.rehearsal.workload import Workload

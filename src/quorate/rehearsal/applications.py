@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.application_rules import START, TAKEOVER, SoftwareSet, spec_of
 from quorate.rehearsal.application_spec import ApplicationSpec, Judgement
 from quorate.rehearsal.workload import missing_service, services_of, workload_of
@@ -96,9 +96,11 @@ def _runs(one: SoftwareSet, software: Software) -> bool:
 def _with_settings_of_stores(one: SoftwareSet, found: Sequence[SoftwareSet]) -> SoftwareSet:
     """Read the settings that its own configuration lacks where the software stands on which it depends: Sentinels, for example."""
     stores = [
-        f.recognised.configuration for f in found
-        if f.recognised.software.id in one.recognised.software.depends_on and f.workload.namespace == one.workload.namespace
-    ]  # fmt: skip
+        f.recognised.configuration
+        for f in found
+        if f.recognised.software.id in one.recognised.software.depends_on
+        and f.workload.namespace == one.workload.namespace
+    ]
     return replace(one, recognised=one.recognised.with_missing_settings(stores))
 
 

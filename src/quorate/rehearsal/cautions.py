@@ -92,13 +92,15 @@ def _one_volume_for_all(manifest: Manifest, workload: Workload) -> Iterator[str]
 def _headless_service(stateful_set: Obj, workload: Workload) -> str:
     """Return the missing governing Service on one line. JSON is YAML, too."""
     service = {
-        "apiVersion": "v1", "kind": "Service",
+        "apiVersion": "v1",
+        "kind": "Service",
         "metadata": {"name": workload.missing_service, "namespace": workload.namespace},
         "spec": {
-            "clusterIP": "None", "publishNotReadyAddresses": True,
+            "clusterIP": "None",
+            "publishNotReadyAddresses": True,
             "selector": stateful_set["spec"]["template"]["metadata"]["labels"],
         },
-    }  # fmt: skip
+    }
     return json.dumps(service)
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.rehearsal.manifests import Manifest
 from quorate.rehearsal.ports import RehearsalError
 from quorate.rehearsal.workload import is_rehearsed, title_of

@@ -101,9 +101,10 @@ def _apart(obj: Obj, manifests: Sequence[Manifest], topology_key: str) -> int:
     with suppress(KeyError, TypeError, AttributeError, ValueError):
         anti_affinity = obj["spec"]["template"]["spec"]["affinity"]["podAntiAffinity"]
         terms = [
-            t for t in anti_affinity["requiredDuringSchedulingIgnoredDuringExecution"]
+            t
+            for t in anti_affinity["requiredDuringSchedulingIgnoredDuringExecution"]
             if topology_key in ("", t["topologyKey"])
-        ]  # fmt: skip
+        ]
         pods = [
             (replicas_of(m.obj), m.obj["spec"]["template"]["metadata"]["labels"])
             for m in manifests

@@ -11,7 +11,7 @@ from quorate.contract.plan import Obj
 from quorate.contract.ports import Writer
 from quorate.kernel.checkpoint import Checkpoint
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.pod import condition, is_ready
 from quorate.rehearsal.application import ZONE, Application
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.applications import JUDGED_AS
 from quorate.rehearsal.cluster_size import replicas_of
 from quorate.rehearsal.manifests import Manifest

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import has_class, requested_storage, storage_class_name
 from quorate.objects.node_labels import HOSTNAME
 from quorate.rehearsal.cluster_size import replicas_of
@@ -31,14 +31,19 @@ class Disk:
         terms = [{"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": [host]}]}]
         for number in range(self.count):
             yield {
-                "apiVersion": "v1", "kind": "PersistentVolume",
+                "apiVersion": "v1",
+                "kind": "PersistentVolume",
                 "metadata": {"name": f"{node}-{self.storage_class}-{self.name}-{number}"},
                 "spec": {
-                    "capacity": {"storage": self.size}, "accessModes": ["ReadWriteOnce"], "volumeMode": self.mode,
-                    "persistentVolumeReclaimPolicy": "Retain", "storageClassName": self.storage_class,
-                    "local": {"path": f"/mnt/{self.name}-{number}"}, "nodeAffinity": {"required": {"nodeSelectorTerms": terms}},
+                    "capacity": {"storage": self.size},
+                    "accessModes": ["ReadWriteOnce"],
+                    "volumeMode": self.mode,
+                    "persistentVolumeReclaimPolicy": "Retain",
+                    "storageClassName": self.storage_class,
+                    "local": {"path": f"/mnt/{self.name}-{number}"},
+                    "nodeAffinity": {"required": {"nodeSelectorTerms": terms}},
                 },
-            }  # fmt: skip
+            }
 
 
 def missing_disks(objects: Sequence[Obj]) -> tuple[Disk, ...]:
@@ -48,12 +53,15 @@ def missing_disks(objects: Sequence[Obj]) -> tuple[Disk, ...]:
     )
     return tuple(
         Disk(
-            storage_class_name(claim), f"{owner}-{claim['metadata']['name']}", requested_storage(claim),
-            claim["spec"].get("volumeMode") or "Filesystem", PODS_ON_A_NODE,
+            storage_class_name(claim),
+            f"{owner}-{claim['metadata']['name']}",
+            requested_storage(claim),
+            claim["spec"].get("volumeMode") or "Filesystem",
+            PODS_ON_A_NODE,
         )
         for owner, _, claim in _claims(objects)
         if storage_class_name(claim) in local
-    )  # fmt: skip
+    )
 
 
 def served_by_volumes(objects: Sequence[Obj]) -> set[str]:

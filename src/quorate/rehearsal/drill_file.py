@@ -82,7 +82,7 @@ def _drill(data: Any, name: str) -> Drill:
     *_, steps = _read_all([*(partial(_field, key, value) for key, value in data.items()), partial(_drill_steps, data)])
     return Drill(
         name, data.get("about", ""), data.get("planned", False), steps, data.get("default", True), data.get("rank", 100)
-    )  # fmt: skip
+    )
 
 
 def _field(key: Any, value: Any) -> tuple[Step, ...]:
@@ -128,10 +128,12 @@ def _step(item: Any, path: Path) -> Step:
         given = {definition.arguments[0].name: given}
     given = given or {}
     missing = [a for a in definition.arguments if a.required and a.name not in given]
-    arguments = _read_all([
-        *(partial(_argument, definition, key, value, path) for key, value in given.items()),
-        *(partial(_missing, definition, argument, path) for argument in missing),
-    ])  # fmt: skip
+    arguments = _read_all(
+        [
+            *(partial(_argument, definition, key, value, path) for key, value in given.items()),
+            *(partial(_missing, definition, argument, path) for argument in missing),
+        ]
+    )
     return Step(name, definition.run, dict(arguments))
 
 
@@ -181,27 +183,39 @@ def drill_schema() -> dict[str, Any]:
     """Return the JSON schema of a drill, for editors."""
     fields = {name: {"type": _TYPES[kind][0], "description": about} for name, (kind, about) in FIELDS.items()}
     return {
-        "$schema": "http://json-schema.org/draft-07/schema#", "title": "A drill for quorate rehearse", "type": "object",
+        "$schema": "http://json-schema.org/draft-07/schema#",
+        "title": "A drill for quorate rehearse",
+        "type": "object",
         "properties": {**fields, "steps": {"$ref": "#/$defs/steps", "description": FIELDS["steps"][1]}},
-        "required": ["steps"], "additionalProperties": False,
-        "$defs": {"steps": {
-            "type": "array", "minItems": 1, "items": {"anyOf": [_step_schema(d) for d in definitions().values()]},
-        }},
-    }  # fmt: skip
+        "required": ["steps"],
+        "additionalProperties": False,
+        "$defs": {
+            "steps": {
+                "type": "array",
+                "minItems": 1,
+                "items": {"anyOf": [_step_schema(d) for d in definitions().values()]},
+            }
+        },
+    }
 
 
 def _step_schema(definition: Definition) -> dict[str, Any]:
     """A step without required arguments may be its name alone, and its first argument may be a bare value."""
     required = [a.name for a in definition.arguments if a.required]
     arguments: dict[str, Any] = {
-        "type": "object", "properties": {a.name: a.kind.schema for a in definition.arguments}, "required": required,
+        "type": "object",
+        "properties": {a.name: a.kind.schema for a in definition.arguments},
+        "required": required,
         "additionalProperties": False,
-    }  # fmt: skip
+    }
     values = [arguments, *([definition.arguments[0].kind.schema] if definition.arguments else [])]
     if not required:
         values.append({"type": "null"})
     mapping = {
-        "type": "object", "properties": {definition.name: {"anyOf": values}}, "required": [definition.name],
-        "additionalProperties": False, "description": definition.about,
-    }  # fmt: skip
+        "type": "object",
+        "properties": {definition.name: {"anyOf": values}},
+        "required": [definition.name],
+        "additionalProperties": False,
+        "description": definition.about,
+    }
     return mapping if required else {"anyOf": [{"const": definition.name, "description": definition.about}, mapping]}

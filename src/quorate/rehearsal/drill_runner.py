@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.node_labels import HOSTNAME
 from quorate.objects.pod import is_ready, is_terminating
 from quorate.objects.times import parse_duration

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import zip_longest
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.rehearsal.chart_values.offer import ChartValues
 from quorate.rehearsal.deploy import DeployedWorld
 from quorate.rehearsal.drill import Drill, drill_named
@@ -81,9 +81,14 @@ class FixEvaluation:
 
 
 def evaluate_fixes(
-    trial: Trial, deployed: DeployedWorld, manifests: Manifests, drills: Sequence[Drill], outcomes: Sequence[Outcome],
-    mapper: Mapper, on_progress: Callable[[str], None],
-) -> FixEvaluation:  # fmt: skip
+    trial: Trial,
+    deployed: DeployedWorld,
+    manifests: Manifests,
+    drills: Sequence[Drill],
+    outcomes: Sequence[Outcome],
+    mapper: Mapper,
+    on_progress: Callable[[str], None],
+) -> FixEvaluation:
     """Evaluate the fixes for each group of related StatefulSets with the drills of that group only.
 
     So the effort grows with the number of StatefulSets, not with its square. An application shares the outages of those on which
@@ -195,7 +200,7 @@ class FixEvaluator:
             outcomes = [after.get((o.workload, o.drill), o) for o in outcomes]
         return FixEvaluator(
             self.trial, deployed, manifests, self.drills, tuple(outcomes), self.mapper, self.on_progress, sets
-        )  # fmt: skip
+        )
 
     def evaluate(self) -> FixEvaluation:
         before = by_drill(self.outcomes)
@@ -241,9 +246,11 @@ class FixEvaluator:
         self._deploy(needed)
         tasks = {
             key: drill_task(world, case[0], self._drills[case[1]])
-            for ids in needed if (world := self._worlds[ids]) is not None
-            for case, key in keys[ids].items() if key not in self._tried
-        }  # fmt: skip
+            for ids in needed
+            if (world := self._worlds[ids]) is not None
+            for case, key in keys[ids].items()
+            if key not in self._tried
+        }
         results = self.mapper(run_drill, list(tasks.values()))
         self._tried.update((key, result.outcome) for key, result in zip(tasks, results, strict=True))
         is_deployable = {ids: self._worlds.get(ids, self.deployed) is not None for ids in keys}
@@ -335,8 +342,9 @@ class FixEvaluator:
             fix = combine(self.manifests, self._positions[workload], {id for _, id in fix_ids})
             changes = [
                 (severity(old) - severity(new), VerdictChange(*key, *verdict_texts(old, new)))
-                for key, old in before.items() if (new := after.get(key)) is not None
-            ]  # fmt: skip
+                for key, old in before.items()
+                if (new := after.get(key)) is not None
+            ]
             improvements = tuple(change for effect, change in changes if effect > 0)
             regressions = tuple(change for effect, change in changes if effect < 0)
             if fix is not None and improvements:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.api_resources import built_in_resources, by_kind
 from quorate.objects.decode import DecodeError, decode

@@ -9,16 +9,23 @@ from contextlib import suppress
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import by_kind
 from quorate.objects.selectors import matches
 from quorate.rehearsal.manifests import Manifest, name_of
 from quorate.rehearsal.workload import namespace_of
 
 SET_FIELDS = (
-    "replicas", "selector", "template", "volumeClaimTemplates", "serviceName", "podManagementPolicy", "revisionHistoryLimit",
-    "minReadySeconds", "ordinals",
-)  # fmt: skip
+    "replicas",
+    "selector",
+    "template",
+    "volumeClaimTemplates",
+    "serviceName",
+    "podManagementPolicy",
+    "revisionHistoryLimit",
+    "minReadySeconds",
+    "ordinals",
+)
 OWN_SETS = (("apps.kruise.io/", "StatefulSet"), ("apps.k8s.appscode.com/", "PetSet"))
 """(group, kind) of custom resources with the fields of a StatefulSet, and more."""
 ASSUMED_CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
@@ -153,13 +160,16 @@ def _stateful_set(group: Group, claims: dict[tuple[str, str], Obj]) -> tuple[Obj
         if k.startswith(("quorate.dev/", "sim.quorate.dev/"))
     }
     spec = {
-        "replicas": len(group.pods), "ordinals": {"start": min(group.pods)}, "podManagementPolicy": "Parallel",
+        "replicas": len(group.pods),
+        "ordinals": {"start": min(group.pods)},
+        "podManagementPolicy": "Parallel",
         "selector": {"matchLabels": group.labels},
         "template": {
-            "metadata": {"labels": group.labels, "annotations": annotations}, "spec": {**pod_spec, "volumes": volumes},
+            "metadata": {"labels": group.labels, "annotations": annotations},
+            "spec": {**pod_spec, "volumes": volumes},
         },
         "volumeClaimTemplates": templates,
-    }  # fmt: skip
+    }
     if pod["spec"].get("subdomain"):
         spec["serviceName"] = pod["spec"]["subdomain"]
     meta = {"name": group.name, "namespace": group.namespace, "labels": group.labels}

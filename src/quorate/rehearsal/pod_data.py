@@ -6,10 +6,24 @@ from quorate.contract.plan import Obj
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.node_labels import HOSTNAME
 
-REMOTE = frozenset({
-    "awsElasticBlockStore", "azureDisk", "azureFile", "cephfs", "cinder", "fc", "flexVolume", "gcePersistentDisk", "glusterfs",
-    "iscsi", "nfs", "portworxVolume", "rbd", "vsphereVolume",
-})  # fmt: skip
+REMOTE = frozenset(
+    {
+        "awsElasticBlockStore",
+        "azureDisk",
+        "azureFile",
+        "cephfs",
+        "cinder",
+        "fc",
+        "flexVolume",
+        "gcePersistentDisk",
+        "glusterfs",
+        "iscsi",
+        "nfs",
+        "portworxVolume",
+        "rbd",
+        "vsphereVolume",
+    }
+)
 """Volumes that are the same wherever the pod runs."""
 SYSTEM_FOLDERS = ("/dev", "/etc", "/lib", "/proc", "/run", "/sys", "/usr", "/var/lib/docker", "/var/log", "/var/run")
 """Folders of a node that pods mount for other reasons than to keep data."""

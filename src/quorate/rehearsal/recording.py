@@ -6,7 +6,7 @@ from typing import Any
 from quorate.apiserver.table import printer_of
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import by_kind
 from quorate.rehearsal.story import TimelineEntry, story
 from quorate.rehearsal.timeline import MemberSituation, Timeline, timeline_from
@@ -81,9 +81,15 @@ def _recorded_drill(lines: list[Obj]) -> RecordedDrill:
                 pods[member].append((at, "" if line["change"] == "DELETED" else _pod_state(line["object"])))
     own_story = story(timeline)
     return RecordedDrill(
-        last["workload"], last["drill"], result["verdict"], result["why"], timeline,
-        {name: tuple(states) for name, states in pods.items()}, tuple(own_story), tuple(sorted([*own_story, *events], key=_time)),
-    )  # fmt: skip
+        last["workload"],
+        last["drill"],
+        result["verdict"],
+        result["why"],
+        timeline,
+        {name: tuple(states) for name, states in pods.items()},
+        tuple(own_story),
+        tuple(sorted([*own_story, *events], key=_time)),
+    )
 
 
 def _time(entry: TimelineEntry) -> Duration:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement
 from quorate.rehearsal.deploy import deploy
 from quorate.rehearsal.drill import Drill
@@ -55,10 +55,17 @@ def _ignore_progress(message: str) -> None:
 
 
 def rehearse(
-    make_world: CreateWorld, manifests: tuple[Manifest, ...], drills: Sequence[Drill], *, seed: int,
-    judgement: Judgement = NO_JUDGEMENT, mapper: Mapper = map, recording: Recording = NO_RECORDING, with_fixes: bool = True,
+    make_world: CreateWorld,
+    manifests: tuple[Manifest, ...],
+    drills: Sequence[Drill],
+    *,
+    seed: int,
+    judgement: Judgement = NO_JUDGEMENT,
+    mapper: Mapper = map,
+    recording: Recording = NO_RECORDING,
+    with_fixes: bool = True,
     on_progress: Callable[[str], None] = _ignore_progress,
-) -> Report:  # fmt: skip
+) -> Report:
     """Rehearse the manifests. `on_progress` receives a message for each step.
 
     Raises RehearsalError if the manifests cannot be deployed.

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.recording import RecordedDrill
 
 SPEEDS = (1, 2, 5, 10, 30, 60, 300)
@@ -84,8 +84,19 @@ def _previous_drill(replay: Replay) -> Replay:
 
 
 KEYS: dict[str, Callable[[Replay], Replay]] = {
-    "right": _next, "left": _previous, "space": _toggle, "+": _faster, "-": _slower, "o": _outage, "down": _next_drill,
-    "up": _previous_drill, "l": _next, "h": _previous, "j": _next_drill, "k": _previous_drill, "=": _faster,
-}  # fmt: skip
+    "right": _next,
+    "left": _previous,
+    "space": _toggle,
+    "+": _faster,
+    "-": _slower,
+    "o": _outage,
+    "down": _next_drill,
+    "up": _previous_drill,
+    "l": _next,
+    "h": _previous,
+    "j": _next_drill,
+    "k": _previous_drill,
+    "=": _faster,
+}
 """What each key does. Keys that are not here do nothing."""
 HELP = "→ next  ← previous  space play  + - speed  o outage  ↓ ↑ drill  q quit"

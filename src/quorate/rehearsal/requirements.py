@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any, TypeVar
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.node_labels import HOSTNAME, REGION, ZONE
 from quorate.rehearsal.disks import (
     PODS_ON_A_NODE,
@@ -229,11 +229,14 @@ def _with_simulated_parts(manifest: Manifest, warnings: list[str]) -> Manifest:
     )
     storage_class = {**obj, "provisioner": DRIVER}
     topologies = [
-        {"matchLabelExpressions": [
-            {**e, "key": ZONE} if str(_at(e, "key")).endswith("/zone") else e for e in _list(_at(t, "matchLabelExpressions"))
-        ]}
+        {
+            "matchLabelExpressions": [
+                {**e, "key": ZONE} if str(_at(e, "key")).endswith("/zone") else e
+                for e in _list(_at(t, "matchLabelExpressions"))
+            ]
+        }
         for t in _list(obj.get("allowedTopologies"))
-    ]  # fmt: skip
+    ]
     if topologies:
         storage_class["allowedTopologies"] = topologies
     return Manifest(manifest.source, storage_class)

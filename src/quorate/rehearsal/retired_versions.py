@@ -147,8 +147,9 @@ def _autoscaler(obj: Obj) -> Obj:
 
 def _resource_metric(metric: Any) -> Any:
     for old, type, new in (
-        ("targetAverageUtilization", "Utilization", "averageUtilization"), ("targetAverageValue", "AverageValue", "averageValue")
-    ):  # fmt: skip
+        ("targetAverageUtilization", "Utilization", "averageUtilization"),
+        ("targetAverageValue", "AverageValue", "averageValue"),
+    ):
         if old in metric:
             return {"name": metric["name"], "target": {"type": type, new: metric[old]}}
     return metric
@@ -156,5 +157,7 @@ def _resource_metric(metric: Any) -> Any:
 
 _CHANGES: dict[str, Callable[[Obj], Obj]] = {
     **dict.fromkeys(("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"), _workload),
-    "PodDisruptionBudget": _budget, "Ingress": _ingress, "HorizontalPodAutoscaler": _autoscaler,
-}  # fmt: skip
+    "PodDisruptionBudget": _budget,
+    "Ingress": _ingress,
+    "HorizontalPodAutoscaler": _autoscaler,
+}

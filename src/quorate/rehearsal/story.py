@@ -5,7 +5,7 @@ from itertools import pairwise
 from typing import Literal
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.timeline import MemberSituation, Timeline
 

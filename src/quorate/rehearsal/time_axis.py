@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from itertools import pairwise
 
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.models.intervals import Interval
 from quorate.rehearsal.timeline import Timeline
 

@@ -5,7 +5,7 @@ from dataclasses import asdict
 from typing import Any, Literal
 
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.models.intervals import Interval
 
 MemberStatus = Literal["serving", "running", "down"]
@@ -66,7 +66,7 @@ def timeline_data(timeline: Timeline) -> dict[str, Any]:
         },
         "outages": [[start / SECOND, end / SECOND] for start, end in timeline.outages],
         "steps": [[at / SECOND, text] for at, text in timeline.steps],
-    }  # fmt: skip
+    }
 
 
 def timeline_from(data: dict[str, Any]) -> Timeline:

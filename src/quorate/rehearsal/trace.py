@@ -45,24 +45,36 @@ class Trace:
             and members.get(p["metadata"]["name"], p["metadata"]["name"]) in timeline.members
         ]
         result = {
-            "apiVersion": "quorate.dev/v1", "kind": "DrillResult", "verdict": outcome.verdict, "why": outcome.why,
-            "timeline": timeline_data(timeline), "pods": pods,
+            "apiVersion": "quorate.dev/v1",
+            "kind": "DrillResult",
+            "verdict": outcome.verdict,
+            "why": outcome.why,
+            "timeline": timeline_data(timeline),
+            "pods": pods,
             "members": dict(members),
-        }  # fmt: skip
+        }
         self.lines.append({**self._line(revision, "ADDED", RESULTS, namespace, outcome.drill), "object": result})
 
     def _line(self, revision: int, change: str, resource: str, namespace: str, name: str) -> dict[str, Any]:
         now: Instant = self.world.now
         return {
-            "time": micro_time_text(now), "after": round((now - self.start) / SECOND, 6), "revision": revision,
-            "change": change, "resource": resource, "namespace": namespace, "name": name,
-        }  # fmt: skip
+            "time": micro_time_text(now),
+            "after": round((now - self.start) / SECOND, 6),
+            "revision": revision,
+            "change": change,
+            "resource": resource,
+            "namespace": namespace,
+            "name": name,
+        }
 
 
 def event_summary(event: Obj) -> Obj:
     """Return the fields of an Event that `kubectl get events` shows."""
     regarding = event["involvedObject"]
     return {
-        "on": f"{regarding.get('kind', '')}/{regarding.get('name', '')}", "type": event.get("type", ""),
-        "reason": event.get("reason", ""), "message": event.get("message", ""), "count": event.get("count") or 1,
-    }  # fmt: skip
+        "on": f"{regarding.get('kind', '')}/{regarding.get('name', '')}",
+        "type": event.get("type", ""),
+        "reason": event.get("reason", ""),
+        "message": event.get("message", ""),
+        "count": event.get("count") or 1,
+    }

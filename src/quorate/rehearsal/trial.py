@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from quorate.kernel.clock import HOUR, MINUTE, Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.application_spec import Judgement
 from quorate.rehearsal.deploy import Deployed, DeployedWorld, deploy
 from quorate.rehearsal.drill import Drill
@@ -83,9 +83,14 @@ def run_drill(task: DrillTask) -> DrillResult:
     end = world.now
     report = application.model.report(end)
     outcome = judge(
-        application.spec, drill, log, report, application.recovery_time(start, end), application.unavailabilities,
+        application.spec,
+        drill,
+        log,
+        report,
+        application.recovery_time(start, end),
+        application.unavailabilities,
         shared_data=application.shared_data.total(start, end),
-    )  # fmt: skip
+    )
     outcome = replace(outcome, why="; ".join((outcome.why, *effects_on_dependents(application, end))))
     timeline = application.recorder.timeline(end, report.outages) if application.recorder is not None else None
     if trace is not None and timeline is not None:

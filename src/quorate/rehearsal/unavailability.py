@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import condition
 from quorate.rehearsal.members import revision_of
 

@@ -4,7 +4,7 @@ import re
 from typing import Literal
 
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.drill_runner import DrillLog
@@ -63,9 +63,14 @@ class Outcome:
 
 
 def judge(
-    spec: ApplicationSpec, drill: Drill, log: DrillLog, report: GroupReport, recovery: Duration | None,
-    unavailabilities: list[Unavailability], shared_data: Duration = 0,
-) -> Outcome:  # fmt: skip
+    spec: ApplicationSpec,
+    drill: Drill,
+    log: DrillLog,
+    report: GroupReport,
+    recovery: Duration | None,
+    unavailabilities: list[Unavailability],
+    shared_data: Duration = 0,
+) -> Outcome:
     """Judge a drill by lost writes first, then by steps that failed, then by the longest outage.
 
     `shared_data`: for how long several servers wrote to one volume.
@@ -83,10 +88,21 @@ def judge(
         report = replace(report, availability=1.0, outages=(), longest_outage=0, total_outage=0)
     facts = (*log.timeouts, *log.manual_steps, *log.refused_evictions, *log.notes)
     return Outcome(
-        spec.title, drill.name, verdict, report.availability, report.longest_outage, recovery, report.at_risk,
-        report.lost_writes, why, facts, report.total_outage, report.lost_newest,
-        tuple(w.title for w in spec.workloads), spec.has_copies_to_promote and _are_all_down(spec, unavailabilities),
-    )  # fmt: skip
+        spec.title,
+        drill.name,
+        verdict,
+        report.availability,
+        report.longest_outage,
+        recovery,
+        report.at_risk,
+        report.lost_writes,
+        why,
+        facts,
+        report.total_outage,
+        report.lost_newest,
+        tuple(w.title for w in spec.workloads),
+        spec.has_copies_to_promote and _are_all_down(spec, unavailabilities),
+    )
 
 
 def _verdict(
@@ -172,9 +188,10 @@ def _newest_lost(spec: ApplicationSpec, report: GroupReport) -> str:
         return f"{spec.members[0].name} is back with an empty volume; a copy still has the data: restore it from there by hand"
     saved = short_duration(spec.rules.unsaved) if spec.rules.unsaved else ""
     reason = {
-        "lag": "copies lag behind", "two leaders": "two members took writes at once",
+        "lag": "copies lag behind",
+        "two leaders": "two members took writes at once",
         "unsaved": f"its last snapshot can be {saved} old",
-    }  # fmt: skip
+    }
     count = f"{report.lost_newest} at {spec.rules.write_rate} a second"
     return f"the newest writes were lost ({count}): {reason[report.newest_lost_by]}"
 

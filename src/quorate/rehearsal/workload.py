@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.selectors import matches
 from quorate.objects.strings import strings_in
 from quorate.objects.times import parse_duration
@@ -154,7 +154,9 @@ def workload_of(stateful_set: Obj, quorum: int | None = None, objects: Sequence[
     strategy = spec.get("updateStrategy") or {}
     pod_spec = spec["template"]["spec"]
     return Workload(
-        namespace=namespace_of(stateful_set), name=meta["name"], replicas=replicas,
+        namespace=namespace_of(stateful_set),
+        name=meta["name"],
+        replicas=replicas,
         quorum=_quorum(stateful_set, replicas, quorum),
         has_readiness_probe=any("readinessProbe" in c for c in pod_spec.get("containers") or ()),
         claim_templates=tuple(t["metadata"]["name"] for t in spec.get("volumeClaimTemplates") or ()),
@@ -169,8 +171,9 @@ def workload_of(stateful_set: Obj, quorum: int | None = None, objects: Sequence[
         stays_on_nodes=any(map(is_folder_of_node, pod_spec.get("volumes") or ())),
         has_volumes=bool(spec.get("volumeClaimTemplates")) or any(map(keeps_data, pod_spec.get("volumes") or ())),
         has_quorum=quorum is not None or QUORUM in (meta.get("annotations") or {}),
-        kind=stateful_set["kind"], shared_claim=shared_claim(stateful_set),
-    )  # fmt: skip
+        kind=stateful_set["kind"],
+        shared_claim=shared_claim(stateful_set),
+    )
 
 
 def _probe_tolerance(pod_spec: Obj) -> Duration:

@@ -21,7 +21,7 @@ from quorate.contract.plan import (
 from quorate.contract.ports import Writer
 from quorate.contract.webhooks import WebhookPending
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.runtime.recorder import EventRecorder
 
 
@@ -132,9 +132,14 @@ class PlanExecutor:
             case Delete():
                 ref = action.ref
                 return writer.delete(
-                    ref.resource, ref.namespace, ref.name, uid=action.uid, resource_version=action.resource_version,
-                    grace_seconds=action.grace_seconds, propagation=action.propagation,
-                )  # fmt: skip
+                    ref.resource,
+                    ref.namespace,
+                    ref.name,
+                    uid=action.uid,
+                    resource_version=action.resource_version,
+                    grace_seconds=action.grace_seconds,
+                    propagation=action.propagation,
+                )
             case Evict():
                 return writer.evict(action.namespace, action.name, action.grace_seconds)
             case Bind():

@@ -16,9 +16,13 @@ class Manager:
     """The controllers of a world (controller-runtime: manager.Manager)."""
 
     def __init__(
-        self, loop: SimulationLoop, informer: SharedInformer, controllers: tuple[Controller, ...],
-        writer_for: Callable[[Controller], Writer], recorder: EventRecorder,
-    ) -> None:  # fmt: skip
+        self,
+        loop: SimulationLoop,
+        informer: SharedInformer,
+        controllers: tuple[Controller, ...],
+        writer_for: Callable[[Controller], Writer],
+        recorder: EventRecorder,
+    ) -> None:
         self.loop, self.informer = loop, informer
         self.runners: dict[str, Runner] = {}
         self._watches: dict[str, list[tuple[Runner, Watch]]] = {}

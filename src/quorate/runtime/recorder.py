@@ -106,12 +106,24 @@ class EventRecorder:
             except StatusError as error:
                 if error.reason != "NotFound":
                     raise
-        writer.create_event({
-            "kind": "Event", "apiVersion": "v1", "metadata": {"name": recorded.name, "namespace": namespace},
-            "involvedObject": self._involved(event), "reason": event.reason, "message": message, "type": event.type,
-            "source": _source(component, event.host), "firstTimestamp": time_text(recorded.first), "lastTimestamp": last,
-            "count": recorded.count, "eventTime": None, "reportingComponent": component, "reportingInstance": event.host,
-        })  # fmt: skip
+        writer.create_event(
+            {
+                "kind": "Event",
+                "apiVersion": "v1",
+                "metadata": {"name": recorded.name, "namespace": namespace},
+                "involvedObject": self._involved(event),
+                "reason": event.reason,
+                "message": message,
+                "type": event.type,
+                "source": _source(component, event.host),
+                "firstTimestamp": time_text(recorded.first),
+                "lastTimestamp": last,
+                "count": recorded.count,
+                "eventTime": None,
+                "reportingComponent": component,
+                "reportingInstance": event.host,
+            }
+        )
 
     def _too_many_similar(self, group: str, message: str, now: Instant) -> bool:
         """Whether this is the tenth or later event that differs only in its message, without a long pause between them."""
@@ -150,9 +162,13 @@ class EventRecorder:
         if obj is not event.regarding or field_path != event.field_path:
             obj, field_path, meta = event.regarding, event.field_path, event.regarding["metadata"]
             involved = {
-                "kind": obj["kind"], "namespace": meta.get("namespace"), "name": meta["name"], "uid": meta.get("uid"),
-                "apiVersion": obj["apiVersion"], "resourceVersion": meta.get("resourceVersion"),
-            }  # fmt: skip
+                "kind": obj["kind"],
+                "namespace": meta.get("namespace"),
+                "name": meta["name"],
+                "uid": meta.get("uid"),
+                "apiVersion": obj["apiVersion"],
+                "resourceVersion": meta.get("resourceVersion"),
+            }
             if not all(involved.values()):
                 involved = {name: value for name, value in involved.items() if value}
             if field_path:
@@ -174,12 +190,24 @@ class EventRecorder:
             writer.patch_event(namespace, recorded.name, {"series": series})
             return
         name = f"{meta['name']}.{self._next_stamp(now):x}"
-        writer.create_event({
-            "kind": "Event", "apiVersion": "v1", "metadata": {"name": name, "namespace": namespace},
-            "involvedObject": self._involved(event), "reason": event.reason, "message": message, "type": event.type,
-            "action": event.action, "eventTime": micro_time_text(now), "reportingComponent": component,
-            "reportingInstance": _instance(component), "source": _NO_SOURCE, "firstTimestamp": None, "lastTimestamp": None,
-        })  # fmt: skip
+        writer.create_event(
+            {
+                "kind": "Event",
+                "apiVersion": "v1",
+                "metadata": {"name": name, "namespace": namespace},
+                "involvedObject": self._involved(event),
+                "reason": event.reason,
+                "message": message,
+                "type": event.type,
+                "action": event.action,
+                "eventTime": micro_time_text(now),
+                "reportingComponent": component,
+                "reportingInstance": _instance(component),
+                "source": _NO_SOURCE,
+                "firstTimestamp": None,
+                "lastTimestamp": None,
+            }
+        )
         self._recorded.pop(key, None)
         _add(self._recorded, key, _Recorded(name, now))
 

@@ -178,5 +178,6 @@ def _warn(message: str, error: Exception) -> None:
     where = f"{type(error).__name__}: {error} ({Path(frame.filename).name}:{frame.lineno})"
     warnings.warn(
         f"{message}: {where}. Other objects are not affected. This is a defect of Quorate: please report it with the manifest.",
-        ControllerWarning, stacklevel=2,
-    )  # fmt: skip
+        ControllerWarning,
+        stacklevel=2,
+    )

@@ -127,15 +127,24 @@ def _preemption_actions(
         if victim.terminating:
             continue
         target = updated_pod_condition(
-            victim.pod, "DisruptionTarget", "True", "PreemptionByScheduler",
-            f"{SCHEDULER}: preempting to accommodate a higher priority pod", now,
-        )  # fmt: skip
+            victim.pod,
+            "DisruptionTarget",
+            "True",
+            "PreemptionByScheduler",
+            f"{SCHEDULER}: preempting to accommodate a higher priority pod",
+            now,
+        )
         if target is not None:
             actions.append(_patch_status(victim, {"conditions": [target]}, IGNORE_NOT_FOUND))
         event = RecordEvent(
-            victim.pod, "Normal", "Preempted", f"Preempted by pod {snapshot.pod.uid} on node {node}",
-            component=SCHEDULER, style="series", action="Preempting",
-        )  # fmt: skip
+            victim.pod,
+            "Normal",
+            "Preempted",
+            f"Preempted by pod {snapshot.pod.uid} on node {node}",
+            component=SCHEDULER,
+            style="series",
+            action="Preempting",
+        )
         events = ActionEvents(event, ignore=NOT_FOUND)
         actions.append(Delete(Ref("pods", *victim.key), uid=victim.uid, events=events))
     return tuple(actions)
@@ -144,13 +153,23 @@ def _preemption_actions(
 def _bind(pod: PodInfo, node: str) -> Bind:
     namespace, name = pod.key
     event = RecordEvent(
-        pod.pod, "Normal", "Scheduled", f"Successfully assigned {namespace}/{name} to {node}",
-        component=SCHEDULER, style="series", action="Binding",
-    )  # fmt: skip
+        pod.pod,
+        "Normal",
+        "Scheduled",
+        f"Successfully assigned {namespace}/{name} to {node}",
+        component=SCHEDULER,
+        style="series",
+        action="Binding",
+    )
     failed = RecordEvent(
-        pod.pod, "Warning", "FailedScheduling", "binding rejected: {error}",
-        component=SCHEDULER, style="series", action="Scheduling",
-    )  # fmt: skip
+        pod.pod,
+        "Warning",
+        "FailedScheduling",
+        "binding rejected: {error}",
+        component=SCHEDULER,
+        style="series",
+        action="Scheduling",
+    )
     return Bind(namespace, name, pod.uid, node, ActionEvents(event, failed, NOT_FOUND))
 
 

@@ -1,6 +1,6 @@
 """Why a node, or every node, does not fit a pod."""
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

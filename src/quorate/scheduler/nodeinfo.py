@@ -20,10 +20,28 @@ class NodeInfo:
     """
 
     __slots__ = (
-        "bit", "cpu", "labels", "max_pods", "memory", "name", "node", "nominated",
-        "pods", "ports", "scalars", "score_cpu", "score_memory", "selector_cache", "storage", "taints",
-        "unschedulable", "used_cpu", "used_memory", "used_scalars", "used_storage",
-    )  # fmt: skip
+        "bit",
+        "cpu",
+        "labels",
+        "max_pods",
+        "memory",
+        "name",
+        "node",
+        "nominated",
+        "pods",
+        "ports",
+        "scalars",
+        "score_cpu",
+        "score_memory",
+        "selector_cache",
+        "storage",
+        "taints",
+        "unschedulable",
+        "used_cpu",
+        "used_memory",
+        "used_scalars",
+        "used_storage",
+    )
 
     def __init__(self, name: str) -> None:
         self.name = name

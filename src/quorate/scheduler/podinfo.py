@@ -24,9 +24,22 @@ class PodInfo:
     """
 
     __slots__ = (
-        "_signature", "affinity", "anti_affinity", "claims", "key", "labels", "namespace", "node_name", "nominated",
-        "pod", "preferred_terms", "priority", "requests", "terminating", "uid",
-    )  # fmt: skip
+        "_signature",
+        "affinity",
+        "anti_affinity",
+        "claims",
+        "key",
+        "labels",
+        "namespace",
+        "node_name",
+        "nominated",
+        "pod",
+        "preferred_terms",
+        "priority",
+        "requests",
+        "terminating",
+        "uid",
+    )
 
     def __init__(self, pod: Obj) -> None:
         meta, spec = pod["metadata"], pod["spec"]
@@ -116,9 +129,11 @@ def only_deletion_requested(old: Obj, new: Obj) -> bool:
     """Whether the only relevant change is that the pod's deletion was requested."""
     before, after = old["metadata"], new["metadata"]
     return bool(
-        not before.get("deletionTimestamp") and after.get("deletionTimestamp")
-        and before.get("labels") == after.get("labels") and old["spec"] == new["spec"]
-    )  # fmt: skip
+        not before.get("deletionTimestamp")
+        and after.get("deletionTimestamp")
+        and before.get("labels") == after.get("labels")
+        and old["spec"] == new["spec"]
+    )
 
 
 def is_ours(pod: Obj) -> bool:

@@ -3,7 +3,7 @@
 from typing import Any
 from zlib import crc32
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import condition
 from quorate.objects.selectors import selector
 from quorate.objects.times import parse_time

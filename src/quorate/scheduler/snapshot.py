@@ -5,7 +5,7 @@ from typing import Any
 from quorate.contract.plan import Key
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.scheduler.cluster import Cluster
 from quorate.scheduler.podinfo import PodInfo, is_pending
 from quorate.scheduler.view import ClusterView

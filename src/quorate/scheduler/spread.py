@@ -6,7 +6,7 @@ from typing import Any
 import orjson
 
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.json_bytes import trimmed
 from quorate.objects.node_labels import HOSTNAME, ZONE
 from quorate.objects.owners import controller_of
@@ -61,10 +61,13 @@ def _constraints(text: bytes, namespace: str, own: tuple[tuple[str, str], ...]) 
         term = Term(frozenset((namespace,)), None, label_selector, raw["topologyKey"])
         out.append(
             Constraint(
-                term, raw["maxSkew"], raw.get("minDomains") or 1,
-                raw.get("nodeAffinityPolicy", "Honor") == "Honor", raw.get("nodeTaintsPolicy", "Ignore") == "Honor",
+                term,
+                raw["maxSkew"],
+                raw.get("minDomains") or 1,
+                raw.get("nodeAffinityPolicy", "Honor") == "Honor",
+                raw.get("nodeTaintsPolicy", "Ignore") == "Honor",
             )
-        )  # fmt: skip
+        )
     return tuple(out)
 
 

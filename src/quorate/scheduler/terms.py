@@ -28,8 +28,11 @@ class Term:
         self, namespaces: frozenset[str], namespace_selector: Selector | None, selector: Selector, topology_key: str
     ) -> None:
         self.namespaces, self.namespace_selector, self.selector, self.topology_key = (
-            namespaces, namespace_selector, selector, topology_key,
-        )  # fmt: skip
+            namespaces,
+            namespace_selector,
+            selector,
+            topology_key,
+        )
         over = "-" if namespace_selector is None else _text(namespace_selector)
         self.selection = f"{','.join(sorted(namespaces))}|{over}|{_text(selector)}"
         self.required_labels = _required_labels(selector)

@@ -26,9 +26,7 @@ from quorate.scheduler.unschedulable_plugins import NO_PLUGINS, unschedulable_pl
 
 Obj = dict[str, Any]
 
-VERSIONED = (
-    "persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io", "csinodes.storage.k8s.io",
-)  # fmt: skip
+VERSIONED = ("persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io", "csinodes.storage.k8s.io")
 
 
 class ClusterView:

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any, Literal, NamedTuple, get_args
 
 from quorate.kernel.compiled import CompiledFolder
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 Leadership = Literal["elected", "fixed", "shared", "separate"]
 """elected: one leader, and another member can take over. fixed: the same member always. shared: every member leads a part of
@@ -246,13 +246,16 @@ _PARSERS: Mapping[str, Any] = {
     "recognise": _signs,
     "depends_on": _texts,
     "takeover": lambda value: {loss: _wait(wait) for loss, wait in value.items()},
-    "handover_takes": _wait, "form": _wait, "start": _wait, "stale_leader": _wait,
+    "handover_takes": _wait,
+    "form": _wait,
+    "start": _wait,
+    "stale_leader": _wait,
     "stops_without_votes": _wait,
     "handover_hook": _hook,
     "settings": lambda value: {name: Setting(**setting) for name, setting in value.items()},
     "probes": lambda value: tuple(Probe(**probe) for probe in value),
     "hand": lambda value: tuple(_manual_step(**step) for step in (value if isinstance(value, list) else [value])),
-}  # fmt: skip
+}
 
 
 def _entry_of_file(name: str, content: bytes) -> Software:

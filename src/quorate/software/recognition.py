@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping
 
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.software.configuration import Configuration, accompanies, names_server
 from quorate.software.entry import ManualStep, Setting, Sign, Software, Tells, Wait, catalogue
 

@@ -10,7 +10,7 @@ from quorate.assemble.world import World
 from quorate.contract.plan import Obj
 from quorate.edge.manifests import ManifestError, manifests_in, read_manifests
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.api_resources import APIResource
 
 Manifests = str | Path | Mapping[str, Any] | Iterable["str | Path | Mapping[str, Any]"]

@@ -40,9 +40,14 @@ class KubectlError(AssertionError):
 
 
 def in_memory_world(
-    *, nodes: int = 3, zones: int = 3, seed: int = 0, start: str = "", node_grace: str = "40s",
+    *,
+    nodes: int = 3,
+    zones: int = 3,
+    seed: int = 0,
+    start: str = "",
+    node_grace: str = "40s",
     authorization: AuthorizationMode = "always",
-) -> World:  # fmt: skip
+) -> World:
     """Create a world in the caller's thread, on virtual time from `start` (RFC 3339; by default 2026-01-01)."""
     world = create_world(seed, _config(nodes, zones, parse_time(start) if start else EPOCH, node_grace, authorization))
     world.client_type = CopyingClient
@@ -51,10 +56,17 @@ def in_memory_world(
 
 def _config(nodes: int, zones: int, start: Instant, node_grace: str, authorization: AuthorizationMode) -> WorldConfig:
     return WorldConfig(
-        nodes=nodes, zones=zones, node_monitor_grace_period=parse_duration(node_grace), watch_cache_size=WATCH_CACHE_SIZE,
-        managed_fields=True, start=start, authorization=authorization, bootstrap_roles=True, leader_election=True,
+        nodes=nodes,
+        zones=zones,
+        node_monitor_grace_period=parse_duration(node_grace),
+        watch_cache_size=WATCH_CACHE_SIZE,
+        managed_fields=True,
+        start=start,
+        authorization=authorization,
+        bootstrap_roles=True,
+        leader_election=True,
         volume_snapshots=True,
-    )  # fmt: skip
+    )
 
 
 class Cluster:
@@ -71,9 +83,18 @@ class Cluster:
     """
 
     def __init__(
-        self, *, nodes: int = 3, zones: int = 3, seed: int = 0, speed: float = 1.0, start: str = "",
-        node_grace: str = "40s", authorization: AuthorizationMode = "always", snapshot: Path | None = None, tls: bool = True,
-    ) -> None:  # fmt: skip
+        self,
+        *,
+        nodes: int = 3,
+        zones: int = 3,
+        seed: int = 0,
+        speed: float = 1.0,
+        start: str = "",
+        node_grace: str = "40s",
+        authorization: AuthorizationMode = "always",
+        snapshot: Path | None = None,
+        tls: bool = True,
+    ) -> None:
         at = parse_time(start) if start else wall_microseconds()
         config = _config(nodes, zones, at, node_grace, authorization)
         self._world = create_world(seed, config) if snapshot is None else restore_world(read_snapshot(snapshot), config)
@@ -197,9 +218,14 @@ class Cluster:
         return deepcopy(self._server.do(lambda: conditions.find(self._world, what, namespace)))
 
     def wait_for(
-        self, what: str, until: str | Callable[[Obj], Any] = "create", *, namespace: str = "default",
-        timeout: float = 30.0, within: str | None = None,
-    ) -> Obj | None:  # fmt: skip
+        self,
+        what: str,
+        until: str | Callable[[Obj], Any] = "create",
+        *,
+        namespace: str = "default",
+        timeout: float = 30.0,
+        within: str | None = None,
+    ) -> Obj | None:
         """Wait until the object `what` ("statefulset/web") fulfils the condition `until`, and return it.
 
         until      "create", "delete", "rollout", "condition=Ready", "condition=Ready=false", "jsonpath={.status.phase}=Running"

@@ -73,9 +73,10 @@ class WaitCondition:
         if "status" in obj:
             lines.append(f"status: {orjson.dumps(obj['status']).decode()}")
         events = [
-            e for e in self.world.reader.list("events")
+            e
+            for e in self.world.reader.list("events")
             if (e.get("involvedObject") or {}).get("uid") == obj["metadata"]["uid"]
-        ]  # fmt: skip
+        ]
         events.sort(key=lambda e: int(e["metadata"]["resourceVersion"]))
         lines += [f"event: {e.get('type')} {e.get('reason')}: {e.get('message')}" for e in events[-MAX_EVENTS:]]
         return "\n".join(lines)

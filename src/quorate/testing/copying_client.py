@@ -27,9 +27,14 @@ class CopyingClient(LocalClient):
         return deepcopy(super().update(resource, deepcopy(obj), subresource))
 
     def patch(
-        self, resource: str, namespace: str, name: str, body: Any,
-        type: Literal["merge", "strategic", "json"] = "merge", subresource: Subresource = "",
-    ) -> Obj:  # fmt: skip
+        self,
+        resource: str,
+        namespace: str,
+        name: str,
+        body: Any,
+        type: Literal["merge", "strategic", "json"] = "merge",
+        subresource: Subresource = "",
+    ) -> Obj:
         return deepcopy(super().patch(resource, namespace, name, deepcopy(body), type, subresource))
 
     def delete(self, resource: str, namespace: str, name: str, **options: Any) -> Obj:

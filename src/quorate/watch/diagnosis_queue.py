@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.diagnosis.target import Target
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.watch.groups import OWNERS
 from quorate.watch.workload import Workload
 

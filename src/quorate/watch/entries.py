@@ -7,8 +7,12 @@ from quorate.watch.overview import Entry, EntryKind
 from quorate.watch.workload import Member, Workload
 
 _STATES = {
-    "ready": "is ready", "not-ready": "is not ready", "pending": "is pending", "terminating": "terminates", "missing": "is gone",
-}  # fmt: skip
+    "ready": "is ready",
+    "not-ready": "is not ready",
+    "pending": "is pending",
+    "terminating": "terminates",
+    "missing": "is gone",
+}
 
 
 def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterator[Entry]:

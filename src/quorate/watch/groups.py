@@ -6,7 +6,7 @@ from itertools import takewhile
 from quorate.contract.plan import Obj
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import Indexer
 from quorate.objects.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.watch.pod_owner import ordinal_of, owner_of

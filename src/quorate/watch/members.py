@@ -21,11 +21,13 @@ def members_of(objects: Indexer, group: Group) -> tuple[Member, ...]:
     templates = (group.owner or {}).get("spec", {}).get("volumeClaimTemplates") or ()
     missing = (
         Member(
-            name, ordinal_of(name), "missing",
+            name,
+            ordinal_of(name),
+            "missing",
             volumes=tuple(_volume(objects, group, f"{t['metadata'].get('name', '')}-{name}") for t in templates),
         )
         for name in group.missing
-    )  # fmt: skip
+    )
     return tuple(sorted((*present, *missing), key=lambda member: (member.ordinal or 0, member.pod)))
 
 
@@ -43,13 +45,16 @@ def _member(objects: Indexer, group: Group, pod: Obj) -> Member:
     containers = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
     state = _state(pod)
     return Member(
-        meta["name"], None if group.kind == "Deployment" else ordinal_of(meta["name"]), state,
-        "" if state == "ready" else _reason(pod, node, containers), spec.get("nodeName") or "",
+        meta["name"],
+        None if group.kind == "Deployment" else ordinal_of(meta["name"]),
+        state,
+        "" if state == "ready" else _reason(pod, node, containers),
+        spec.get("nodeName") or "",
         node_of(node).zone if node is not None else "",
         labels.get("controller-revision-hash") or labels.get("pod-template-hash") or "",
         sum(container.get("restartCount", 0) for container in containers),
         tuple(_volume(objects, group, name) for name in own_claims(spec)),
-    )  # fmt: skip
+    )
 
 
 def _state(pod: Obj) -> MemberState:

@@ -10,7 +10,7 @@ from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.events import instant
 from quorate.diagnosis.unfinished_change import LABEL
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.ages import human_duration
 from quorate.objects.indexer import Indexer, key_of
 from quorate.objects.pod import condition, is_ready, is_terminating
@@ -59,9 +59,11 @@ class Monitor:
     """`outages`: by workload, those that an earlier run has seen. The first `step` takes all objects of the cluster."""
 
     def __init__(
-        self, objectives: Iterable[Objective] = (), outages: Mapping[str, Sequence[Outage]] | None = None,
+        self,
+        objectives: Iterable[Objective] = (),
+        outages: Mapping[str, Sequence[Outage]] | None = None,
         period: Duration = DEFAULT_PERIOD,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """`period` is that of the default objective."""
         self._default = [Objective("", period=period)]
         self.objects = Indexer()

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from quorate.kernel.clock import HOUR, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.observe.slo.objective import Objective
 from quorate.watch.workload import ErrorBudget
 
@@ -79,9 +79,15 @@ class Outages:
     def budget(self, objective: Objective, now: Instant) -> ErrorBudget:
         outage, allowed = self.within(objective.period, now), round(objective.budget * objective.period)
         return ErrorBudget(
-            objective.name, objective.target, objective.period, outage // SECOND * SECOND, allowed, round(1 - outage / allowed, 4),
-            round(self.burn_rate(objective, HOUR, now), 1), round(self.burn_rate(objective, 6 * HOUR, now), 1),
-        )  # fmt: skip
+            objective.name,
+            objective.target,
+            objective.period,
+            outage // SECOND * SECOND,
+            allowed,
+            round(1 - outage / allowed, 4),
+            round(self.burn_rate(objective, HOUR, now), 1),
+            round(self.burn_rate(objective, 6 * HOUR, now), 1),
+        )
 
     def _mark(self, start: Instant) -> None:
         self.changed_from = start if self.changed_from is None else min(start, self.changed_from)

@@ -5,7 +5,7 @@ from typing import Literal, Protocol
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.watch.workload import Workload
 
 EntryKind = Literal["down", "problem", "member", "alert", "planned", "recovered", "watch"]

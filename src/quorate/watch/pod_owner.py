@@ -1,7 +1,7 @@
 """The workload that a pod belongs to, by the pod alone. The page and the answers to what-if name it alike."""
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import by_kind
 from quorate.objects.owners import controller_of
 

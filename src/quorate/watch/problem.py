@@ -3,7 +3,7 @@
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.watch.workload import Problem
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3
@@ -22,9 +22,17 @@ def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | 
         return Problem(began, diagnosis.headline, evidence=symptoms, commands=diagnosis.next_steps, diagnose=command)
     others = (f.title for f in diagnosis.findings if f.severity == "problem" and f is not first and not f.explained_by)
     return Problem(
-        began, first.sentence, first.cause, first.title, tuple(item.message for item in first.evidence_for[:MAX_EVIDENCE]),
-        first.advice.summary, first.advice.commands, first.advice.risk, tuple(others)[:MAX_OTHERS], command,
-    )  # fmt: skip
+        began,
+        first.sentence,
+        first.cause,
+        first.title,
+        tuple(item.message for item in first.evidence_for[:MAX_EVIDENCE]),
+        first.advice.summary,
+        first.advice.commands,
+        first.advice.risk,
+        tuple(others)[:MAX_OTHERS],
+        command,
+    )
 
 
 def in_context(problem: Problem, context: str) -> Problem:

@@ -39,11 +39,14 @@ def summary(workloads: Sequence[Workload]) -> str:
 def row(workload: Workload) -> tuple[str, ...]:
     budget = workload.error_budget
     return (
-        workload.id, workload.state, f"{workload.ready}/{workload.wanted}", str(workload.needed),
+        workload.id,
+        workload.state,
+        f"{workload.ready}/{workload.wanted}",
+        str(workload.needed),
         "".join(_SIGNS[member.state] for member in workload.members[:12]) + "..." * (len(workload.members) > 12),
         f"allows {workload.budget.allowed}" if workload.budget else "none",
         f"{budget.left:.1%} left".replace("%", " %") if budget else "",
-    )  # fmt: skip
+    )
 
 
 def problem_lines(workload: Workload, now: Instant) -> Iterator[str]:

@@ -3,7 +3,7 @@
 from quorate.contract.plan import Obj
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import MINUTE, SECOND, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.pod import condition, is_ready
 from quorate.observe.slo.objective import Needs
 from quorate.watch.groups import Group

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from quorate.contract.plan import Obj
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Instant
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.objects.indexer import Indexer
 from quorate.observe.slo.objective import Objective
 from quorate.software.entry import Software
@@ -97,13 +97,25 @@ class Tracker:
         alerts += [alert for alert in self.received if (alert.name, alert.severity) not in names]
         software = self._software_of(group)
         shown = Workload(
-            self.id, group.kind, group.namespace, group.name, "healthy", group.wanted, group.ready, service.needed,
+            self.id,
+            group.kind,
+            group.namespace,
+            group.name,
+            "healthy",
+            group.wanted,
+            group.ready,
+            service.needed,
             "one" if service.standbys and service.leaders == 1 else service.needs,
-            "" if software.id == "unknown" else software.name, service.changed_at,
-            members, revisions_of(group), budget, planned, self.problem,
+            "" if software.id == "unknown" else software.name,
+            service.changed_at,
+            members,
+            revisions_of(group),
+            budget,
+            planned,
+            self.problem,
             service.outages.budget(max(objectives, key=lambda objective: objective.target), now),
             tuple(sorted(alerts, key=lambda alert: (alert.severity != "critical", alert.since, alert.name))),
-        )  # fmt: skip
+        )
         state = self._state(shown)
         self._was_healthy |= state == "healthy"
         return replace(shown, state=state)

@@ -3,7 +3,7 @@
 from typing import Literal
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Event = Literal["node-dies", "node-drained", "zone-dies", "pod-deleted"]
 

@@ -6,7 +6,7 @@ They hold instants, never ages, so that a workload in which nothing happens stay
 from typing import Literal
 
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.observe.slo.objective import Needs
 
 State = Literal["down", "problem", "degraded", "changing", "healthy", "stopped"]

@@ -52,9 +52,11 @@ class ApiClient:
     def bind(self, role: str, user: str, namespace: str = "", kind: str = "ClusterRole", name: str = "") -> None:
         subject = {"kind": "User", "name": user} if not user.startswith("@") else {"kind": "Group", "name": user[1:]}
         obj = {
-            "apiVersion": ROLE_API, "metadata": {"name": name or f"{role}-{user.strip('@')}"}, "subjects": [subject],
+            "apiVersion": ROLE_API,
+            "metadata": {"name": name or f"{role}-{user.strip('@')}"},
+            "subjects": [subject],
             "roleRef": {"kind": kind, "name": role, "apiGroup": "rbac.authorization.k8s.io"},
-        }  # fmt: skip
+        }
         collection = f"{RBAC}/namespaces/{namespace}/rolebindings" if namespace else f"{RBAC}/clusterrolebindings"
         code, response_body = self("system:admin", "POST", collection, obj)
         assert code == 201, response_body

@@ -48,10 +48,11 @@ def test_a_token_of_a_service_account(api: Any) -> None:
     account = api.world.get("serviceaccounts", "default", "default")
     claims = jwt.decode(token, options={"verify_signature": False})
     assert made.user_info() == {
-        "username": "system:serviceaccount:default:default", "uid": account["metadata"]["uid"],
+        "username": "system:serviceaccount:default:default",
+        "uid": account["metadata"]["uid"],
         "groups": ["system:serviceaccounts", "system:serviceaccounts:default", "system:authenticated"],
         "extra": {"authentication.kubernetes.io/credential-id": [f"JTI={claims['jti']}"]},
-    }  # fmt: skip
+    }
     assert claims["exp"] - claims["iat"] == 3600 and claims["aud"] == [ISSUER]
     assert jwt.get_unverified_header(token)["alg"] == "ES256"
 
@@ -81,9 +82,10 @@ def test_a_token_is_invalid_without_its_account(api: Any) -> None:
 
 def test_a_bound_token_is_invalid_without_its_pod(api: Any) -> None:
     client = api.world.client()
-    client.create("pods", {
-        "metadata": {"name": "p", "namespace": "default"}, "spec": {"containers": [{"name": "c", "image": "i"}]},
-    })  # fmt: skip
+    client.create(
+        "pods",
+        {"metadata": {"name": "p", "namespace": "default"}, "spec": {"containers": [{"name": "c", "image": "i"}]}},
+    )
     api.world.run_for(MINUTE)
     token = issued(api, boundObjectRef={"kind": "Pod", "apiVersion": "v1", "name": "p"})
     extra = api.authenticator.authenticate(f"Bearer {token}", None).user_info()["extra"]
@@ -100,9 +102,13 @@ def test_forged_tokens(api: Any) -> None:
     account = claims["kubernetes.io"]
     head, body, signature = token.split(".")
     forged = [
-        TokenKeys().sign(claims), f"{head}.{body}.", f"{head}.{body}.{signature[:-4]}AAAA", jwt.encode(claims, "", "none"),
-        jwt.encode(claims, "k" * 32, "HS256"), api.keys.sign({**claims, "iss": "https://elsewhere"}),
-    ]  # fmt: skip
+        TokenKeys().sign(claims),
+        f"{head}.{body}.",
+        f"{head}.{body}.{signature[:-4]}AAAA",
+        jwt.encode(claims, "", "none"),
+        jwt.encode(claims, "k" * 32, "HS256"),
+        api.keys.sign({**claims, "iss": "https://elsewhere"}),
+    ]
     for one in forged:
         with pytest.raises(InvalidTokenError):
             api.authenticator.authenticate(f"Bearer {one}", None)
@@ -128,9 +134,10 @@ def test_a_secrets_token_needs_the_secret_and_the_account(api: Any) -> None:
     account = client.create("serviceaccounts", robot)
     token = kept(api)
     assert authenticate(f"Bearer {token}", None).user_info() == {
-        "username": "system:serviceaccount:default:robot", "uid": account["metadata"]["uid"],
+        "username": "system:serviceaccount:default:robot",
+        "uid": account["metadata"]["uid"],
         "groups": ["system:serviceaccounts", "system:serviceaccounts:default", "system:authenticated"],
-    }  # fmt: skip
+    }
     api.world.run_for(3 * 60 * MINUTE)  # a requested token would have expired after one hour
     assert authenticate(f"Bearer {token}", None)
     assert api.authenticator.authenticate_token(token, (ISSUER, "other"))[1] == [ISSUER]

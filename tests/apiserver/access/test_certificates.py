@@ -43,8 +43,15 @@ def api(api: ApiClient) -> ApiClient:
     api.role("csr", {"apiGroups": ["certificates.k8s.io"], "resources": resources, "verbs": ["*"]})
     api.bind("csr", "jane")
     api.bind("csr", "signer")
-    api.role("signs", {"apiGroups": ["certificates.k8s.io"], "resources": ["signers"], "resourceNames": ["example.com/*"],
-                       "verbs": ["approve", "sign"]})  # fmt: skip
+    api.role(
+        "signs",
+        {
+            "apiGroups": ["certificates.k8s.io"],
+            "resources": ["signers"],
+            "resourceNames": ["example.com/*"],
+            "verbs": ["approve", "sign"],
+        },
+    )
     api.bind("signs", "signer")
     return api
 

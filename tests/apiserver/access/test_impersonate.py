@@ -9,24 +9,34 @@ from quorate.contract.errors import StatusError
 
 def test_impersonation_headers() -> None:
     assert requested_user({"accept": "x"}) is None
-    made = requested_user({
-        "impersonate-user": "jane", "impersonate-group": "a\nb", "impersonate-uid": "7",
-        "impersonate-extra-acme.com%2fteam": "x\ny",
-    })  # fmt: skip
+    made = requested_user(
+        {
+            "impersonate-user": "jane",
+            "impersonate-group": "a\nb",
+            "impersonate-uid": "7",
+            "impersonate-extra-acme.com%2fteam": "x\ny",
+        }
+    )
     assert made == User("jane", ("a", "b"), "7", (("acme.com/team", ("x", "y")),))
     with pytest.raises(StatusError) as refused:
         requested_user({"impersonate-group": "a"})
     assert refused.value.code == 500
 
 
-@pytest.mark.parametrize(("wanted", "groups"), [
-    (User("jane"), ("system:authenticated",)),
-    (User("jane", ("a",)), ("a", "system:authenticated")),
-    (User("jane", ("system:unauthenticated",)), ("system:unauthenticated",)),
-    (User("system:anonymous"), ("system:unauthenticated",)),
-    (User("system:serviceaccount:ns:sa"), ("system:serviceaccounts", "system:serviceaccounts:ns", "system:authenticated")),
-    (User("system:serviceaccount:ns:sa", ("a",)), ("a", "system:authenticated")),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("wanted", "groups"),
+    [
+        (User("jane"), ("system:authenticated",)),
+        (User("jane", ("a",)), ("a", "system:authenticated")),
+        (User("jane", ("system:unauthenticated",)), ("system:unauthenticated",)),
+        (User("system:anonymous"), ("system:unauthenticated",)),
+        (
+            User("system:serviceaccount:ns:sa"),
+            ("system:serviceaccounts", "system:serviceaccounts:ns", "system:authenticated"),
+        ),
+        (User("system:serviceaccount:ns:sa", ("a",)), ("a", "system:authenticated")),
+    ],
+)
 def test_implied_groups(wanted: User, groups: tuple[str, ...]) -> None:
     assert with_implied_groups(wanted).groups == groups
 

@@ -29,7 +29,7 @@ def mirror_pod(api: ApiClient, name: str = "static", node: str = "node-0", **spe
     return {
         "metadata": {"name": name, "annotations": {"kubernetes.io/config.mirror": "x"}, "ownerReferences": [owner]},
         "spec": {"nodeName": node, "containers": [{"name": "c", "image": "i"}], **spec},
-    }  # fmt: skip
+    }
 
 
 def test_mirror_pods(api: ApiClient) -> None:
@@ -71,11 +71,18 @@ def test_mirror_pods_refer_to_nothing(api: ApiClient, spec: Obj, kind: str) -> N
     [
         ("node-0", {"metadata": {"labels": {"a": "b", "kubernetes.io/os": "linux", "x.node.kubernetes.io/y": ""}}}, ""),
         ("node-1", {"metadata": {"labels": {"a": "b"}}}, 'node "node-0" is not allowed to modify node "node-1"'),
-        ("node-0", {"spec": {"taints": [{"key": "a", "effect": "NoSchedule"}]}}, 'node "node-0" is not allowed to modify taints'),
-        ("node-0", {"metadata": {"labels": {"node-restriction.kubernetes.io/db": "", "node-role.kubernetes.io/x": ""}}},
-         "is not allowed to modify labels: node-restriction.kubernetes.io/db, node-role.kubernetes.io/x"),
+        (
+            "node-0",
+            {"spec": {"taints": [{"key": "a", "effect": "NoSchedule"}]}},
+            'node "node-0" is not allowed to modify taints',
+        ),
+        (
+            "node-0",
+            {"metadata": {"labels": {"node-restriction.kubernetes.io/db": "", "node-role.kubernetes.io/x": ""}}},
+            "is not allowed to modify labels: node-restriction.kubernetes.io/db, node-role.kubernetes.io/x",
+        ),
     ],
-)  # fmt: skip
+)
 def test_nodes(api: ApiClient, node: str, change: Obj, message: str) -> None:
     expected = message and f'nodes "{node}" is forbidden: {message}'
     answer = api.message(KUBELET, "PATCH", f"{NODES}/{node}", change, content_type="application/merge-patch+json")

@@ -69,9 +69,10 @@ def test_a_binding_without_its_role_is_reported(api: Any, jane: User) -> None:
 def test_names_and_service_accounts(api: Any) -> None:
     api.role("one", {"verbs": ["get"], "apiGroups": [""], "resources": ["configmaps"], "resourceNames": ["a"]})
     body = {
-        "metadata": {"name": "b"}, "roleRef": {"kind": "ClusterRole", "name": "one"},
+        "metadata": {"name": "b"},
+        "roleRef": {"kind": "ClusterRole", "name": "one"},
         "subjects": [{"kind": "ServiceAccount", "name": "robot"}],
-    }  # fmt: skip
+    }
     where = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/rolebindings"
     assert api("system:admin", "POST", where, body)[0] == 201
     robot = "system:serviceaccount:default:robot"
@@ -95,14 +96,27 @@ def test_impersonation_needs_its_verb(api: Any, jane: User) -> None:
     assert api.message("system:admin", "GET", PODS, impersonate_user="eve", impersonate_group="system:masters") == ""
 
 
-@pytest.mark.parametrize(("role", "may", "may_not"), [
-    ("view", ["list pods", "get pods/log", "list statefulsets.apps"],
-     ["list secrets", "create pods", "list roles.rbac.authorization.k8s.io"]),
-    ("edit", ["list pods", "list secrets", "create pods/eviction", "update statefulsets.apps"],
-     ["create roles.rbac.authorization.k8s.io", "update resourcequotas", "create namespaces"]),
-    ("admin", ["list pods", "list secrets", "create roles.rbac.authorization.k8s.io"], ["update resourcequotas", "list nodes"]),
-    ("cluster-admin", ["list nodes", "escalate clusterroles.rbac.authorization.k8s.io"], []),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("role", "may", "may_not"),
+    [
+        (
+            "view",
+            ["list pods", "get pods/log", "list statefulsets.apps"],
+            ["list secrets", "create pods", "list roles.rbac.authorization.k8s.io"],
+        ),
+        (
+            "edit",
+            ["list pods", "list secrets", "create pods/eviction", "update statefulsets.apps"],
+            ["create roles.rbac.authorization.k8s.io", "update resourcequotas", "create namespaces"],
+        ),
+        (
+            "admin",
+            ["list pods", "list secrets", "create roles.rbac.authorization.k8s.io"],
+            ["update resourcequotas", "list nodes"],
+        ),
+        ("cluster-admin", ["list nodes", "escalate clusterroles.rbac.authorization.k8s.io"], []),
+    ],
+)
 def test_default_roles(api: Any, jane: User, role: str, may: list, may_not: list) -> None:
     api.bind(role, "jane", "default")
     for wanted in (*may, *may_not):

@@ -21,16 +21,20 @@ def test_self_subject_review(api: Any) -> None:
     code, review = api(jane, "POST", "/apis/authentication.k8s.io/v1/selfsubjectreviews", {})
     assert code == 201
     assert review["status"]["userInfo"] == {
-        "username": "jane", "uid": "7", "groups": ["staff", "system:authenticated"], "extra": {"team": ["x"]},
-    }  # fmt: skip
+        "username": "jane",
+        "uid": "7",
+        "groups": ["staff", "system:authenticated"],
+        "extra": {"team": ["x"]},
+    }
 
 
 def test_self_subject_access_review(api: Any, jane: User) -> None:
     assert api(jane, "POST", SELF, {"spec": {"resourceAttributes": PODS}})[1]["status"] == {"allowed": False}
     api.bind("view", "@staff", "default", name="them")
     assert api(jane, "POST", SELF, {"spec": {"resourceAttributes": PODS}})[1]["status"] == {
-        "allowed": True, "reason": 'RBAC: allowed by RoleBinding "them/default" of ClusterRole "view" to Group "staff"',
-    }  # fmt: skip
+        "allowed": True,
+        "reason": 'RBAC: allowed by RoleBinding "them/default" of ClusterRole "view" to Group "staff"',
+    }
     path = {"spec": {"nonResourceAttributes": {"path": "/healthz", "verb": "get"}}}
     assert api(jane, "POST", SELF, path)[1]["status"]["reason"] == (
         'RBAC: allowed by ClusterRoleBinding "system:discovery" of ClusterRole "system:discovery" to Group "system:authenticated"'
@@ -52,19 +56,27 @@ def test_subject_access_review(api: Any, jane: User) -> None:
     api.bind("gone", "bob", name="b")
     review["spec"]["user"] = "bob"
     assert api("system:admin", "POST", OTHER, review)[1]["status"] == {
-        "allowed": False, "reason": 'RBAC: clusterrole.rbac.authorization.k8s.io "gone" not found',
-    }  # fmt: skip
+        "allowed": False,
+        "reason": 'RBAC: clusterrole.rbac.authorization.k8s.io "gone" not found',
+    }
 
 
-@pytest.mark.parametrize(("path", "spec", "message"), [
-    (SELF, {}, "exactly one of nonResourceAttributes or resourceAttributes must be specified"),
-    (SELF, {"resourceAttributes": PODS, "nonResourceAttributes": {"path": "/"}}, "cannot be specified in combination"),
-    (OTHER, {"resourceAttributes": PODS}, "at least one of user or group must be specified"),
-    (LOCAL, {"user": "x", "resourceAttributes": {**PODS, "namespace": "other"}}, "must match metadata.namespace"),
-    (LOCAL, {"user": "x", "nonResourceAttributes": {"path": "/"}}, "disallowed on this kind of request"),
-    (RULES, {}, "no namespace on request"),
-    (TOKEN, {}, "token is required for TokenReview in authentication"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("path", "spec", "message"),
+    [
+        (SELF, {}, "exactly one of nonResourceAttributes or resourceAttributes must be specified"),
+        (
+            SELF,
+            {"resourceAttributes": PODS, "nonResourceAttributes": {"path": "/"}},
+            "cannot be specified in combination",
+        ),
+        (OTHER, {"resourceAttributes": PODS}, "at least one of user or group must be specified"),
+        (LOCAL, {"user": "x", "resourceAttributes": {**PODS, "namespace": "other"}}, "must match metadata.namespace"),
+        (LOCAL, {"user": "x", "nonResourceAttributes": {"path": "/"}}, "disallowed on this kind of request"),
+        (RULES, {}, "no namespace on request"),
+        (TOKEN, {}, "token is required for TokenReview in authentication"),
+    ],
+)
 def test_what_cannot_be_asked(api: Any, path: str, spec: dict[str, Any], message: str) -> None:
     assert message in api.message("system:admin", "POST", path, {"spec": spec})
 
@@ -96,17 +108,25 @@ def test_token_review(api: Any) -> None:
     status = api("system:admin", "POST", TOKEN, {"spec": {"token": token}})[1]["status"]
     assert status["user"] == {} and "is invalid for the target audiences" in status["error"]
     assert api("system:admin", "POST", TOKEN, {"spec": {"token": "x"}})[1]["status"] == {
-        "user": {}, "error": "invalid bearer token",
-    }  # fmt: skip
+        "user": {},
+        "error": "invalid bearer token",
+    }
 
 
-@pytest.mark.parametrize(("spec", "code", "message"), [
-    ({"expirationSeconds": 599}, 422, "may not specify a duration less than 10 minutes"),
-    ({"expirationSeconds": (1 << 32) + 1}, 422, "may not specify a duration larger than 2^32 seconds"),
-    ({"boundObjectRef": {"kind": "Pod", "apiVersion": "v1", "name": "gone"}}, 404, 'pods "gone" not found'),
-    ({"boundObjectRef": {"kind": "Service", "apiVersion": "v1", "name": "x"}}, 400, "cannot bind token"),
-    ({"boundObjectRef": {"kind": "Node", "apiVersion": "v1", "name": "node-0", "uid": "x"}}, 409, "does not match the UID"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("spec", "code", "message"),
+    [
+        ({"expirationSeconds": 599}, 422, "may not specify a duration less than 10 minutes"),
+        ({"expirationSeconds": (1 << 32) + 1}, 422, "may not specify a duration larger than 2^32 seconds"),
+        ({"boundObjectRef": {"kind": "Pod", "apiVersion": "v1", "name": "gone"}}, 404, 'pods "gone" not found'),
+        ({"boundObjectRef": {"kind": "Service", "apiVersion": "v1", "name": "x"}}, 400, "cannot bind token"),
+        (
+            {"boundObjectRef": {"kind": "Node", "apiVersion": "v1", "name": "node-0", "uid": "x"}},
+            409,
+            "does not match the UID",
+        ),
+    ],
+)
 def test_token_requests_that_are_rejected(api: Any, spec: dict[str, Any], code: int, message: str) -> None:
     made, response = api(
         "system:admin", "POST", "/api/v1/namespaces/default/serviceaccounts/default/token", {"spec": spec}

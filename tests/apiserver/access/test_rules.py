@@ -28,47 +28,57 @@ def attributes(verb: str, resource: str = "", name: str = "", group: str = "", p
     return Attributes(verb, path, group, "v1", plural, subresource, name)
 
 
-@pytest.mark.parametrize(("held", "wanted", "allowed"), [
-    (rule("get list", "pods"), attributes("get", "pods"), True),
-    (rule("get list", "pods"), attributes("watch", "pods"), False),
-    (rule("*", "pods"), attributes("anything", "pods"), True),
-    (rule("get", "pods"), attributes("get", "pods/log"), False),
-    (rule("get", "pods/log"), attributes("get", "pods/log"), True),
-    (rule("get", "pods/log"), attributes("get", "pods"), False),
-    (rule("get", "*/log"), attributes("get", "pods/log"), True),
-    (rule("get", "*/log"), attributes("get", "log"), False),
-    (rule("get", "*"), attributes("get", "pods/log"), True),
-    (rule("get", "pods/*"), attributes("get", "pods/log"), False),
-    (rule("get", "deployments", "apps"), attributes("get", "deployments"), False),
-    (rule("get", "deployments", "*"), attributes("get", "deployments", group="apps"), True),
-    (rule("get", "pods", names="a b"), attributes("get", "pods", "b"), True),
-    (rule("get", "pods", names="a b"), attributes("get", "pods", "c"), False),
-    (rule("list", "pods", names="a"), attributes("list", "pods"), False),
-    (rule("get", urls="/healthz"), attributes("get", path="/healthz"), True),
-    (rule("get", urls="/healthz"), attributes("get", path="/healthz/ping"), False),
-    (rule("get", urls="/healthz/*"), attributes("get", path="/healthz/ping"), True),
-    (rule("get", urls="/healthz/*"), attributes("get", path="/healthz"), False),
-    (rule("get", urls="*"), attributes("get", path="/anything"), True),
-    (rule("*", "*", "*"), attributes("get", path="/anything"), False),
-    (rule("get", urls="*"), attributes("get", "pods"), False),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("held", "wanted", "allowed"),
+    [
+        (rule("get list", "pods"), attributes("get", "pods"), True),
+        (rule("get list", "pods"), attributes("watch", "pods"), False),
+        (rule("*", "pods"), attributes("anything", "pods"), True),
+        (rule("get", "pods"), attributes("get", "pods/log"), False),
+        (rule("get", "pods/log"), attributes("get", "pods/log"), True),
+        (rule("get", "pods/log"), attributes("get", "pods"), False),
+        (rule("get", "*/log"), attributes("get", "pods/log"), True),
+        (rule("get", "*/log"), attributes("get", "log"), False),
+        (rule("get", "*"), attributes("get", "pods/log"), True),
+        (rule("get", "pods/*"), attributes("get", "pods/log"), False),
+        (rule("get", "deployments", "apps"), attributes("get", "deployments"), False),
+        (rule("get", "deployments", "*"), attributes("get", "deployments", group="apps"), True),
+        (rule("get", "pods", names="a b"), attributes("get", "pods", "b"), True),
+        (rule("get", "pods", names="a b"), attributes("get", "pods", "c"), False),
+        (rule("list", "pods", names="a"), attributes("list", "pods"), False),
+        (rule("get", urls="/healthz"), attributes("get", path="/healthz"), True),
+        (rule("get", urls="/healthz"), attributes("get", path="/healthz/ping"), False),
+        (rule("get", urls="/healthz/*"), attributes("get", path="/healthz/ping"), True),
+        (rule("get", urls="/healthz/*"), attributes("get", path="/healthz"), False),
+        (rule("get", urls="*"), attributes("get", path="/anything"), True),
+        (rule("*", "*", "*"), attributes("get", path="/anything"), False),
+        (rule("get", urls="*"), attributes("get", "pods"), False),
+    ],
+)
 def test_allows(held: dict, wanted: Attributes, allowed: bool) -> None:
     assert rule_allows(held, wanted) is allowed
 
 
-@pytest.mark.parametrize(("held", "wanted", "lacking"), [
-    ([rule("get", "pods")], [rule("get", "pods")], []),
-    ([rule("get", "pods"), rule("list", "pods")], [rule("get list", "pods")], []),
-    ([rule("get", "pods")], [rule("get list", "pods secrets")], [rule("list", "pods"), rule("get list", "secrets")]),
-    ([rule("*", "*", "*")], [rule("get", "pods/log", "core apps")], []),
-    ([rule("*", "*", "*")], [rule("get", urls="/x")], [rule("get", urls="/x")]),
-    ([rule("get", "*/log")], [rule("get", "pods/log")], []),
-    ([rule("get", "pods", names="a")], [rule("get", "pods")], [rule("get", "pods")]),
-    ([rule("get", "pods")], [rule("get", "pods", names="a")], []),
-    ([rule("get", "pods", names="a b")], [rule("get", "pods", names="b c")], [rule("get", "pods", names="c")]),
-    ([rule("get", urls="/a/*")], [rule("get", urls="/a/b /a/*")], []),
-    ([rule("get list", "pods")], FULL_AUTHORITY, FULL_AUTHORITY),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("held", "wanted", "lacking"),
+    [
+        ([rule("get", "pods")], [rule("get", "pods")], []),
+        ([rule("get", "pods"), rule("list", "pods")], [rule("get list", "pods")], []),
+        (
+            [rule("get", "pods")],
+            [rule("get list", "pods secrets")],
+            [rule("list", "pods"), rule("get list", "secrets")],
+        ),
+        ([rule("*", "*", "*")], [rule("get", "pods/log", "core apps")], []),
+        ([rule("*", "*", "*")], [rule("get", urls="/x")], [rule("get", urls="/x")]),
+        ([rule("get", "*/log")], [rule("get", "pods/log")], []),
+        ([rule("get", "pods", names="a")], [rule("get", "pods")], [rule("get", "pods")]),
+        ([rule("get", "pods")], [rule("get", "pods", names="a")], []),
+        ([rule("get", "pods", names="a b")], [rule("get", "pods", names="b c")], [rule("get", "pods", names="c")]),
+        ([rule("get", urls="/a/*")], [rule("get", urls="/a/b /a/*")], []),
+        ([rule("get list", "pods")], FULL_AUTHORITY, FULL_AUTHORITY),
+    ],
+)
 def test_missing(held: list, wanted: list, lacking: list) -> None:
     assert format_rules(compact_rules(uncovered_rules(held, wanted))) == format_rules(lacking)
 

@@ -24,19 +24,24 @@ def job(labels: Obj | None = None, meta: Obj | None = None, **spec: Any) -> Obj:
         "spec": {"restartPolicy": "Never", "containers": [{"name": "main", "image": "app:1"}]},
     }
     return {
-        "apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "work", "namespace": "default", **(meta or {})},
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {"name": "work", "namespace": "default", **(meta or {})},
         "spec": {"suspend": True, "template": template, **spec},
-    }  # fmt: skip
+    }
 
 
 def daemons(**annotations: str) -> Obj:
     labels = {"app": "agent"}
     return {
-        "apiVersion": "apps/v1", "kind": "DaemonSet",
+        "apiVersion": "apps/v1",
+        "kind": "DaemonSet",
         "metadata": {"name": "agent", "namespace": "default", "annotations": annotations},
-        "spec": {"selector": {"matchLabels": labels}, "template": {
-            "metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "app:1"}]}}},
-    }  # fmt: skip
+        "spec": {
+            "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "app:1"}]}},
+        },
+    }
 
 
 def test_a_job_selects_by_its_own_uid(made: World) -> None:

@@ -37,39 +37,68 @@ def found(level: str, spec: str, version: int = 36) -> str:
 BASELINE = [
     ("containers: [{name: c}]", ""),
     ("hostNetwork: true, hostIPC: true, containers: []", "host namespaces (hostNetwork=true, hostIPC=true)"),
-    ("containers: [{name: c, securityContext: {privileged: true}}], initContainers: [{name: i, securityContext: "
-     "{privileged: true}}]", 'privileged (containers "i", "c" must not set securityContext.privileged=true)'),
-    ("containers: [{name: c, ports: [{hostPort: 80}, {hostPort: 443}]}]", 'hostPort (container "c" uses hostPorts 443, 80)'),
-    ("containers: [], volumes: [{name: a, hostPath: {path: /}}, {name: b, emptyDir: {}}]", 'hostPath volumes (volume "a")'),
-    ("containers: [{name: c, securityContext: {capabilities: {add: [CHOWN, SYS_TIME, NET_RAW]}}}]",
-     'non-default capabilities (container "c" must not include "NET_RAW", "SYS_TIME" in securityContext.capabilities.add)'),
-    ("containers: [{name: c, securityContext: {procMount: Unmasked}}]",
-     'procMount (container "c" must not set securityContext.procMount to "Unmasked")'),
-    ("securityContext: {seccompProfile: {type: Unconfined}}, containers: [{name: c, securityContext: {seccompProfile: "
-     "{type: Unconfined}}}]",
-     'seccompProfile (pod and container "c" must not set securityContext.seccompProfile.type to "Unconfined")'),
-    ("securityContext: {seLinuxOptions: {type: spc_t, user: u}}, containers: []",
-     'seLinuxOptions (pod set forbidden securityContext.seLinuxOptions: type "spc_t"; user may not be set)'),
-    ("securityContext: {sysctls: [{name: kernel.msgmax}, {name: net.ipv4.tcp_syncookies}]}, containers: []",
-     "forbidden sysctls (kernel.msgmax)"),
-    ("securityContext: {appArmorProfile: {type: Unconfined}}, containers: []",
-     'forbidden AppArmor profile (pod must not set AppArmor profile type to "Unconfined")'),
-    ("securityContext: {windowsOptions: {hostProcess: true}}, containers: []",
-     "hostProcess (pod must not set securityContext.windowsOptions.hostProcess=true)"),
-    ("containers: [{name: c, livenessProbe: {httpGet: {host: h}}, lifecycle: {preStop: {httpGet: {host: g}}}}]",
-     'probe or lifecycle host (container "c" uses probe or lifecycle hosts "g", "h")'),
-]  # fmt: skip
+    (
+        "containers: [{name: c, securityContext: {privileged: true}}], initContainers: [{name: i, securityContext: "
+        "{privileged: true}}]",
+        'privileged (containers "i", "c" must not set securityContext.privileged=true)',
+    ),
+    (
+        "containers: [{name: c, ports: [{hostPort: 80}, {hostPort: 443}]}]",
+        'hostPort (container "c" uses hostPorts 443, 80)',
+    ),
+    (
+        "containers: [], volumes: [{name: a, hostPath: {path: /}}, {name: b, emptyDir: {}}]",
+        'hostPath volumes (volume "a")',
+    ),
+    (
+        "containers: [{name: c, securityContext: {capabilities: {add: [CHOWN, SYS_TIME, NET_RAW]}}}]",
+        'non-default capabilities (container "c" must not include "NET_RAW", "SYS_TIME" in securityContext.capabilities.add)',
+    ),
+    (
+        "containers: [{name: c, securityContext: {procMount: Unmasked}}]",
+        'procMount (container "c" must not set securityContext.procMount to "Unmasked")',
+    ),
+    (
+        "securityContext: {seccompProfile: {type: Unconfined}}, containers: [{name: c, securityContext: {seccompProfile: "
+        "{type: Unconfined}}}]",
+        'seccompProfile (pod and container "c" must not set securityContext.seccompProfile.type to "Unconfined")',
+    ),
+    (
+        "securityContext: {seLinuxOptions: {type: spc_t, user: u}}, containers: []",
+        'seLinuxOptions (pod set forbidden securityContext.seLinuxOptions: type "spc_t"; user may not be set)',
+    ),
+    (
+        "securityContext: {sysctls: [{name: kernel.msgmax}, {name: net.ipv4.tcp_syncookies}]}, containers: []",
+        "forbidden sysctls (kernel.msgmax)",
+    ),
+    (
+        "securityContext: {appArmorProfile: {type: Unconfined}}, containers: []",
+        'forbidden AppArmor profile (pod must not set AppArmor profile type to "Unconfined")',
+    ),
+    (
+        "securityContext: {windowsOptions: {hostProcess: true}}, containers: []",
+        "hostProcess (pod must not set securityContext.windowsOptions.hostProcess=true)",
+    ),
+    (
+        "containers: [{name: c, livenessProbe: {httpGet: {host: h}}, lifecycle: {preStop: {httpGet: {host: g}}}}]",
+        'probe or lifecycle host (container "c" uses probe or lifecycle hosts "g", "h")',
+    ),
+]
 RESTRICTED = [
     ("containers: [{name: c}]", PLAIN),
     (SAFE % ("", ""), ""),
     (SAFE % (", runAsUser: 0", ""), 'runAsUser=0 (container "c" must not set runAsUser=0)'),
-    (SAFE % (", runAsNonRoot: false", ""),
-     'runAsNonRoot != true (container "c" must not set securityContext.runAsNonRoot=false)'),
-    (SAFE % ("", "") + ", volumes: [{name: a, hostPath: {path: /}}, {name: b, nfs: {}}, {name: d, secret: {}}]",
-     'restricted volume types (volumes "a", "b" use restricted volume types "hostPath", "nfs")'),
+    (
+        SAFE % (", runAsNonRoot: false", ""),
+        'runAsNonRoot != true (container "c" must not set securityContext.runAsNonRoot=false)',
+    ),
+    (
+        SAFE % ("", "") + ", volumes: [{name: a, hostPath: {path: /}}, {name: b, nfs: {}}, {name: d, secret: {}}]",
+        'restricted volume types (volumes "a", "b" use restricted volume types "hostPath", "nfs")',
+    ),
     ("os: {name: windows}, containers: [{name: c, securityContext: {runAsNonRoot: true}}]", ""),
     ("hostUsers: false, " + SAFE % (", runAsUser: 0, runAsNonRoot: false", ""), ""),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("spec", "expected"), BASELINE)
@@ -167,9 +196,11 @@ def test_a_stricter_level_warns_about_existing_pods() -> None:
 
 def test_a_runtime_class_sets_overhead_and_scheduling() -> None:
     gvisor = {
-        "metadata": {"name": "gvisor"}, "handler": "runsc", "overhead": {"podFixed": {"cpu": "100m"}},
+        "metadata": {"name": "gvisor"},
+        "handler": "runsc",
+        "overhead": {"podFixed": {"cpu": "100m"}},
         "scheduling": {"nodeSelector": {"k": "v"}, "tolerations": [{"key": "t", "operator": "Exists"}]},
-    }  # fmt: skip
+    }
     server = Server(("namespaces", namespace()), ("runtimeclasses.node.k8s.io", gvisor))
     made = server.write("pods", pod("p", runtimeClassName="gvisor")).obj
     assert made is not None
@@ -177,10 +208,15 @@ def test_a_runtime_class_sets_overhead_and_scheduling() -> None:
     assert {"key": "t", "operator": "Exists"} in made["spec"]["tolerations"]
     for spec, message in (
         ({"runtimeClassName": "x"}, 'pod rejected: RuntimeClass "x" not found'),
-        ({"overhead": {"cpu": "1"}}, "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead"),
-        ({"runtimeClassName": "gvisor", "nodeSelector": {"k": "w"}},
-         "conflict: runtimeClass.scheduling.nodeSelector[k] = v; pod.spec.nodeSelector[k] = w"),
-    ):  # fmt: skip
+        (
+            {"overhead": {"cpu": "1"}},
+            "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead",
+        ),
+        (
+            {"runtimeClassName": "gvisor", "nodeSelector": {"k": "w"}},
+            "conflict: runtimeClass.scheduling.nodeSelector[k] = v; pod.spec.nodeSelector[k] = w",
+        ),
+    ):
         with pytest.raises(StatusError) as refused:
             server.write("pods", pod("p", **spec))
         assert refused.value.message == f'pods "p" is forbidden: {message}'

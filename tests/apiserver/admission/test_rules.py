@@ -145,9 +145,13 @@ NOT_READY, UNREACHABLE = (
 
 def test_defaults_of_a_plain_pod(server: Server) -> None:
     assert server.create("pods", pod())["spec"] == {
-        "containers": [{"name": "c"}], "serviceAccountName": "default", "serviceAccount": "default", "priority": 0,
-        "preemptionPolicy": "PreemptLowerPriority", "tolerations": [NOT_READY, UNREACHABLE],
-    }  # fmt: skip
+        "containers": [{"name": "c"}],
+        "serviceAccountName": "default",
+        "serviceAccount": "default",
+        "priority": 0,
+        "preemptionPolicy": "PreemptLowerPriority",
+        "tolerations": [NOT_READY, UNREACHABLE],
+    }
 
 
 def test_tolerations_of_its_own_come_first_and_count(server: Server) -> None:
@@ -248,8 +252,9 @@ def test_a_new_node_is_tainted_as_not_ready(server: Server) -> None:
 def test_a_bound_pod_gets_the_topology_labels() -> None:
     labels = {"topology.kubernetes.io/zone": "a", "topology.kubernetes.io/region": "r", "kubernetes.io/os": "linux"}
     assert topology_labels(named("node", "", metadata={"labels": labels})) == {
-        "topology.kubernetes.io/zone": "a", "topology.kubernetes.io/region": "r",
-    }  # fmt: skip
+        "topology.kubernetes.io/zone": "a",
+        "topology.kubernetes.io/region": "r",
+    }
     assert topology_labels(named("bare", "")) == {}
 
 
@@ -307,15 +312,23 @@ def test_claim_expansion(server: Server, of_class: str, phase: str, size: str, m
 
 # -- LimitRange
 
-BOUNDS = named("bounds", spec={"limits": [
-    {
-        "type": "Container", "default": {"cpu": "200m", "memory": "64Mi"},
-        "defaultRequest": {"cpu": "100m", "memory": "64Mi"}, "max": {"cpu": "1"}, "min": {"cpu": "50m"},
-        "maxLimitRequestRatio": {"cpu": "4"},
+BOUNDS = named(
+    "bounds",
+    spec={
+        "limits": [
+            {
+                "type": "Container",
+                "default": {"cpu": "200m", "memory": "64Mi"},
+                "defaultRequest": {"cpu": "100m", "memory": "64Mi"},
+                "max": {"cpu": "1"},
+                "min": {"cpu": "50m"},
+                "maxLimitRequestRatio": {"cpu": "4"},
+            },
+            {"type": "Pod", "max": {"cpu": "1500m"}},
+            {"type": "PersistentVolumeClaim", "min": {"storage": "1Gi"}, "max": {"storage": "2Gi"}},
+        ]
     },
-    {"type": "Pod", "max": {"cpu": "1500m"}},
-    {"type": "PersistentVolumeClaim", "min": {"storage": "1Gi"}, "max": {"storage": "2Gi"}},
-]})  # fmt: skip
+)
 
 
 def test_limit_range_defaults_are_annotated(server: Server) -> None:
@@ -343,37 +356,46 @@ def test_complete_pods_get_no_annotation(server: Server) -> None:
 
 LIMIT_REFUSALS: list[tuple[str, Obj, str]] = [
     (
-        "pods", pod("too-small", container("c", {"cpu": "10m"})),
+        "pods",
+        pod("too-small", container("c", {"cpu": "10m"})),
         "[minimum cpu usage per Container is 50m, but request is 10m, "
         "cpu max limit to request ratio per Container is 4, but provided ratio is 20.000000]",
     ),
     (
-        "pods", pod("too-large", container("c", {"cpu": "1"}, {"cpu": "2"})),
+        "pods",
+        pod("too-large", container("c", {"cpu": "1"}, {"cpu": "2"})),
         "[maximum cpu usage per Container is 1, but limit is 2, maximum cpu usage per Pod is 1500m, but limit is 2]",
     ),
     (
-        "pods", pod("too-many", *(container(n, {"cpu": "1"}, {"cpu": "1"}) for n in "cd")),
+        "pods",
+        pod("too-many", *(container(n, {"cpu": "1"}, {"cpu": "1"}) for n in "cd")),
         "maximum cpu usage per Pod is 1500m, but limit is 2",
     ),
     (
-        "pods", pod("twice", *(container(n, {"cpu": "40m"}, {"cpu": "40m"}) for n in "cd")),
+        "pods",
+        pod("twice", *(container(n, {"cpu": "40m"}, {"cpu": "40m"}) for n in "cd")),
         "minimum cpu usage per Container is 50m, but request is 40m",
     ),
     (
-        "pods", pod("starts-big", container("c", {"cpu": "1"}, {"cpu": "1"}), initContainers=[
-            {**container("side", {"cpu": "600m"}, {"cpu": "600m"}), "restartPolicy": "Always"},
-        ]),
+        "pods",
+        pod(
+            "starts-big",
+            container("c", {"cpu": "1"}, {"cpu": "1"}),
+            initContainers=[{**container("side", {"cpu": "600m"}, {"cpu": "600m"}), "restartPolicy": "Always"}],
+        ),
         "maximum cpu usage per Pod is 1500m, but limit is 1600m",
     ),
     (
-        "persistentvolumeclaims", claim("small", "1Mi"),
+        "persistentvolumeclaims",
+        claim("small", "1Mi"),
         "minimum storage usage per PersistentVolumeClaim is 1Gi, but request is 1Mi",
     ),
     (
-        "persistentvolumeclaims", claim("large", "3Gi"),
+        "persistentvolumeclaims",
+        claim("large", "3Gi"),
         "maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 3Gi",
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(
@@ -412,11 +434,22 @@ def quota(name: str, hard: Obj, **spec: Any) -> Obj:
     return named(name, spec={"hard": hard, **spec}, status={"hard": hard, "used": dict.fromkeys(hard, "0")})
 
 
-ALL = quota("all", {
-    "pods": "3", "requests.cpu": "1", "requests.memory": "1Gi", "limits.cpu": "2", "persistentvolumeclaims": "2",
-    "requests.storage": "5Gi", "retained.storageclass.storage.k8s.io/persistentvolumeclaims": "0", "services": "2",
-    "services.nodeports": "0", "count/statefulsets.apps": "1", "secrets": "1",
-})  # fmt: skip
+ALL = quota(
+    "all",
+    {
+        "pods": "3",
+        "requests.cpu": "1",
+        "requests.memory": "1Gi",
+        "limits.cpu": "2",
+        "persistentvolumeclaims": "2",
+        "requests.storage": "5Gi",
+        "retained.storageclass.storage.k8s.io/persistentvolumeclaims": "0",
+        "services": "2",
+        "services.nodeports": "0",
+        "count/statefulsets.apps": "1",
+        "secrets": "1",
+    },
+)
 _RETAINED = "retained.storageclass.storage.k8s.io/persistentvolumeclaims"
 
 
@@ -429,35 +462,41 @@ def test_exceeded_quotas(server: Server) -> None:
     server.create("secrets", named("s"))
     refused: list[tuple[str, Obj, str]] = [
         (
-            "pods", pod("says-nothing", {"name": "c"}, container("d", {"cpu": "1m"})),
+            "pods",
+            pod("says-nothing", {"name": "c"}, container("d", {"cpu": "1m"})),
             "failed quota: all: must specify limits.cpu for: c,d; requests.cpu for: c; requests.memory for: c,d",
         ),
         (
-            "pods", pod("too-big", container("c", {"cpu": "800m", "memory": "1Gi"}, {"cpu": "1"})),
+            "pods",
+            pod("too-big", container("c", {"cpu": "800m", "memory": "1Gi"}, {"cpu": "1"})),
             "exceeded quota: all, requested: requests.cpu=800m,requests.memory=1Gi, "
             "used: requests.cpu=250m,requests.memory=100Mi, limited: requests.cpu=1,requests.memory=1Gi",
         ),
         (
-            "persistentvolumeclaims", claim("two", "3Gi"),
+            "persistentvolumeclaims",
+            claim("two", "3Gi"),
             "exceeded quota: all, requested: requests.storage=3Gi, used: requests.storage=3Gi, "
             "limited: requests.storage=5Gi",
         ),
         (
-            "persistentvolumeclaims", claim("three", "1Gi", storageClassName="retained"),
+            "persistentvolumeclaims",
+            claim("three", "1Gi", storageClassName="retained"),
             f"exceeded quota: all, requested: {_RETAINED}=1, used: {_RETAINED}=0, limited: {_RETAINED}=0",
         ),
         (
-            "services", named("on-nodes", spec={"type": "NodePort", "ports": [{"port": 80}]}),
+            "services",
+            named("on-nodes", spec={"type": "NodePort", "ports": [{"port": 80}]}),
             "exceeded quota: all, requested: services.nodeports=1, used: services.nodeports=0, "
             "limited: services.nodeports=0",
         ),
         (
-            "statefulsets.apps", named("second", spec={}),
+            "statefulsets.apps",
+            named("second", spec={}),
             "exceeded quota: all, requested: count/statefulsets.apps=1, used: count/statefulsets.apps=1, "
             "limited: count/statefulsets.apps=1",
         ),
         ("secrets", named("t"), "exceeded quota: all, requested: secrets=1, used: secrets=1, limited: secrets=1"),
-    ]  # fmt: skip
+    ]
     for resource, obj, message in refused:
         error = refusal_of(server.create, resource, obj)
         assert (error.code, error.message) == (403, f'{resource} "{obj["metadata"]["name"]}" is forbidden: {message}')

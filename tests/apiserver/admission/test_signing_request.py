@@ -10,23 +10,30 @@ from quorate.apiserver.access.user import User
 from quorate.assemble.world import WorldConfig, create_world
 
 CSR: dict[str, Any] = {
-    "apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": "jane"},
+    "apiVersion": "certificates.k8s.io/v1",
+    "kind": "CertificateSigningRequest",
+    "metadata": {"name": "jane"},
     "spec": {
-        "request": b64encode(b"-----BEGIN CERTIFICATE REQUEST-----").decode(), "usages": ["client auth"],
-        "signerName": "kubernetes.io/kube-apiserver-client", "username": "somebody else", "groups": ["system:masters"],
+        "request": b64encode(b"-----BEGIN CERTIFICATE REQUEST-----").decode(),
+        "usages": ["client auth"],
+        "signerName": "kubernetes.io/kube-apiserver-client",
+        "username": "somebody else",
+        "groups": ["system:masters"],
     },
     "status": {"certificate": "eA=="},
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize(
     ("user", "expected"),
     [
-        (User("jane", ("devs",), "u1", (("k", ("v",)),)),
-         {"username": "jane", "uid": "u1", "groups": ["devs"], "extra": {"k": ["v"]}}),
+        (
+            User("jane", ("devs",), "u1", (("k", ("v",)),)),
+            {"username": "jane", "uid": "u1", "groups": ["devs"], "extra": {"k": ["v"]}},
+        ),
         (User("plain"), {"username": "plain"}),
     ],
-)  # fmt: skip
+)
 def test_the_spec_names_the_requesting_user(user: User, expected: dict[str, Any]) -> None:
     made = create_world(0, WorldConfig(nodes=0))
     client = made.client()

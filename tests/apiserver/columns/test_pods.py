@@ -35,78 +35,124 @@ STATUSES: list[tuple[str, Obj, Obj, str]] = [
     ("running", ONE, {"phase": "Running", "containerStatuses": [container(RUNNING, True)]}, "1/1 Running 0"),
     ("not ready", ONE, {"phase": "Running", "containerStatuses": [container(RUNNING)]}, "0/1 Running 0"),
     (
-        "crash loop", ONE,
-        {"phase": "Running", "containerStatuses": [container(
-            {"waiting": {"reason": "CrashLoopBackOff"}}, restarts=3,
-            lastState={"terminated": {"finishedAt": "2026-01-01T00:05:00Z"}})]},
+        "crash loop",
+        ONE,
+        {
+            "phase": "Running",
+            "containerStatuses": [
+                container(
+                    {"waiting": {"reason": "CrashLoopBackOff"}},
+                    restarts=3,
+                    lastState={"terminated": {"finishedAt": "2026-01-01T00:05:00Z"}},
+                )
+            ],
+        },
         "0/1 CrashLoopBackOff 3 (5m ago)",
     ),
     (
-        "image", ONE, {"phase": "Pending", "containerStatuses": [container({"waiting": {"reason": "ImagePullBackOff"}})]},
+        "image",
+        ONE,
+        {"phase": "Pending", "containerStatuses": [container({"waiting": {"reason": "ImagePullBackOff"}})]},
         "0/1 ImagePullBackOff 0",
     ),
     (
-        "exit code", ONE, {"phase": "Failed", "containerStatuses": [container({"terminated": {"exitCode": 3}})]},
+        "exit code",
+        ONE,
+        {"phase": "Failed", "containerStatuses": [container({"terminated": {"exitCode": 3}})]},
         "0/1 ExitCode:3 0",
     ),
     (
-        "signal", ONE, {"phase": "Failed", "containerStatuses": [container({"terminated": {"exitCode": 137, "signal": 9}})]},
+        "signal",
+        ONE,
+        {"phase": "Failed", "containerStatuses": [container({"terminated": {"exitCode": 137, "signal": 9}})]},
         "0/1 Signal:9 0",
     ),
     (
-        "completed", ONE,
-        {"phase": "Succeeded", "containerStatuses": [container({"terminated": {"exitCode": 0, "reason": "Completed"}})]},
+        "completed",
+        ONE,
+        {
+            "phase": "Succeeded",
+            "containerStatuses": [container({"terminated": {"exitCode": 0, "reason": "Completed"}})],
+        },
         "0/1 Completed 0",
     ),
     (
-        "one of two completed", {"containers": [{"name": "c"}, {"name": "d"}]},
-        {"phase": "Running", "conditions": [{"type": "Ready", "status": "False"}], "containerStatuses": [
-            container({"terminated": {"exitCode": 0, "reason": "Completed"}}), container(RUNNING, True, name="d")]},
+        "one of two completed",
+        {"containers": [{"name": "c"}, {"name": "d"}]},
+        {
+            "phase": "Running",
+            "conditions": [{"type": "Ready", "status": "False"}],
+            "containerStatuses": [
+                container({"terminated": {"exitCode": 0, "reason": "Completed"}}),
+                container(RUNNING, True, name="d"),
+            ],
+        },
         "1/2 NotReady 0",
     ),
     ("evicted", ONE, {"phase": "Failed", "reason": "Evicted"}, "0/1 Evicted 0"),
     (
-        "gated", ONE,
+        "gated",
+        ONE,
         {"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": "False", "reason": "SchedulingGated"}]},
         "0/1 SchedulingGated 0",
     ),
     (
-        "first init", INIT,
-        {"phase": "Pending", "initContainerStatuses": [container(RUNNING, name="i")]}, "0/1 Init:0/2 0",
+        "first init",
+        INIT,
+        {"phase": "Pending", "initContainerStatuses": [container(RUNNING, name="i")]},
+        "0/1 Init:0/2 0",
     ),
     (
-        "second init", INIT,
-        {"phase": "Pending", "initContainerStatuses": [
-            container({"terminated": {"exitCode": 0}}, name="i", restarts=1),
-            container({"waiting": {"reason": "PodInitializing"}}, name="j")]},
+        "second init",
+        INIT,
+        {
+            "phase": "Pending",
+            "initContainerStatuses": [
+                container({"terminated": {"exitCode": 0}}, name="i", restarts=1),
+                container({"waiting": {"reason": "PodInitializing"}}, name="j"),
+            ],
+        },
         "0/1 Init:1/2 1",
     ),
     (
-        "init crashes", INIT,
-        {"phase": "Pending", "initContainerStatuses": [
-            container({"waiting": {"reason": "CrashLoopBackOff"}}, name="i", restarts=2)]},
+        "init crashes",
+        INIT,
+        {
+            "phase": "Pending",
+            "initContainerStatuses": [container({"waiting": {"reason": "CrashLoopBackOff"}}, name="i", restarts=2)],
+        },
         "0/1 Init:CrashLoopBackOff 2",
     ),
     (
-        "init failed", INIT,
+        "init failed",
+        INIT,
         {"phase": "Failed", "initContainerStatuses": [container({"terminated": {"exitCode": 1}}, name="i")]},
         "0/1 Init:ExitCode:1 0",
     ),
     (
-        "init over", INIT,
-        {"phase": "Running", "initContainerStatuses": [
-            container({"terminated": {"exitCode": 0}}, name="i", restarts=5),
-            container({"terminated": {"exitCode": 0}}, name="j")],
-         "containerStatuses": [container(RUNNING, True, restarts=1)]},
+        "init over",
+        INIT,
+        {
+            "phase": "Running",
+            "initContainerStatuses": [
+                container({"terminated": {"exitCode": 0}}, name="i", restarts=5),
+                container({"terminated": {"exitCode": 0}}, name="j"),
+            ],
+            "containerStatuses": [container(RUNNING, True, restarts=1)],
+        },
         "1/1 Running 1",
     ),
     (
-        "sidecar", SIDECAR,
-        {"phase": "Running", "initContainerStatuses": [container(RUNNING, True, name="s", started=True, restarts=2)],
-         "containerStatuses": [container(RUNNING, True)]},
+        "sidecar",
+        SIDECAR,
+        {
+            "phase": "Running",
+            "initContainerStatuses": [container(RUNNING, True, name="s", started=True, restarts=2)],
+            "containerStatuses": [container(RUNNING, True)],
+        },
         "2/2 Running 2",
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(

@@ -31,15 +31,22 @@ class Api:
     def declare(self, schema: Obj | None = None, plural: str = "widgets", kind: str = "Widget", **version: Any) -> Obj:
         """Create a CustomResourceDefinition with one version, or with those in `versions`."""
         spec = {
-            "group": "ex.io", "scope": version.pop("scope", "Namespaced"),
+            "group": "ex.io",
+            "scope": version.pop("scope", "Namespaced"),
             "names": {"plural": plural, "kind": kind, **version.pop("names", {})},
             "versions": version.pop("versions", None)
             or [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}, **version}],
-        }  # fmt: skip
-        return self("POST", CRDS, {
-            "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
-            "metadata": {"name": f"{plural}.ex.io"}, "spec": spec,
-        })  # fmt: skip
+        }
+        return self(
+            "POST",
+            CRDS,
+            {
+                "apiVersion": "apiextensions.k8s.io/v1",
+                "kind": "CustomResourceDefinition",
+                "metadata": {"name": f"{plural}.ex.io"},
+                "spec": spec,
+            },
+        )
 
     def make(self, spec: Any = None, name: str = "a", version: str = "v1", **more: Any) -> Obj:
         """Create a Widget."""

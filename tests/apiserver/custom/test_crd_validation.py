@@ -41,7 +41,9 @@ def causes(response: dict[str, Any]) -> list[str]:
         ),
         (
             {"a": {"type": "object", "not": {"properties": {"b": {"minLength": 1}}}}},
-            [f"properties[a].properties[b]: Required value: because it is defined in {AT}.properties[a].not.properties[b]"],
+            [
+                f"properties[a].properties[b]: Required value: because it is defined in {AT}.properties[a].not.properties[b]"
+            ],
         ),
         (
             {"a": {"type": "string", "pattern": "["}},
@@ -52,20 +54,27 @@ def causes(response: dict[str, Any]) -> list[str]:
         ),
         (
             {"a": {"type": "integer", "default": "x"}},
-            [
-                'properties[a].default: Invalid value: "string": '
-                ' in body must be of type integer: "string"'
-            ],
+            ['properties[a].default: Invalid value: "string":  in body must be of type integer: "string"'],
         ),
         (
             {"a": {"type": "object", "default": {"b": 1}}},
             ['properties[a].default: Invalid value: {"b":1}: must not have unknown fields'],
         ),
-        ({"metadata": {"type": "object", "properties": {"labels": {"type": "object"}}}}, [
-            "properties[metadata]: Forbidden: must not specify anything other than name and generateName, but metadata is "
-            "implicitly specified"]),
         (
-            {"a": {"type": "object", "properties": {"b": {"type": "string"}}, "additionalProperties": {"type": "string"}}},
+            {"metadata": {"type": "object", "properties": {"labels": {"type": "object"}}}},
+            [
+                "properties[metadata]: Forbidden: must not specify anything other than name and generateName, but metadata is "
+                "implicitly specified"
+            ],
+        ),
+        (
+            {
+                "a": {
+                    "type": "object",
+                    "properties": {"b": {"type": "string"}},
+                    "additionalProperties": {"type": "string"},
+                }
+            },
             ["properties[a].additionalProperties: Forbidden: additionalProperties and properties are mutual exclusive"],
         ),
         (
@@ -95,7 +104,7 @@ def causes(response: dict[str, Any]) -> list[str]:
             ],
         ),
     ],
-)  # fmt: skip
+)
 def test_invalid_schemas(api: Api, properties: Any, expected: list[str]) -> None:
     response = api.declare({"type": "object", "properties": properties})
     assert causes(response) == [f"{AT}.{text}" for text in expected]
@@ -122,13 +131,21 @@ def test_exactly_one_storage_version(api: Api) -> None:
 
 
 def test_metadata_name_is_plural_and_group(api: Api) -> None:
-    response = api("POST", CRDS, {
-        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "x.ex.io"},
-        "spec": {
-            "group": "ex.io", "scope": "Any", "names": {"plural": "widgets", "kind": "Widget"},
-            "versions": [{"name": "v1", "served": True, "storage": True}],
+    response = api(
+        "POST",
+        CRDS,
+        {
+            "apiVersion": "apiextensions.k8s.io/v1",
+            "kind": "CustomResourceDefinition",
+            "metadata": {"name": "x.ex.io"},
+            "spec": {
+                "group": "ex.io",
+                "scope": "Any",
+                "names": {"plural": "widgets", "kind": "Widget"},
+                "versions": [{"name": "v1", "served": True, "storage": True}],
+            },
         },
-    })  # fmt: skip
+    )
     assert causes(response) == [
         'metadata.name: Invalid value: "x.ex.io": must be spec.names.plural+"."+spec.group',
         'spec.scope: Unsupported value: "Any": supported values: "Cluster", "Namespaced"',
@@ -138,10 +155,11 @@ def test_metadata_name_is_plural_and_group(api: Api) -> None:
 
 def test_invalid_subresources_and_columns(api: Api) -> None:
     response = api.declare(
-        OPEN, subresources={"scale": {"specReplicasPath": "spec.n", "statusReplicasPath": ".spec.n"}},
+        OPEN,
+        subresources={"scale": {"specReplicasPath": "spec.n", "statusReplicasPath": ".spec.n"}},
         additionalPrinterColumns=[{"name": "A", "type": "text", "jsonPath": ".a"}],
         selectableFields=[{"jsonPath": ".spec.a"}],
-    )  # fmt: skip
+    )
     assert causes(response) == [
         'spec.subresources.scale.specReplicasPath: Invalid value: "spec.n": must be a simple json path starting with .',
         'spec.subresources.scale.statusReplicasPath: Invalid value: ".spec.n": should be a json path under .status',
@@ -162,9 +180,7 @@ def conditions(api: Api, name: str = "widgets.ex.io") -> dict[str, tuple[str, st
 
 def test_a_new_definition_is_established_and_served(api: Api) -> None:
     made = api.declare(OPEN)
-    assert made["status"] == {
-        "conditions": None, "acceptedNames": {"plural": "", "kind": ""}, "storedVersions": ["v1"],
-    }  # fmt: skip
+    assert made["status"] == {"conditions": None, "acceptedNames": {"plural": "", "kind": ""}, "storedVersions": ["v1"]}
     assert made["spec"]["names"] == {
         "plural": "widgets",
         "singular": "widget",
@@ -217,8 +233,9 @@ def test_deletion_waits_for_the_objects(api: Api) -> None:
     assert [o["metadata"]["name"] for o in api("GET", WIDGETS)["items"]] == ["a"]
     response = api.make(name="c")
     assert (response["_code"], response["message"]) == (
-        403, 'widgets.ex.io "c" is forbidden: create not allowed while custom resource definition is terminating',
-    )  # fmt: skip
+        403,
+        'widgets.ex.io "c" is forbidden: create not allowed while custom resource definition is terminating',
+    )
     api.world.run_for(2 * MINUTE)
     assert conditions(api)["Terminating"][1] == "InstanceDeletionCheck"
     api.merge(f"{WIDGETS}/a", {"metadata": {"finalizers": None}})
@@ -293,25 +310,41 @@ def test_unknown_formats_warn_once(api: Api) -> None:
     ("conversion", "expected"),
     [
         ({"strategy": "Foo"}, ['strategy: Unsupported value: "Foo": supported values: "None", "Webhook"']),
-        ({"strategy": "Webhook"}, [
-            "webhookClientConfig: Required value: required when strategy is set to Webhook",
-            "conversionReviewVersions: Required value",
-        ]),
-        ({"strategy": "None", "webhook": {"clientConfig": {"url": "https://a"}, "conversionReviewVersions": ["v1"]}}, [
-            "webhookClientConfig: Forbidden: should not be set when strategy is not set to Webhook",
-            "conversionReviewVersions: Forbidden: should not be set when strategy is not set to Webhook",
-        ]),
-        ({"strategy": "Webhook", "webhook": {"clientConfig": {"url": "http://a"}, "conversionReviewVersions": ["v3", "v3"]}}, [
-            "webhookClientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format: "
-            "https://host[/path]",
-            'conversionReviewVersions[1]: Invalid value: "v3": duplicate version',
-            'conversionReviewVersions: Invalid value: ["v3","v3"]: must include at least one of v1, v1beta1',
-        ]),
-        ({"strategy": "Webhook", "webhook": {"clientConfig": {"service": {"name": "a"}}, "conversionReviewVersions": ["v1"]}}, [
-            "webhookClientConfig.service.name: Required value: service name is required",
-        ]),
+        (
+            {"strategy": "Webhook"},
+            [
+                "webhookClientConfig: Required value: required when strategy is set to Webhook",
+                "conversionReviewVersions: Required value",
+            ],
+        ),
+        (
+            {"strategy": "None", "webhook": {"clientConfig": {"url": "https://a"}, "conversionReviewVersions": ["v1"]}},
+            [
+                "webhookClientConfig: Forbidden: should not be set when strategy is not set to Webhook",
+                "conversionReviewVersions: Forbidden: should not be set when strategy is not set to Webhook",
+            ],
+        ),
+        (
+            {
+                "strategy": "Webhook",
+                "webhook": {"clientConfig": {"url": "http://a"}, "conversionReviewVersions": ["v3", "v3"]},
+            },
+            [
+                "webhookClientConfig.url: Invalid value: \"http\": 'https' is the only allowed URL scheme; desired format: "
+                "https://host[/path]",
+                'conversionReviewVersions[1]: Invalid value: "v3": duplicate version',
+                'conversionReviewVersions: Invalid value: ["v3","v3"]: must include at least one of v1, v1beta1',
+            ],
+        ),
+        (
+            {
+                "strategy": "Webhook",
+                "webhook": {"clientConfig": {"service": {"name": "a"}}, "conversionReviewVersions": ["v1"]},
+            },
+            ["webhookClientConfig.service.name: Required value: service name is required"],
+        ),
     ],
-)  # fmt: skip
+)
 def test_invalid_conversions(api: Api, conversion: dict[str, Any], expected: list[str]) -> None:
     api.declare(versions=two_versions("v1"))
     response = api.merge(f"{CRDS}/widgets.ex.io", {"spec": {"conversion": conversion}})
@@ -353,9 +386,11 @@ def test_owner_references_of_custom_objects(api: Api) -> None:
     api.declare(OPEN)
     owner = api.make()
     ref = {"apiVersion": "ex.io/v1", "kind": "Widget", "name": "a", "uid": owner["metadata"]["uid"]}
-    api("POST", "/api/v1/namespaces/default/configmaps", {
-        "apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c", "ownerReferences": [ref]},
-    })  # fmt: skip
+    api(
+        "POST",
+        "/api/v1/namespaces/default/configmaps",
+        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c", "ownerReferences": [ref]}},
+    )
     api.make(metadata={"name": "b", "ownerReferences": [ref]})
     api("DELETE", f"{WIDGETS}/a")
     api.world.run_for(5 * SECOND)
@@ -366,10 +401,12 @@ def test_owner_references_of_custom_objects(api: Api) -> None:
 def test_selectable_fields_shared_by_versions_with_different_schemas(api: Api) -> None:
     text = {"type": "string"}
     shared = {"served": True, "selectableFields": [{"jsonPath": ".spec.a"}]}
-    found = api.declare(versions=[
-        {"name": "v1", "storage": True, "schema": {"openAPIV3Schema": spec_of({"a": text, "b": text})}, **shared},
-        {"name": "v2", "storage": False, "schema": {"openAPIV3Schema": spec_of({"a": text})}, **shared},
-    ])  # fmt: skip
+    found = api.declare(
+        versions=[
+            {"name": "v1", "storage": True, "schema": {"openAPIV3Schema": spec_of({"a": text, "b": text})}, **shared},
+            {"name": "v2", "storage": False, "schema": {"openAPIV3Schema": spec_of({"a": text})}, **shared},
+        ]
+    )
     assert [c["message"] for c in found["details"]["causes"]] == [
         'Invalid value: "": may only be set when validations.schema is included'
     ]
@@ -377,10 +414,12 @@ def test_selectable_fields_shared_by_versions_with_different_schemas(api: Api) -
 
 def test_selectable_fields_of_one_of_two_equal_versions(api: Api) -> None:
     version = {"served": True, "schema": {"openAPIV3Schema": spec_of({"a": {"type": "string"}})}}
-    found = api.declare(versions=[
-        {"name": "v1", "storage": True, **version, "selectableFields": [{"jsonPath": ".spec.a"}]},
-        {"name": "v2", "storage": False, **version},
-    ])  # fmt: skip
+    found = api.declare(
+        versions=[
+            {"name": "v1", "storage": True, **version, "selectableFields": [{"jsonPath": ".spec.a"}]},
+            {"name": "v2", "storage": False, **version},
+        ]
+    )
     assert causes(found) == [
         'spec.versions[0].selectableFields: Invalid value: "": may only be set when `version.schema.openAPIV3Schema` is not '
         "included"
@@ -389,15 +428,29 @@ def test_selectable_fields_of_one_of_two_equal_versions(api: Api) -> None:
 
 def test_what_definitions_that_preserve_unknown_fields_cannot_have(api: Api) -> None:
     at = "spec.preserveUnknownFields: Invalid value: true"
-    response = api("POST", CRDS, {
-        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "widgets.ex.io"},
-        "spec": {
-            "group": "ex.io", "scope": "Cluster", "names": {"plural": "widgets", "kind": "Widget"}, "preserveUnknownFields": True,
-            "versions": [{"name": "v1", "served": True, "storage": True, "schema": {
-                "openAPIV3Schema": spec_of({"a": {"type": "string", "default": "x"}}),
-            }}],
+    response = api(
+        "POST",
+        CRDS,
+        {
+            "apiVersion": "apiextensions.k8s.io/v1",
+            "kind": "CustomResourceDefinition",
+            "metadata": {"name": "widgets.ex.io"},
+            "spec": {
+                "group": "ex.io",
+                "scope": "Cluster",
+                "names": {"plural": "widgets", "kind": "Widget"},
+                "preserveUnknownFields": True,
+                "versions": [
+                    {
+                        "name": "v1",
+                        "served": True,
+                        "storage": True,
+                        "schema": {"openAPIV3Schema": spec_of({"a": {"type": "string", "default": "x"}})},
+                    }
+                ],
+            },
         },
-    })  # fmt: skip
+    )
     assert causes(response) == [
         f"{at}: must be false in order to use defaults in the schema",
         f"{at}: cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead",

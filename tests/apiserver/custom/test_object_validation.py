@@ -16,8 +16,14 @@ PROPERTIES: dict[str, Any] = {
     "p": {"type": "string", "pattern": "^x+$", "maxLength": 3},
     "set": {"type": "array", "items": {"type": "string"}, "x-kubernetes-list-type": "set", "maxItems": 2},
     "map": {
-        "type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["k"],
-        "items": {"type": "object", "required": ["k"], "properties": {"k": {"type": "string"}, "v": {"type": "integer"}}},
+        "type": "array",
+        "x-kubernetes-list-type": "map",
+        "x-kubernetes-list-map-keys": ["k"],
+        "items": {
+            "type": "object",
+            "required": ["k"],
+            "properties": {"k": {"type": "string"}, "v": {"type": "integer"}},
+        },
     },
     "either": {"x-kubernetes-int-or-string": True},
     "free": {"type": "object", "x-kubernetes-preserve-unknown-fields": True},
@@ -26,13 +32,14 @@ PROPERTIES: dict[str, Any] = {
     "null": {"type": "string", "nullable": True},
     "when": {"type": "string", "format": "date-time"},
     "one": {
-        "type": "object", "properties": {"a": {"type": "string"}, "b": {"type": "string"}},
+        "type": "object",
+        "properties": {"a": {"type": "string"}, "b": {"type": "string"}},
         "oneOf": [{"required": ["a"]}, {"required": ["b"]}],
     },
     "any": {"type": "integer", "anyOf": [{"minimum": 10}, {"maximum": 3}]},
     "not": {"type": "string", "not": {"enum": ["bad"]}},
     "small": {"type": "integer", "format": "int32"},
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize(
@@ -101,10 +108,23 @@ def test_invalid_values(api: Api, spec: Any, errors: list[str]) -> None:
 def test_valid_values_are_unchanged(api: Api) -> None:
     api.declare(spec_of(PROPERTIES))
     spec = {
-        "n": 2, "r": 1, "s": "a", "p": "xx", "set": ["a"], "map": [{"k": "a", "v": 1}], "either": "50%",
-        "free": {"x": {"y": 1}}, "pod": {"apiVersion": "v1", "kind": "Pod", "spec": {"a": 1}}, "counts": {"a": 1},
-        "null": None, "when": "2020-01-01T00:00:00Z", "one": {"a": ""}, "any": 12, "not": "good", "small": 1,
-    }  # fmt: skip
+        "n": 2,
+        "r": 1,
+        "s": "a",
+        "p": "xx",
+        "set": ["a"],
+        "map": [{"k": "a", "v": 1}],
+        "either": "50%",
+        "free": {"x": {"y": 1}},
+        "pod": {"apiVersion": "v1", "kind": "Pod", "spec": {"a": 1}},
+        "counts": {"a": 1},
+        "null": None,
+        "when": "2020-01-01T00:00:00Z",
+        "one": {"a": ""},
+        "any": 12,
+        "not": "good",
+        "small": 1,
+    }
     made = api.make(spec)
     assert made["_code"] == 201 and made["_warnings"] == []
     assert made["spec"] == spec
@@ -119,9 +139,12 @@ def test_unknown_fields_by_field_validation(api: Api) -> None:
     assert "other" not in made
     unknown = ["metadata.foo", "other", "spec.map[0].z", "spec.nope"]
     assert made["_warnings"] == [f'"unknown field \\"{path}\\""' for path in unknown]
-    refused = api("POST", WIDGETS, {
-        "apiVersion": "ex.io/v1", "kind": "Widget", "metadata": {"name": "b"}, "spec": {"nope": 1},
-    }, fieldValidation="Strict")  # fmt: skip
+    refused = api(
+        "POST",
+        WIDGETS,
+        {"apiVersion": "ex.io/v1", "kind": "Widget", "metadata": {"name": "b"}, "spec": {"nope": 1}},
+        fieldValidation="Strict",
+    )
     assert refused["message"] == (
         'Widget in version "v1" cannot be handled as a Widget: strict decoding error: unknown field "spec.nope"'
     )
@@ -140,9 +163,10 @@ def test_later_defaults_apply_on_read(api: Api) -> None:
     api.make({"n": 1})
     later = spec_of({"n": {"type": "integer"}, "m": {"type": "integer", "default": 7}})
     at = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.ex.io"
-    api.merge(at, {"spec": {"versions": [
-        {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": later}},
-    ]}})  # fmt: skip
+    api.merge(
+        at,
+        {"spec": {"versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": later}}]}},
+    )
     assert api("GET", f"{WIDGETS}/a")["spec"] == {"n": 1, "m": 7}
     assert api("GET", WIDGETS)["items"][0]["spec"] == {"n": 1, "m": 7}
 
@@ -152,9 +176,14 @@ def test_unchanged_invalid_values_stay_allowed(api: Api) -> None:
     api.make({"n": 100, "m": 1})
     stricter = spec_of({"n": {"type": "integer", "maximum": 10}, "m": {"type": "integer"}})
     at = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.ex.io"
-    api.merge(at, {"spec": {"versions": [
-        {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": stricter}},
-    ]}})  # fmt: skip
+    api.merge(
+        at,
+        {
+            "spec": {
+                "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": stricter}}]
+            }
+        },
+    )
     assert api.merge(f"{WIDGETS}/a", {"spec": {"m": 2}})["_code"] == 200
     assert api.merge(f"{WIDGETS}/a", {"spec": {"n": 101}})["_code"] == 422
 

@@ -26,25 +26,29 @@ def causes(response: dict[str, Any]) -> list[str]:
         ({"rule": "self.n > 1"}, {"n": 1}, "spec: Invalid value: failed rule: self.n > 1"),
         ({"rule": "self.n > 1", "message": " too few "}, {"n": 1}, "spec: Invalid value: too few"),
         (
-            {"rule": "self.n > 1", "messageExpression": "'got %d'.format([self.n])", "message": "no"}, {"n": 1},
+            {"rule": "self.n > 1", "messageExpression": "'got %d'.format([self.n])", "message": "no"},
+            {"n": 1},
             "spec: Invalid value: got 1",
         ),
         (
-            {"rule": "self.n > 1", "messageExpression": "self.s", "message": "without s"}, {"n": 1},
+            {"rule": "self.n > 1", "messageExpression": "self.s", "message": "without s"},
+            {"n": 1},
             "spec: Invalid value: without s",
         ),
         (
-            {"rule": "self.n > 1", "fieldPath": ".n", "reason": "FieldValueRequired"}, {"n": 1},
+            {"rule": "self.n > 1", "fieldPath": ".n", "reason": "FieldValueRequired"},
+            {"n": 1},
             "spec.n: Required value: failed rule: self.n > 1",
         ),
         ({"rule": "self.n > 1", "reason": "FieldValueDuplicate"}, {"n": 1}, "spec: Duplicate value"),
         ({"rule": "self.n > 1"}, {}, 'spec: Invalid value: "object": no such key: n evaluating rule: self.n > 1'),
         (
-            {"rule": "self.n / self.m == 1"}, {"n": 1, "m": 0},
+            {"rule": "self.n / self.m == 1"},
+            {"n": 1, "m": 0},
             'spec: Invalid value: "object": division by zero evaluating rule: self.n / self.m == 1',
         ),
     ],
-)  # fmt: skip
+)
 def test_broken_rules(api: Api, rule: dict[str, Any], spec: Any, expected: str) -> None:
     assert api.declare(schema_with_rules(rule))["_code"] == 201
     assert causes(api.make(spec)) == [expected]
@@ -54,12 +58,13 @@ def test_broken_rules(api: Api, rule: dict[str, Any], spec: Any, expected: str) 
 def test_rules_apply_to_every_value_of_their_schema(api: Api) -> None:
     odd = [{"rule": "self % 2 == 1", "message": "odd"}]
     number = {"type": "integer", "x-kubernetes-validations": odd}
-    api.declare(spec_of({
-        "list": {"type": "array", "items": number}, "map": {"type": "object", "additionalProperties": number},
-    }))  # fmt: skip
+    api.declare(
+        spec_of({"list": {"type": "array", "items": number}, "map": {"type": "object", "additionalProperties": number}})
+    )
     assert causes(api.make({"list": [1, 2], "map": {"a.b": 4}})) == [
-        "spec.list[1]: Invalid value: 2: odd", "spec.map[a.b]: Invalid value: 4: odd",
-    ]  # fmt: skip
+        "spec.list[1]: Invalid value: 2: odd",
+        "spec.map[a.b]: Invalid value: 4: odd",
+    ]
 
 
 def test_schema_errors_precede_rules(api: Api) -> None:
@@ -82,12 +87,13 @@ def test_transition_rules(api: Api) -> None:
 
 def test_old_items_of_map_lists_are_found_by_key(api: Api) -> None:
     item = {
-        "type": "object", "required": ["k"],
+        "type": "object",
+        "required": ["k"],
         "properties": {
             "k": {"type": "string"},
             "v": {"type": "integer", "x-kubernetes-validations": [{"rule": "self == oldSelf", "message": "fixed"}]},
         },
-    }  # fmt: skip
+    }
     keyed = {"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["k"]}
     api.declare(spec_of({"l": {"type": "array", "items": item, **keyed}}))
     api.make({"l": [{"k": "a", "v": 1}, {"k": "b", "v": 2}]})
@@ -99,15 +105,19 @@ def test_old_items_of_map_lists_are_found_by_key(api: Api) -> None:
 
 def test_cel_types_of_numbers_and_times(api: Api) -> None:
     properties = {
-        "ratio": {"type": "number"}, "when": {"type": "string", "format": "date-time"},
-        "wait": {"type": "string", "format": "duration"}, "set": {
-            "type": "array", "items": {"type": "integer"}, "x-kubernetes-list-type": "set"},
+        "ratio": {"type": "number"},
+        "when": {"type": "string", "format": "date-time"},
+        "wait": {"type": "string", "format": "duration"},
+        "set": {"type": "array", "items": {"type": "integer"}, "x-kubernetes-list-type": "set"},
         "x-y": {"type": "integer"},
-    }  # fmt: skip
+    }
     rules = [
-        {"rule": "self.ratio / 2.0 < 1.0"}, {"rule": "self.when > timestamp('2020-01-01T00:00:00Z')"},
-        {"rule": "self.wait < duration('1h')"}, {"rule": "self.set == [2, 1]"}, {"rule": "self.x__dash__y == 1"},
-    ]  # fmt: skip
+        {"rule": "self.ratio / 2.0 < 1.0"},
+        {"rule": "self.when > timestamp('2020-01-01T00:00:00Z')"},
+        {"rule": "self.wait < duration('1h')"},
+        {"rule": "self.set == [2, 1]"},
+        {"rule": "self.x__dash__y == 1"},
+    ]
     assert api.declare(schema_with_rules(*rules, **properties))["_code"] == 201
     fine = {"ratio": 1, "when": "2021-01-01T00:00:00Z", "wait": "5m", "set": [1, 2], "x-y": 1}
     assert api.make(fine)["_code"] == 201
@@ -126,14 +136,21 @@ def test_a_rule_sees_the_name_of_the_object(api: Api) -> None:
 def test_unchanged_values_only_warn(api: Api) -> None:
     api.declare(spec_of({"n": {"type": "integer"}, "m": {"type": "integer"}}))
     api.make({"n": 100})
-    strict = spec_of({
-        "n": {"type": "integer", "x-kubernetes-validations": [{"rule": "self < 10", "message": "small"}]},
-        "m": {"type": "integer"},
-    })  # fmt: skip
+    strict = spec_of(
+        {
+            "n": {"type": "integer", "x-kubernetes-validations": [{"rule": "self < 10", "message": "small"}]},
+            "m": {"type": "integer"},
+        }
+    )
     at = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.ex.io"
-    api.merge(at, {"spec": {"versions": [
-        {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": strict}},
-    ]}})  # fmt: skip
+    api.merge(
+        at,
+        {
+            "spec": {
+                "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": strict}}]
+            }
+        },
+    )
     done = api.merge(f"{WIDGETS}/a", {"spec": {"m": 1}})
     assert done["_code"] == 200
     assert done["_warnings"] == ['"spec.n: Invalid value: 100: small"']
@@ -142,15 +159,27 @@ def test_unchanged_values_only_warn(api: Api) -> None:
 @pytest.mark.parametrize(
     ("rule", "field", "detail"),
     [
-        ({"rule": "self.nope"}, "rule", "compilation failed: ERROR: <input>:1:5: undefined field 'nope'\n | self.nope\n | ....^"),
+        (
+            {"rule": "self.nope"},
+            "rule",
+            "compilation failed: ERROR: <input>:1:5: undefined field 'nope'\n | self.nope\n | ....^",
+        ),
         ({"rule": "self.n"}, "rule", "cel expression must evaluate to a bool"),
-        ({"rule": "self.n > 1", "messageExpression": "self.n"}, "messageExpression", "messageExpression must evaluate to a string"),
-        ({"rule": "self.n > 1", "optionalOldSelf": True}, "optionalOldSelf", "may not be set if oldSelf is not used in rule"),
+        (
+            {"rule": "self.n > 1", "messageExpression": "self.n"},
+            "messageExpression",
+            "messageExpression must evaluate to a string",
+        ),
+        (
+            {"rule": "self.n > 1", "optionalOldSelf": True},
+            "optionalOldSelf",
+            "may not be set if oldSelf is not used in rule",
+        ),
         ({"rule": "self.n > 1", "fieldPath": ".z"}, "fieldPath", "fieldPath must be a valid path"),
         ({"rule": " "}, "rule", "rule is not specified"),
         ({"rule": "self.n >\n1"}, "message", "message must be specified if rule contains line breaks"),
     ],
-)  # fmt: skip
+)
 def test_invalid_rules(api: Api, rule: dict[str, Any], field: str, detail: str) -> None:
     [cause] = api.declare(schema_with_rules(rule))["details"]["causes"]
     at = "spec.validation.openAPIV3Schema.properties[spec].x-kubernetes-validations[0]"

@@ -13,15 +13,22 @@ PREFIX = 'CustomResourceDefinition in version "v1" cannot be handled as a Custom
 LIST = {"type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["name"]}
 
 
-@pytest.mark.parametrize(("inner", "detail"), [
-    ({"type": "array", "items": {"required": 1.5}},
-     "json: cannot unmarshal number into Go struct field JSONSchemaProps.required of type []string"),
-    ({"type": "array", "items": {"properties": "x"}},
-     "json: cannot unmarshal string into Go struct field JSONSchemaProps.properties of type map[string]v1.JSONSchemaProps"),
-    ({"type": "array", "items": ["x"]}, "json: cannot unmarshal string into Go value of type v1.JSONSchemaProps"),
-    ({"type": "object", "additionalProperties": "x"}, "boolean or JSON schema expected"),
-    ({"type": "object", "additionalProperties": {"additionalProperties": 1}}, "boolean or JSON schema expected"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("inner", "detail"),
+    [
+        (
+            {"type": "array", "items": {"required": 1.5}},
+            "json: cannot unmarshal number into Go struct field JSONSchemaProps.required of type []string",
+        ),
+        (
+            {"type": "array", "items": {"properties": "x"}},
+            "json: cannot unmarshal string into Go struct field JSONSchemaProps.properties of type map[string]v1.JSONSchemaProps",
+        ),
+        ({"type": "array", "items": ["x"]}, "json: cannot unmarshal string into Go value of type v1.JSONSchemaProps"),
+        ({"type": "object", "additionalProperties": "x"}, "boolean or JSON schema expected"),
+        ({"type": "object", "additionalProperties": {"additionalProperties": 1}}, "boolean or JSON schema expected"),
+    ],
+)
 def test_wrong_types_in_nested_schemas(api: Api, inner: Any, detail: str) -> None:
     response = api.declare(spec_of({"a": inner}))
     assert (response["_code"], response["message"]) == (400, PREFIX + detail)

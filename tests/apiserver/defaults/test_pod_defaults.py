@@ -23,21 +23,39 @@ def container(fields: str) -> Obj:
 
 def test_a_pod_with_one_container() -> None:
     assert pod("{containers: [{name: c, image: 'app:1'}]}")["spec"] == {
-        "containers": [{
-            "name": "c", "image": "app:1", "imagePullPolicy": "IfNotPresent", "resources": {},
-            "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File",
-        }],
-        "dnsPolicy": "ClusterFirst", "restartPolicy": "Always", "schedulerName": "default-scheduler",
-        "securityContext": {}, "terminationGracePeriodSeconds": 30, "enableServiceLinks": True,
-    }  # fmt: skip
+        "containers": [
+            {
+                "name": "c",
+                "image": "app:1",
+                "imagePullPolicy": "IfNotPresent",
+                "resources": {},
+                "terminationMessagePath": "/dev/termination-log",
+                "terminationMessagePolicy": "File",
+            }
+        ],
+        "dnsPolicy": "ClusterFirst",
+        "restartPolicy": "Always",
+        "schedulerName": "default-scheduler",
+        "securityContext": {},
+        "terminationGracePeriodSeconds": 30,
+        "enableServiceLinks": True,
+    }
 
 
 POLICIES = {
-    "app": "Always", "app:latest": "Always", "app:1": "IfNotPresent", "reg.io:5000/a/app": "Always",
-    "reg.io:5000/a/app:1": "IfNotPresent", f"app@sha256:{'a' * 64}": "IfNotPresent", " app": "IfNotPresent",
-    "App": "IfNotPresent", "": "IfNotPresent", "a" * 64: "IfNotPresent", f"app:latest@sha256:{'a' * 64}": "Always",
+    "app": "Always",
+    "app:latest": "Always",
+    "app:1": "IfNotPresent",
+    "reg.io:5000/a/app": "Always",
+    "reg.io:5000/a/app:1": "IfNotPresent",
+    f"app@sha256:{'a' * 64}": "IfNotPresent",
+    " app": "IfNotPresent",
+    "App": "IfNotPresent",
+    "": "IfNotPresent",
+    "a" * 64: "IfNotPresent",
+    f"app:latest@sha256:{'a' * 64}": "Always",
     "[::1]:5000/app": "Always",
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("image", POLICIES)
@@ -57,10 +75,7 @@ def test_probes_handlers_and_ports() -> None:
 
 def test_requests_default_to_limits_and_are_rounded_up() -> None:
     made = container("resources: {limits: {cpu: 1500u, memory: 1Gi}, requests: {memory: 1Mi}}")
-    assert made["resources"] == {
-        "limits": {"cpu": "2m", "memory": "1Gi"},
-        "requests": {"cpu": "2m", "memory": "1Mi"},
-    }
+    assert made["resources"] == {"limits": {"cpu": "2m", "memory": "1Gi"}, "requests": {"cpu": "2m", "memory": "1Mi"}}
 
 
 def test_host_ports_with_host_network() -> None:

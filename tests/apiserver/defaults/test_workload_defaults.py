@@ -13,13 +13,22 @@ from quorate.contract.plan import Obj
 from quorate.objects.api_resources import by_resource
 
 POD = {
-    "containers": [{
-        "name": "c", "image": "i:1", "imagePullPolicy": "IfNotPresent", "resources": {},
-        "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File",
-    }],
-    "dnsPolicy": "ClusterFirst", "restartPolicy": "Always", "schedulerName": "default-scheduler",
-    "securityContext": {}, "terminationGracePeriodSeconds": 30,
-}  # fmt: skip
+    "containers": [
+        {
+            "name": "c",
+            "image": "i:1",
+            "imagePullPolicy": "IfNotPresent",
+            "resources": {},
+            "terminationMessagePath": "/dev/termination-log",
+            "terminationMessagePolicy": "File",
+        }
+    ],
+    "dnsPolicy": "ClusterFirst",
+    "restartPolicy": "Always",
+    "schedulerName": "default-scheduler",
+    "securityContext": {},
+    "terminationGracePeriodSeconds": 30,
+}
 TEMPLATE = {"metadata": {}, "spec": POD}
 WRITTEN = {"spec": {"containers": [{"name": "c", "image": "i:1"}]}}
 
@@ -30,10 +39,14 @@ def spec_of(resource: str, text: str) -> Obj:
 
 def test_a_set() -> None:
     assert spec_of("statefulsets.apps", "{}") == {
-        "replicas": 1, "revisionHistoryLimit": 10, "podManagementPolicy": "OrderedReady", "serviceName": "",
-        "template": TEMPLATE, "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}},
+        "replicas": 1,
+        "revisionHistoryLimit": 10,
+        "podManagementPolicy": "OrderedReady",
+        "serviceName": "",
+        "template": TEMPLATE,
+        "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}},
         "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain", "whenScaled": "Retain"},
-    }  # fmt: skip
+    }
 
 
 STRATEGIES = [
@@ -56,11 +69,15 @@ def test_volume_claim_templates() -> None:
     made = spec_of(
         "statefulsets.apps", "{volumeClaimTemplates: [{metadata: {name: d}, spec: {accessModes: [ReadWriteOnce]}}]}"
     )
-    assert made["volumeClaimTemplates"] == [{
-        "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "d"},
-        "spec": {"accessModes": ["ReadWriteOnce"], "volumeMode": "Filesystem", "resources": {}},
-        "status": {"phase": "Pending"},
-    }]  # fmt: skip
+    assert made["volumeClaimTemplates"] == [
+        {
+            "apiVersion": "v1",
+            "kind": "PersistentVolumeClaim",
+            "metadata": {"name": "d"},
+            "spec": {"accessModes": ["ReadWriteOnce"], "volumeMode": "Filesystem", "resources": {}},
+            "status": {"phase": "Pending"},
+        }
+    ]
 
 
 def test_a_deployment() -> None:
@@ -107,9 +124,12 @@ def test_a_job(text: str, expected: Obj) -> None:
 def test_a_cron_job_defaults_only_the_pod_template() -> None:
     made = default("cronjobs.batch", {"metadata": {}, "spec": {"jobTemplate": {"spec": {"template": WRITTEN}}}})["spec"]
     assert made == {
-        "concurrencyPolicy": "Allow", "suspend": False, "successfulJobsHistoryLimit": 3, "failedJobsHistoryLimit": 1,
+        "concurrencyPolicy": "Allow",
+        "suspend": False,
+        "successfulJobsHistoryLimit": 3,
+        "failedJobsHistoryLimit": 1,
         "jobTemplate": {"metadata": {}, "spec": {"template": TEMPLATE}},
-    }  # fmt: skip
+    }
 
 
 def test_an_autoscaler_uses_cpu_by_default() -> None:

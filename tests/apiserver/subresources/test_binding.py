@@ -52,5 +52,6 @@ def test_invalid_bindings_are_rejected(api: ApiClient, body: Any, code: int, mes
 def test_a_gated_pod_is_not_bound(api: ApiClient) -> None:
     api.post(PODS, pod(schedulingGates=[{"name": "example.com/g"}]))
     assert api.error("POST", f"{PODS}/p/binding", binding())[::2] == (
-        409, 'Operation cannot be fulfilled on pods/binding "p": pod p has non-empty .spec.schedulingGates',
-    )  # fmt: skip
+        409,
+        'Operation cannot be fulfilled on pods/binding "p": pod p has non-empty .spec.schedulingGates',
+    )

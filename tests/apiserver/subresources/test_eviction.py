@@ -18,8 +18,9 @@ def pod(phase: str = "Running", ready: bool = True, conditions: tuple[Obj, ...] 
     found = [{"type": "Ready", "status": "True" if ready else "False", "lastTransitionTime": "x"}, *conditions]
     return {
         "metadata": {"name": "web-0", "namespace": "n", "uid": "u", "labels": {"app": "web"}, **meta},
-        "spec": {}, "status": {"phase": phase, "conditions": found},
-    }  # fmt: skip
+        "spec": {},
+        "status": {"phase": phase, "conditions": found},
+    }
 
 
 def budget(name: str = "web", selector: Obj | None = None, policy: str | None = None, **status: Any) -> Obj:
@@ -68,8 +69,10 @@ def test_an_eviction_uses_the_budget() -> None:
     verdict = decide_eviction(pod(), [before], body(), NOW)
     assert verdict.budget is not None
     assert verdict.budget["status"] == {
-        **before["status"], "disruptionsAllowed": 1, "disruptedPods": {"web-2": "x", "web-0": TEXT},
-    }  # fmt: skip
+        **before["status"],
+        "disruptionsAllowed": 1,
+        "disruptedPods": {"web-2": "x", "web-0": TEXT},
+    }
     assert before["status"]["disruptionsAllowed"] == 2
 
 
@@ -78,9 +81,15 @@ def test_the_last_disruption_changes_the_condition() -> None:
     verdict = decide_eviction(pod(), [budget(conditions=[allowed])], body(), NOW)
     assert verdict.budget is not None
     assert verdict.budget["status"]["conditions"] == [
-        {"type": "DisruptionAllowed", "status": "False", "reason": "InsufficientPods", "message": "",
-         "lastTransitionTime": TEXT, "observedGeneration": 1}
-    ]  # fmt: skip
+        {
+            "type": "DisruptionAllowed",
+            "status": "False",
+            "reason": "InsufficientPods",
+            "message": "",
+            "lastTransitionTime": TEXT,
+            "observedGeneration": 1,
+        }
+    ]
 
 
 CAUSES = [
@@ -110,16 +119,21 @@ def test_a_budget_with_an_old_status_asks_for_a_retry() -> None:
     error = refused(pod(), [budget(observedGeneration=0)], body(), NOW)
     cause = "The disruption budget web is still being processed by the server."
     assert error.code == 429 and error.details == {
-        "causes": [{"reason": "DisruptionBudget", "message": cause}], "retryAfterSeconds": 10,
-    }  # fmt: skip
+        "causes": [{"reason": "DisruptionBudget", "message": cause}],
+        "retryAfterSeconds": 10,
+    }
 
 
 def test_two_budgets_are_an_error() -> None:
     error = refused(pod(), [budget(), budget("all", selector={})], body(), NOW)
     assert error.status() == {
-        "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "code": 500,
+        "kind": "Status",
+        "apiVersion": "v1",
+        "metadata": {},
+        "status": "Failure",
+        "code": 500,
         "message": "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.",
-    }  # fmt: skip
+    }
 
 
 def test_broken_budgets_deny_the_eviction() -> None:

@@ -52,12 +52,19 @@ def test_self_subject_review(api: ApiClient) -> None:
 @pytest.mark.parametrize(
     ("kind", "spec", "message"),
     [
-        ("selfsubjectaccessreviews", {}, "exactly one of nonResourceAttributes or resourceAttributes must be specified"),
-        ("selfsubjectaccessreviews", {"resourceAttributes": {}, "nonResourceAttributes": {}},
-         "cannot be specified in combination with resourceAttributes"),
+        (
+            "selfsubjectaccessreviews",
+            {},
+            "exactly one of nonResourceAttributes or resourceAttributes must be specified",
+        ),
+        (
+            "selfsubjectaccessreviews",
+            {"resourceAttributes": {}, "nonResourceAttributes": {}},
+            "cannot be specified in combination with resourceAttributes",
+        ),
         ("subjectaccessreviews", {"resourceAttributes": {}}, "at least one of user or group must be specified"),
     ],
-)  # fmt: skip
+)
 def test_a_review_needs_exactly_one_kind_of_attributes(api: ApiClient, kind: str, spec: Any, message: str) -> None:
     code, _, text = api.error("POST", f"{AUTHORIZATION}/{kind}", {"spec": spec})
     assert code == 422

@@ -39,16 +39,23 @@ def test_a_dry_run_scales_nothing(scaled: ApiClient) -> None:
 @pytest.mark.parametrize(
     ("body", "code", "message"),
     [
-        ({"metadata": {"name": "d"}, "spec": {"replicas": -1}}, 422,
-         'Scale.autoscaling "d" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0'),
+        (
+            {"metadata": {"name": "d"}, "spec": {"replicas": -1}},
+            422,
+            'Scale.autoscaling "d" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0',
+        ),
         ({"metadata": {"name": "other"}}, 400, "the name of the object (other) does not match the name on the URL (d)"),
         ({"metadata": {"name": "d", "resourceVersion": "1"}}, 409, "the object has been modified"),
         ({"metadata": {"name": "d", "uid": "u"}}, 409, "UID in precondition: u"),
-        ({"metadata": {"name": "d"}, "spec": {"replicas": "x"}}, 400, "json: cannot unmarshal string into Go struct field"),
+        (
+            {"metadata": {"name": "d"}, "spec": {"replicas": "x"}},
+            400,
+            "json: cannot unmarshal string into Go struct field",
+        ),
         ({"kind": "ConfigMap", "apiVersion": "v1", "metadata": {"name": "d"}}, 400, "cannot be handled as a Scale"),
         ([], 400, "must be of type Scale"),
     ],
-)  # fmt: skip
+)
 def test_invalid_scales_are_rejected(scaled: ApiClient, body: object, code: int, message: str) -> None:
     found, _, text = scaled.error("PUT", PATH, body)
     assert found == code
@@ -111,9 +118,13 @@ def test_an_applied_scale_owns_the_replicas(scaled: ApiClient) -> None:
     entries = {m["manager"]: m for m in scaled.get(owner)["metadata"]["managedFields"]}
     assert "one" not in entries
     assert entries["two"] == {
-        "manager": "two", "operation": "Apply", "apiVersion": "apps/v1", "fieldsType": "FieldsV1",
-        "fieldsV1": {"f:spec": {"f:replicas": {}}}, "subresource": "scale",
-    }  # fmt: skip
+        "manager": "two",
+        "operation": "Apply",
+        "apiVersion": "apps/v1",
+        "fieldsType": "FieldsV1",
+        "fieldsV1": {"f:spec": {"f:replicas": {}}},
+        "subresource": "scale",
+    }
     # Another manager that applies the same value becomes a co-owner.
     assert applied("three", 3)[0] == 200
     assert applied("four", -1, force="true")[0] == 422

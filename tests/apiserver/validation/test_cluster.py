@@ -27,19 +27,21 @@ TAINT = {"key": "a", "value": "b", "effect": "NoSchedule"}
 REFUSALS: list[tuple[str, Obj, list[str]]] = [
     ("nodes", {"spec": {"taints": [TAINT, {**TAINT, "effect": "NoExecute"}]}}, []),
     (
-        "nodes", {"spec": {"taints": [TAINT, {"key": "k"}, {"key": "l", "effect": "Never"}, TAINT]}},
+        "nodes",
+        {"spec": {"taints": [TAINT, {"key": "k"}, {"key": "l", "effect": "Never"}, TAINT]}},
         [
             "metadata.taints[1].effect: Required value",
             'metadata.taints[2].effect: Unsupported value: "Never": supported values: "NoSchedule", '
             '"PreferNoSchedule", '
             '"NoExecute"',
             'metadata.taints[3]: Duplicate value: {"Key":"a","Value":"b","Effect":"NoSchedule","TimeAdded":null}: taints must be '
-            'unique by '
+            "unique by "
             "key and effect pair",
         ],
     ),
     (
-        "nodes", {"status": {"capacity": {"cpu": "-1", "pods": "1500m"}, "allocatable": {}}},
+        "nodes",
+        {"status": {"capacity": {"cpu": "-1", "pods": "1500m"}, "allocatable": {}}},
         [
             'status.capacity.cpu: Invalid value: "-1": must be greater than or equal to 0',
             'status.capacity.pods: Invalid value: "1500m": must be an integer',
@@ -48,10 +50,11 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
         ],
     ),
     (
-        "nodes", {"spec": {"podCIDRs": ["10.0.0.0/24", "10.0.1.0/24"]}},
+        "nodes",
+        {"spec": {"podCIDRs": ["10.0.0.0/24", "10.0.1.0/24"]}},
         [
             'spec.podCIDRs: Invalid value: ["10.0.0.0/24","10.0.1.0/24"]: may specify no more than one CIDR for '
-            'each IP '
+            "each IP "
             "family"
         ],
     ),
@@ -65,7 +68,7 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
         [
             "endpoints[1].addresses: Required value: must contain at least 1 address",
             'endpoints[2].addresses[0]: Invalid value: "127.0.0.1": may not be in the loopback range '
-            '(127.0.0.0/8, ::1/128)',
+            "(127.0.0.0/8, ::1/128)",
             'endpoints[2].addresses[1]: Invalid value: "fe80::1": must be a valid IPv4 address',
             'endpoints[2].addresses[2]: Invalid value: "x": must be a valid IPv4 address',
             'ports[1].name: Duplicate value: "a"',
@@ -76,25 +79,34 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
     (SLICES, {}, ["addressType: Required value"]),
     (SLICES, {"addressType": "X"}, ['addressType: Unsupported value: "X": supported values: "FQDN", "IPv4", "IPv6"']),
     (
-        "endpoints", {"subsets": [{}, {"addresses": [{"ip": "1.2"}], "ports": [{"port": 1}, {"port": 2}]}]},
+        "endpoints",
+        {"subsets": [{}, {"addresses": [{"ip": "1.2"}], "ports": [{"port": 1}, {"port": 2}]}]},
         [
             "subsets[0]: Required value: must specify `addresses` or `notReadyAddresses`",
             'subsets[1].addresses[0].ip: Invalid value: "1.2": must be a valid IP address, (e.g. 10.9.8.7 or '
-            '2001:db8::ffff)',
+            "2001:db8::ffff)",
             'subsets[1].addresses[0].ip: Invalid value: "1.2": must be a valid IP address',
-            "subsets[1].ports[0].name: Required value", "subsets[1].ports[1].name: Required value",
+            "subsets[1].ports[0].name: Required value",
+            "subsets[1].ports[1].name: Required value",
         ],
     ),
     (
         "resourcequotas",
-        {"spec": {"hard": {
-            "pods": "1", "requests.nvidia.com/gpu": "4", "count/jobs.batch": "2",
-            "x.storageclass.storage.k8s.io/requests.storage": "1Gi",
-        }}},
+        {
+            "spec": {
+                "hard": {
+                    "pods": "1",
+                    "requests.nvidia.com/gpu": "4",
+                    "count/jobs.batch": "2",
+                    "x.storageclass.storage.k8s.io/requests.storage": "1Gi",
+                }
+            }
+        },
         [],
     ),
     (
-        "resourcequotas", {"spec": {"hard": {"pods": "500m", "cups": "1", "cpu": "-1"}}},
+        "resourcequotas",
+        {"spec": {"hard": {"pods": "500m", "cups": "1", "cpu": "-1"}}},
         [
             'spec.hard[pods]: Invalid value: "500m": must be an integer',
             'spec.hard[cups]: Invalid value: "cups": must be a standard resource type or fully qualified',
@@ -103,7 +115,8 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
         ],
     ),
     (
-        "resourcequotas", {"spec": {"hard": {"cpu": "1", "pods": "1"}, "scopes": ["BestEffort", "NotBestEffort"]}},
+        "resourcequotas",
+        {"spec": {"hard": {"cpu": "1", "pods": "1"}, "scopes": ["BestEffort", "NotBestEffort"]}},
         [
             'spec.scopes: Invalid value: ["BestEffort","NotBestEffort"]: unsupported scope applied to resource',
             'spec.scopes: Invalid value: ["BestEffort","NotBestEffort"]: conflicting scopes',
@@ -111,9 +124,17 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
     ),
     (
         "resourcequotas",
-        {"spec": {"hard": {"pods": "1"}, "scopeSelector": {"matchExpressions": [
-            {"scopeName": "PriorityClass", "operator": "In"}, {"scopeName": "Terminating", "operator": "In", "values": ["x"]},
-        ]}}},
+        {
+            "spec": {
+                "hard": {"pods": "1"},
+                "scopeSelector": {
+                    "matchExpressions": [
+                        {"scopeName": "PriorityClass", "operator": "In"},
+                        {"scopeName": "Terminating", "operator": "In", "values": ["x"]},
+                    ]
+                },
+            }
+        },
         [
             "spec.scopeSelector.matchExpressions.values: Required value: must be at least one value when "
             "`operator` is 'In' "
@@ -126,16 +147,20 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
     ),
     (
         "limitranges",
-        {"spec": {"limits": [
-            {"type": "Container", "min": {"cpu": "2"}, "max": {"cpu": "1"}},
-            {"type": "Pod", "default": {"cpu": "1"}},
-            {"type": "PersistentVolumeClaim"},
-            {"type": "Pod", "maxLimitRequestRatio": {"cpu": "500m"}},
-        ]}},
+        {
+            "spec": {
+                "limits": [
+                    {"type": "Container", "min": {"cpu": "2"}, "max": {"cpu": "1"}},
+                    {"type": "Pod", "default": {"cpu": "1"}},
+                    {"type": "PersistentVolumeClaim"},
+                    {"type": "Pod", "maxLimitRequestRatio": {"cpu": "500m"}},
+                ]
+            }
+        },
         [
             'spec.limits[0].min[cpu]: Invalid value: "2": min value 2 is greater than max value 1',
             'spec.limits[0].defaultRequest[cpu]: Invalid value: "1": min value 2 is greater than default request '
-            'value 1',
+            "value 1",
             'spec.limits[0].default[cpu]: Invalid value: "2": min value 2 is greater than default value 1',
             "spec.limits[1].default: Forbidden: may not be specified when `type` is 'Pod'",
             "spec.limits[2].limits: Required value: either minimum or maximum storage value is required, but "
@@ -147,18 +172,29 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
     ),
     (
         "limitranges",
-        {"spec": {"limits": [
-            {"type": "Container", "min": {"cpu": "1"}, "max": {"cpu": "2"}, "maxLimitRequestRatio": {"cpu": "3"}},
-        ]}},
+        {
+            "spec": {
+                "limits": [
+                    {
+                        "type": "Container",
+                        "min": {"cpu": "1"},
+                        "max": {"cpu": "2"},
+                        "maxLimitRequestRatio": {"cpu": "3"},
+                    }
+                ]
+            }
+        },
         ['spec.limits[0].maxLimitRequestRatio[cpu]: Invalid value: "3": ratio 3 is greater than max/min = 2.000000'],
     ),
     (PRIORITIES, {"value": 1_000_000_000}, []),
     (
-        PRIORITIES, {"value": 1_000_000_001},
+        PRIORITIES,
+        {"value": 1_000_000_001},
         ["value: Forbidden: maximum allowed value of a user defined priority is 1000000000"],
     ),
     (
-        PRIORITIES, {"metadata": {"name": "system-mine"}, "preemptionPolicy": "Sometimes"},
+        PRIORITIES,
+        {"metadata": {"name": "system-mine"}, "preemptionPolicy": "Sometimes"},
         [
             "metadata.name: Forbidden: priority class names with 'system-' prefix are reserved for system use "
             "only. error: "
@@ -166,7 +202,7 @@ REFUSALS: list[tuple[str, Obj, list[str]]] = [
             'preemptionPolicy: Unsupported value: "Sometimes": supported values: "Never", "PreemptLowerPriority"',
         ],
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("resource", "obj", "errors"), REFUSALS)
@@ -176,8 +212,10 @@ def test_invalid_objects(resource: str, obj: Obj, errors: list[str]) -> None:
 
 def test_defaults_of_endpoint_slice_ports() -> None:
     assert default(SLICES, {"metadata": {}, "ports": [{"port": 80}]}) == {
-        "metadata": {}, "endpoints": None, "ports": [{"name": "", "port": 80, "protocol": "TCP"}],
-    }  # fmt: skip
+        "metadata": {},
+        "endpoints": None,
+        "ports": [{"name": "", "port": 80, "protocol": "TCP"}],
+    }
 
 
 def test_address_type_is_immutable() -> None:

@@ -13,69 +13,100 @@ ENDING = "{spec: {restartPolicy: Never, containers: [{name: c, image: i}]}}"
 AT = "spec.podFailurePolicy.rules[0]"
 OK = "spec.successPolicy.rules[0]"
 REFUSED: list[tuple[str, list[str]]] = [
-    ("podFailurePolicy: {rules: [{action: FailIndex, onExitCodes: {operator: In, values: [0, 3, 2]}}]}", [
-        f'{AT}.action: Invalid value: "FailIndex": requires the backoffLimitPerIndex to be set',
-        f"{AT}.onExitCodes.values[0]: Invalid value: 0: must not be 0 for the In operator",
-        f"{AT}.onExitCodes.values: Invalid value: [0,3,2]: must be ordered",
-    ]),
-    ("podFailurePolicy: {rules: [{onExitCodes: {operator: Is, containerName: d, values: []}}]}", [
-        f'{AT}.action: Required value: valid values: ["Count" "FailIndex" "FailJob" "Ignore"]',
-        f'{AT}.onExitCodes.operator: Unsupported value: "Is": supported values: "In", "NotIn"',
-        f'{AT}.onExitCodes.containerName: Invalid value: "d": must be one of the container or initContainer names in '
-        "the pod template",
-        f"{AT}.onExitCodes.values: Invalid value: []: at least one value is required",
-    ]),
-    ("podFailurePolicy: {rules: [{action: Stop, onExitCodes: {operator: NotIn, values: [1, 1]}, onPodConditions: "
-     "[{type: Ready, status: Maybe}]}]}", [
-        f'{AT}.action: Unsupported value: "Stop": supported values: "Count", "FailIndex", "FailJob", "Ignore"',
-        f"{AT}.onExitCodes.values[1]: Duplicate value: 1",
-        f'{AT}.onPodConditions[0].status: Unsupported value: "Maybe": supported values: "False", "True", "Unknown"',
-        f"{AT}: Invalid value: specifying both OnExitCodes and OnPodConditions is not supported",
-    ]),
-    ("podFailurePolicy: {rules: [{action: Ignore}]}", [
-        f"{AT}: Invalid value: specifying one of OnExitCodes and OnPodConditions is required",
-    ]),
-    ("successPolicy: {rules: [{succeededCount: 1}]}", [
-        'spec.successPolicy: Invalid value: {"Rules":[{"SucceededIndexes":null,"SucceededCount":1}]}: requires indexed '
-        "completion mode",
-    ]),
-    ("completionMode: Indexed, completions: 3, successPolicy: {rules: []}", [
-        "spec.successPolicy.rules: Required value: at least one rules must be specified when the successPolicy is "
-        "specified",
-    ]),
-    ("completionMode: Indexed, completions: 3, successPolicy: {rules: [{}]}", [
-        f"{OK}: Required value: at least one of succeededCount or succeededIndexes must be specified",
-    ]),
-    ("completionMode: Indexed, completions: 3, successPolicy: {rules: [{succeededIndexes: '0,5', succeededCount: 4}]}", [
-        f'{OK}.succeededIndexes: Invalid value: "0,5": error parsing succeededIndexes: too large index: "5"',
-        f"{OK}.succeededCount: Invalid value: 4: must be less than or equal to 3 (the number of specified completions)",
-        f"{OK}.succeededCount: Invalid value: 4: must be less than or equal to 0 (the number of indexes in the specified "
-        "succeededIndexes field)",
-    ]),
-    ("completionMode: Indexed, completions: 9, successPolicy: {rules: [{succeededIndexes: '3-1'}]}", [
-        f'{OK}.succeededIndexes: Invalid value: "3-1": error parsing succeededIndexes: non-increasing order, previous: '
-        "3, current: 1",
-    ]),
-    ("completionMode: Indexed, completions: 9, successPolicy: {rules: [{succeededIndexes: '1-2-3'}]}", [
-        f'{OK}.succeededIndexes: Invalid value: "1-2-3": error parsing succeededIndexes: the fragment "1-2-3" violates '
-        "the requirement that an index interval can have at most two parts separated by '-'",
-    ]),
-    ("completionMode: Indexed, completions: 9, successPolicy: {rules: [{succeededIndexes: one}]}", [
-        f'{OK}.succeededIndexes: Invalid value: "one": error parsing succeededIndexes: cannot convert string to integer '
-        'for index: "one"',
-    ]),
-    ("completionMode: Indexed, completions: 3, backoffLimitPerIndex: 1, maxFailedIndexes: 4", [
-        "spec.maxFailedIndexes: Invalid value: 4: must be less than or equal to completions",
-    ]),
-    ("completionMode: Indexed, completions: 100001, parallelism: 10001, backoffLimitPerIndex: 1", [
-        "spec.maxFailedIndexes: Required value: must be specified when completions is above 100000",
-        "spec.parallelism: Invalid value: 10001: must be less than or equal to 10000 when completions are above 100000 "
-        "and used with backoff limit per index",
-    ]),
-    ("managedBy: me", [
-        'spec.managedBy: Invalid value: "me": must be a domain-prefixed path (such as "acme.io/foo")',
-    ]),
-]  # fmt: skip
+    (
+        "podFailurePolicy: {rules: [{action: FailIndex, onExitCodes: {operator: In, values: [0, 3, 2]}}]}",
+        [
+            f'{AT}.action: Invalid value: "FailIndex": requires the backoffLimitPerIndex to be set',
+            f"{AT}.onExitCodes.values[0]: Invalid value: 0: must not be 0 for the In operator",
+            f"{AT}.onExitCodes.values: Invalid value: [0,3,2]: must be ordered",
+        ],
+    ),
+    (
+        "podFailurePolicy: {rules: [{onExitCodes: {operator: Is, containerName: d, values: []}}]}",
+        [
+            f'{AT}.action: Required value: valid values: ["Count" "FailIndex" "FailJob" "Ignore"]',
+            f'{AT}.onExitCodes.operator: Unsupported value: "Is": supported values: "In", "NotIn"',
+            f'{AT}.onExitCodes.containerName: Invalid value: "d": must be one of the container or initContainer names in '
+            "the pod template",
+            f"{AT}.onExitCodes.values: Invalid value: []: at least one value is required",
+        ],
+    ),
+    (
+        "podFailurePolicy: {rules: [{action: Stop, onExitCodes: {operator: NotIn, values: [1, 1]}, onPodConditions: "
+        "[{type: Ready, status: Maybe}]}]}",
+        [
+            f'{AT}.action: Unsupported value: "Stop": supported values: "Count", "FailIndex", "FailJob", "Ignore"',
+            f"{AT}.onExitCodes.values[1]: Duplicate value: 1",
+            f'{AT}.onPodConditions[0].status: Unsupported value: "Maybe": supported values: "False", "True", "Unknown"',
+            f"{AT}: Invalid value: specifying both OnExitCodes and OnPodConditions is not supported",
+        ],
+    ),
+    (
+        "podFailurePolicy: {rules: [{action: Ignore}]}",
+        [f"{AT}: Invalid value: specifying one of OnExitCodes and OnPodConditions is required"],
+    ),
+    (
+        "successPolicy: {rules: [{succeededCount: 1}]}",
+        [
+            'spec.successPolicy: Invalid value: {"Rules":[{"SucceededIndexes":null,"SucceededCount":1}]}: requires indexed '
+            "completion mode"
+        ],
+    ),
+    (
+        "completionMode: Indexed, completions: 3, successPolicy: {rules: []}",
+        [
+            "spec.successPolicy.rules: Required value: at least one rules must be specified when the successPolicy is "
+            "specified"
+        ],
+    ),
+    (
+        "completionMode: Indexed, completions: 3, successPolicy: {rules: [{}]}",
+        [f"{OK}: Required value: at least one of succeededCount or succeededIndexes must be specified"],
+    ),
+    (
+        "completionMode: Indexed, completions: 3, successPolicy: {rules: [{succeededIndexes: '0,5', succeededCount: 4}]}",
+        [
+            f'{OK}.succeededIndexes: Invalid value: "0,5": error parsing succeededIndexes: too large index: "5"',
+            f"{OK}.succeededCount: Invalid value: 4: must be less than or equal to 3 (the number of specified completions)",
+            f"{OK}.succeededCount: Invalid value: 4: must be less than or equal to 0 (the number of indexes in the specified "
+            "succeededIndexes field)",
+        ],
+    ),
+    (
+        "completionMode: Indexed, completions: 9, successPolicy: {rules: [{succeededIndexes: '3-1'}]}",
+        [
+            f'{OK}.succeededIndexes: Invalid value: "3-1": error parsing succeededIndexes: non-increasing order, previous: '
+            "3, current: 1"
+        ],
+    ),
+    (
+        "completionMode: Indexed, completions: 9, successPolicy: {rules: [{succeededIndexes: '1-2-3'}]}",
+        [
+            f'{OK}.succeededIndexes: Invalid value: "1-2-3": error parsing succeededIndexes: the fragment "1-2-3" violates '
+            "the requirement that an index interval can have at most two parts separated by '-'"
+        ],
+    ),
+    (
+        "completionMode: Indexed, completions: 9, successPolicy: {rules: [{succeededIndexes: one}]}",
+        [
+            f'{OK}.succeededIndexes: Invalid value: "one": error parsing succeededIndexes: cannot convert string to integer '
+            'for index: "one"'
+        ],
+    ),
+    (
+        "completionMode: Indexed, completions: 3, backoffLimitPerIndex: 1, maxFailedIndexes: 4",
+        ["spec.maxFailedIndexes: Invalid value: 4: must be less than or equal to completions"],
+    ),
+    (
+        "completionMode: Indexed, completions: 100001, parallelism: 10001, backoffLimitPerIndex: 1",
+        [
+            "spec.maxFailedIndexes: Required value: must be specified when completions is above 100000",
+            "spec.parallelism: Invalid value: 10001: must be less than or equal to 10000 when completions are above 100000 "
+            "and used with backoff limit per index",
+        ],
+    ),
+    ("managedBy: me", ['spec.managedBy: Invalid value: "me": must be a domain-prefixed path (such as "acme.io/foo")']),
+]
 
 
 def job(spec: str) -> dict[str, Any]:

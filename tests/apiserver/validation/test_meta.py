@@ -161,14 +161,16 @@ CHANGES: list[tuple[dict[str, Any], dict[str, Any], str]] = [
     (OLD, {"uid": "v"}, 'metadata.uid: Invalid value: "v": field is immutable'),
     (OLD, {"name": "b"}, 'metadata.name: Invalid value: "b": field is immutable'),
     (
-        OLD, {"deletionTimestamp": "2001-02-03T04:05:06Z"},
+        OLD,
+        {"deletionTimestamp": "2001-02-03T04:05:06Z"},
         'metadata.deletionTimestamp: Invalid value: "2001-02-03T04:05:06Z": field is immutable',
     ),
     (
-        DELETED, {"finalizers": ["example.com/one", "example.com/two", "example.com/four"]},
+        DELETED,
+        {"finalizers": ["example.com/one", "example.com/two", "example.com/four"]},
         f'metadata.finalizers: Forbidden: {ADDED}[]string{{"example.com/four", "example.com/two"}}',
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("old", "given", "expected"), CHANGES)

@@ -124,7 +124,7 @@ REFUSED = {
     "host network": (
         "{hostNetwork: true, containers: [{name: c, image: i, ports: [{containerPort: 1, hostPort: 9}]}]}",
         [
-            "spec.containers[0].ports[0].hostPort: Invalid value: 9: must match `containerPort` when `hostNetwork` is true",
+            "spec.containers[0].ports[0].hostPort: Invalid value: 9: must match `containerPort` when `hostNetwork` is true"
         ],
     ),
     "value and valueFrom": (
@@ -170,7 +170,7 @@ REFUSED = {
         "{containers: [{name: c, image: i, lifecycle: {preStop: {sleep: {seconds: 60}}}}]}",
         [
             "spec.containers[0].lifecycle.preStop.sleep: Invalid value: 60: must be non-negative and less than "
-            "terminationGracePeriodSeconds (30)",
+            "terminationGracePeriodSeconds (30)"
         ],
     ),
     "resources": (
@@ -312,7 +312,7 @@ REFUSED = {
         whenUnsatisfiable: Maybe, minDomains: 0}}]}}""",
         [
             "spec.topologySpreadConstraints[0].maxSkew: Invalid value: 0: must be greater than zero",
-            "spec.topologySpreadConstraints[0].{topologyKey, whenUnsatisfiable}: Duplicate value: \"{z, DoNotSchedule}\"",
+            'spec.topologySpreadConstraints[0].{topologyKey, whenUnsatisfiable}: Duplicate value: "{z, DoNotSchedule}"',
             "spec.topologySpreadConstraints[2].topologyKey: Required value: can not be empty",
             'spec.topologySpreadConstraints[2].whenUnsatisfiable: Unsupported value: "Maybe": supported values: '
             '"DoNotSchedule", "ScheduleAnyway"',
@@ -353,7 +353,7 @@ REFUSED = {
         projected: {{sources: [{{serviceAccountToken: {{path: t}}}}]}}}}]}}""",
         [
             "spec.volumes[0].projected.sources[0].serviceAccountToken: Forbidden: must not be specified when "
-            "serviceAccountName is not set",
+            "serviceAccountName is not set"
         ],
     ),
     "resources of the pod": (
@@ -367,7 +367,7 @@ REFUSED = {
             'spec.resources.containers[0][cpu].limits: Invalid value: "2": must be less than or equal to pod limits of 1',
         ],
     ),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("row", REFUSED.values(), ids=REFUSED.keys())
@@ -378,11 +378,11 @@ def test_invalid_pods(row: tuple[str, list[str]]) -> None:
 
 ANNOTATED = {
     # R
-    "+7": ('controller.kubernetes.io/pod-deletion-cost', "must be a 32bit integer"),
-    "07": ('controller.kubernetes.io/pod-deletion-cost', "must be a 32bit integer"),
-    "2147483648": ('controller.kubernetes.io/pod-deletion-cost', "must be a 32bit integer"),
+    "+7": ("controller.kubernetes.io/pod-deletion-cost", "must be a 32bit integer"),
+    "07": ("controller.kubernetes.io/pod-deletion-cost", "must be a 32bit integer"),
+    "2147483648": ("controller.kubernetes.io/pod-deletion-cost", "must be a 32bit integer"),
     "x": ("kubernetes.io/config.mirror", "must set spec.nodeName if mirror pod annotation is set"),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("value", ANNOTATED)

@@ -61,27 +61,32 @@ REFUSED = [
         "spec.activeDeadlineSeconds: Invalid value: 60: must be less than or equal to previous value",
     ),
     (
-        RUNNING, "{activeDeadlineSeconds: null}",
+        RUNNING,
+        "{activeDeadlineSeconds: null}",
         "spec.activeDeadlineSeconds: Invalid value: null: must not update from a positive integer to nil value",
     ),
     (
-        RUNNING, '{containers: [{name: d, image: "d:1"}, {name: c, image: "i:1"}]}',
+        RUNNING,
+        '{containers: [{name: d, image: "d:1"}, {name: c, image: "i:1"}]}',
         "spec.containers: Forbidden: pod updates may not add or remove containers",
     ),
     (
-        RUNNING, "{tolerations: [{operator: Exists}]}",
+        RUNNING,
+        "{tolerations: [{operator: Exists}]}",
         "spec.tolerations: Forbidden: existing toleration can not be modified except its tolerationSeconds",
     ),
     (
-        GATED, '{nodeSelector: {x: "1"}}',
+        GATED,
+        '{nodeSelector: {x: "1"}}',
         'spec.nodeSelector: Invalid value: {"x":"1"}: only additions to spec.nodeSelector are allowed '
         "(no mutations or deletions)",
     ),
     (
-        GATED, "{schedulingGates: [{name: example.com/three}]}",
+        GATED,
+        "{schedulingGates: [{name: example.com/three}]}",
         "spec.schedulingGates[0].name: Forbidden: only deletion is allowed, but found new scheduling gate 'example.com/three'",
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("old", "change", "expected"), REFUSED)
@@ -151,7 +156,7 @@ STATUS = {
     "{containerStatuses: [{name: c, state: {running: {}}}]}": (
         "status.containerStatuses[0].state: Forbidden: may not be transitioned to non-terminated state"
     ),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("status", STATUS)

@@ -26,38 +26,82 @@ def messages_of(resource: str, obj: dict) -> list[str]:
     return [f"{e.field}: {e.message}" for e in validate(f"{resource}.{GROUP}", obj)]
 
 
-@pytest.mark.parametrize(("resource", "obj", "errors"), [
-    ("roles", role(RULE), []),
-    ("roles", role(), []),
-    ("roles", role({}), [
-        "rules[0].verbs: Required value: verbs must contain at least one value",
-        "rules[0].apiGroups: Required value: resource rules must supply at least one api group",
-        "rules[0].resources: Required value: resource rules must supply at least one resource"]),
-    ("roles", role({"verbs": ["get"], "nonResourceURLs": ["/x"]}), [
-        'rules[0].nonResourceURLs: Invalid value: ["/x"]: namespaced rules cannot apply to non-resource URLs']),
-    ("clusterroles", cluster(role({"verbs": ["get"], "nonResourceURLs": ["/x"]})), []),
-    ("clusterroles", cluster(role({**RULE, "nonResourceURLs": ["/x"]})), [
-        'rules[0].nonResourceURLs: Invalid value: ["/x"]: rules cannot apply to both regular resources and non-resource URLs']),
-    ("clusterroles", cluster(role(aggregationRule={})), [
-        "aggregationRule.clusterRoleSelectors: Required value: at least one clusterRoleSelector required if aggregationRule is "
-        "non-nil"]),
-    ("rolebindings", binding(REF, {"kind": "User", "apiGroup": GROUP, "name": "a"}), []),
-    ("rolebindings", binding({"apiGroup": GROUP, "kind": "Role", "name": "a%b"}), [
-        "roleRef.name: Invalid value: \"a%b\": may not contain '%'"]),
-    ("rolebindings", binding({"apiGroup": "x", "kind": "Rule"}), [
-        f'roleRef.apiGroup: Unsupported value: "x": supported values: "{GROUP}"',
-        'roleRef.kind: Unsupported value: "Rule": supported values: "Role", "ClusterRole"', "roleRef.name: Required value"]),
-    ("clusterrolebindings", cluster(binding({**REF, "kind": "Role"})), [
-        'roleRef.kind: Unsupported value: "Role": supported values: "ClusterRole"']),
-    ("rolebindings", binding(REF, {"kind": "ServiceAccount", "name": "a"}), []),
-    ("clusterrolebindings", cluster(binding(REF, {"kind": "ServiceAccount", "name": "a"})), [
-        "subjects[0].namespace: Required value"]),
-    ("rolebindings", binding(REF, {"kind": "ServiceAccount", "name": "a", "apiGroup": GROUP}), [
-        f'subjects[0].apiGroup: Unsupported value: "{GROUP}": supported values: ""']),
-    ("rolebindings", binding(REF, {"kind": "Robot"}), [
-        "subjects[0].name: Required value",
-        'subjects[0].kind: Unsupported value: "Robot": supported values: "ServiceAccount", "User", "Group"']),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("resource", "obj", "errors"),
+    [
+        ("roles", role(RULE), []),
+        ("roles", role(), []),
+        (
+            "roles",
+            role({}),
+            [
+                "rules[0].verbs: Required value: verbs must contain at least one value",
+                "rules[0].apiGroups: Required value: resource rules must supply at least one api group",
+                "rules[0].resources: Required value: resource rules must supply at least one resource",
+            ],
+        ),
+        (
+            "roles",
+            role({"verbs": ["get"], "nonResourceURLs": ["/x"]}),
+            ['rules[0].nonResourceURLs: Invalid value: ["/x"]: namespaced rules cannot apply to non-resource URLs'],
+        ),
+        ("clusterroles", cluster(role({"verbs": ["get"], "nonResourceURLs": ["/x"]})), []),
+        (
+            "clusterroles",
+            cluster(role({**RULE, "nonResourceURLs": ["/x"]})),
+            [
+                'rules[0].nonResourceURLs: Invalid value: ["/x"]: rules cannot apply to both regular resources and non-resource URLs'
+            ],
+        ),
+        (
+            "clusterroles",
+            cluster(role(aggregationRule={})),
+            [
+                "aggregationRule.clusterRoleSelectors: Required value: at least one clusterRoleSelector required if aggregationRule is "
+                "non-nil"
+            ],
+        ),
+        ("rolebindings", binding(REF, {"kind": "User", "apiGroup": GROUP, "name": "a"}), []),
+        (
+            "rolebindings",
+            binding({"apiGroup": GROUP, "kind": "Role", "name": "a%b"}),
+            ["roleRef.name: Invalid value: \"a%b\": may not contain '%'"],
+        ),
+        (
+            "rolebindings",
+            binding({"apiGroup": "x", "kind": "Rule"}),
+            [
+                f'roleRef.apiGroup: Unsupported value: "x": supported values: "{GROUP}"',
+                'roleRef.kind: Unsupported value: "Rule": supported values: "Role", "ClusterRole"',
+                "roleRef.name: Required value",
+            ],
+        ),
+        (
+            "clusterrolebindings",
+            cluster(binding({**REF, "kind": "Role"})),
+            ['roleRef.kind: Unsupported value: "Role": supported values: "ClusterRole"'],
+        ),
+        ("rolebindings", binding(REF, {"kind": "ServiceAccount", "name": "a"}), []),
+        (
+            "clusterrolebindings",
+            cluster(binding(REF, {"kind": "ServiceAccount", "name": "a"})),
+            ["subjects[0].namespace: Required value"],
+        ),
+        (
+            "rolebindings",
+            binding(REF, {"kind": "ServiceAccount", "name": "a", "apiGroup": GROUP}),
+            [f'subjects[0].apiGroup: Unsupported value: "{GROUP}": supported values: ""'],
+        ),
+        (
+            "rolebindings",
+            binding(REF, {"kind": "Robot"}),
+            [
+                "subjects[0].name: Required value",
+                'subjects[0].kind: Unsupported value: "Robot": supported values: "ServiceAccount", "User", "Group"',
+            ],
+        ),
+    ],
+)
 def test_invalid_roles_and_bindings(resource: str, obj: dict, errors: list[str]) -> None:
     assert messages_of(resource, obj) == errors
 

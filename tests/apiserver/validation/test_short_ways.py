@@ -38,9 +38,12 @@ def test_claims_and_volumes_of_a_template(cases: list[tuple[str, str]]) -> None:
         claim = {**CLAIM, "volumeName": name, "storageClassName": storage_class}
         assert claim_specs.claim_spec(claim, "spec") == claim_specs._claim_spec(claim, "spec")
         volume = {
-            "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}, "claimRef": {"name": name},
-            "csi": {"driver": "d", "volumeHandle": name}, "storageClassName": storage_class,
-        }  # fmt: skip
+            "accessModes": ["ReadWriteOnce"],
+            "capacity": {"storage": "1Gi"},
+            "claimRef": {"name": name},
+            "csi": {"driver": "d", "volumeHandle": name},
+            "storageClassName": storage_class,
+        }
         assert persistentvolume.validate({"spec": volume}) == persistentvolume._spec(volume)
 
 
@@ -59,9 +62,12 @@ def test_counts_of_a_status(status: Obj) -> None:
 @given(st.text("aZ0-_.\né", max_size=6))
 def test_names_are_judged_by_the_expressions_in_their_messages(text: str) -> None:
     for rule in (
-        names.qualified_name_errors, names.label_value_errors, names.dns1123_label_errors,
-        names.dns1123_subdomain_errors, names.dns1035_label_errors,
-    ):  # fmt: skip
+        names.qualified_name_errors,
+        names.label_value_errors,
+        names.dns1123_label_errors,
+        names.dns1123_subdomain_errors,
+        names.dns1035_label_errors,
+    ):
         expression = rule("?")[0].partition("used for validation is '")[2].removesuffix("')")
         assert bool(rule(text)) == (re.fullmatch(expression, text) is None)
 

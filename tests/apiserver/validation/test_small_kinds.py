@@ -29,60 +29,100 @@ def messages_of(resource: str, text: str) -> list[str]:
 
 REFUSED: list[tuple[str, str, list[str]]] = [
     # R
-    (BUDGET, "{spec: {minAvailable: -1, selector: {matchLabels: {a: b c}}}}", [
-        "spec.minAvailable: Invalid value: -1: must be greater than or equal to 0",
-        f'spec.selector.matchLabels: Invalid value: "b c": {VALUE}',
-    ]),
+    (
+        BUDGET,
+        "{spec: {minAvailable: -1, selector: {matchLabels: {a: b c}}}}",
+        [
+            "spec.minAvailable: Invalid value: -1: must be greater than or equal to 0",
+            f'spec.selector.matchLabels: Invalid value: "b c": {VALUE}',
+        ],
+    ),
     # policy/validation
-    (BUDGET, "{spec: {minAvailable: 1, maxUnavailable: 101%, unhealthyPodEvictionPolicy: Never}}", [
-        'spec: Invalid value: {"MinAvailable":1,"Selector":null,"MaxUnavailable":"101%",'
-        '"UnhealthyPodEvictionPolicy":"Never"}: minAvailable and maxUnavailable cannot be both set',
-        'spec.maxUnavailable: Invalid value: "101%": must not be greater than 100%',
-        'spec.unhealthyPodEvictionPolicy: Unsupported value: "Never": supported values: "AlwaysAllow", "IfHealthyBudget"',
-    ]),
-    (LEASE, "{spec: {leaseDurationSeconds: 0, leaseTransitions: -1}}", [
-        "spec.leaseDurationSeconds: Invalid value: 0: must be greater than 0",
-        "spec.leaseTransitions: Invalid value: -1: must be greater than or equal to 0",
-    ]),
-    (REVISION, "{revision: -1}", [
-        "data: Required value: data is mandatory", "revision: Invalid value: -1: must be greater than or equal to 0",
-    ]),
-    ("configmaps", "{data: {'a b': x, k: y}, binaryData: {k: eQ==, ..: eQ==}}", [
-        f'data[a b]: Invalid value: "a b": {KEY}',
-        'data[k]: Invalid value: "k": duplicate of key present in binaryData',
-        "binaryData[..]: Invalid value: \"..\": must not be '..'",
-    ]),
+    (
+        BUDGET,
+        "{spec: {minAvailable: 1, maxUnavailable: 101%, unhealthyPodEvictionPolicy: Never}}",
+        [
+            'spec: Invalid value: {"MinAvailable":1,"Selector":null,"MaxUnavailable":"101%",'
+            '"UnhealthyPodEvictionPolicy":"Never"}: minAvailable and maxUnavailable cannot be both set',
+            'spec.maxUnavailable: Invalid value: "101%": must not be greater than 100%',
+            'spec.unhealthyPodEvictionPolicy: Unsupported value: "Never": supported values: "AlwaysAllow", "IfHealthyBudget"',
+        ],
+    ),
+    (
+        LEASE,
+        "{spec: {leaseDurationSeconds: 0, leaseTransitions: -1}}",
+        [
+            "spec.leaseDurationSeconds: Invalid value: 0: must be greater than 0",
+            "spec.leaseTransitions: Invalid value: -1: must be greater than or equal to 0",
+        ],
+    ),
+    (
+        REVISION,
+        "{revision: -1}",
+        ["data: Required value: data is mandatory", "revision: Invalid value: -1: must be greater than or equal to 0"],
+    ),
+    (
+        "configmaps",
+        "{data: {'a b': x, k: y}, binaryData: {k: eQ==, ..: eQ==}}",
+        [
+            f'data[a b]: Invalid value: "a b": {KEY}',
+            'data[k]: Invalid value: "k": duplicate of key present in binaryData',
+            "binaryData[..]: Invalid value: \"..\": must not be '..'",
+        ],
+    ),
     ("configmaps", f"{{data: {{k: {'x' * (1024 * 1024 + 1)}}}}}", [": Too long: may not be more than 1048576 bytes"]),
     ("secrets", "{type: kubernetes.io/tls}", ["data[tls.crt]: Required value", "data[tls.key]: Required value"]),
-    ("secrets", "{type: kubernetes.io/basic-auth}", ["data[username]: Required value", "data[password]: Required value"]),
+    (
+        "secrets",
+        "{type: kubernetes.io/basic-auth}",
+        ["data[username]: Required value", "data[password]: Required value"],
+    ),
     ("secrets", "{type: kubernetes.io/ssh-auth}", ["data[ssh-privatekey]: Required value"]),
     ("secrets", "{type: kubernetes.io/dockercfg}", ["data[.dockercfg]: Required value"]),
-    ("secrets", f"{{type: kubernetes.io/dockerconfigjson, data: {{.dockerconfigjson: {b64encode(b'a').decode()}}}}}", [
-        "data[.dockerconfigjson]: Invalid value: \"<secret contents redacted>\": invalid character 'a' looking for beginning "
-        "of value",
-    ]),
-    ("secrets", f"{{type: kubernetes.io/dockerconfigjson, data: {{.dockerconfigjson: {b64encode(b'[]').decode()}}}}}", [
-        'data[.dockerconfigjson]: Invalid value: "<secret contents redacted>": json: cannot unmarshal array into Go value of '
-        "type map[string]interface {}",
-    ]),
-    ("secrets", "{type: kubernetes.io/service-account-token}", [
-        "metadata.annotations[kubernetes.io/service-account.name]: Required value",
-    ]),
-    ("events", "{involvedObject: {namespace: other}}", [
-        'involvedObject.namespace: Invalid value: "other": does not match event.namespace',
-    ]),
-    ("events", "{involvedObject: {namespace: d}, eventTime: x, reason: R, reportingInstance: i}", [
-        "reportingController: Required value",
-        'reportingController: Invalid value: "": name part must be non-empty',
-        "reportingController: Invalid value: \"\": name part must consist of alphanumeric characters, '-', '_' or '.', and "
-        "must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for "
-        "validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')",
-        "action: Required value",
-    ]),
-    ("namespaces", "{spec: {finalizers: [kubernetes, mine]}}", [
-        'spec.finalizers: Invalid value: "mine": name is neither a standard finalizer name nor is it fully qualified',
-    ]),
-]  # fmt: skip
+    (
+        "secrets",
+        f"{{type: kubernetes.io/dockerconfigjson, data: {{.dockerconfigjson: {b64encode(b'a').decode()}}}}}",
+        [
+            "data[.dockerconfigjson]: Invalid value: \"<secret contents redacted>\": invalid character 'a' looking for beginning "
+            "of value"
+        ],
+    ),
+    (
+        "secrets",
+        f"{{type: kubernetes.io/dockerconfigjson, data: {{.dockerconfigjson: {b64encode(b'[]').decode()}}}}}",
+        [
+            'data[.dockerconfigjson]: Invalid value: "<secret contents redacted>": json: cannot unmarshal array into Go value of '
+            "type map[string]interface {}"
+        ],
+    ),
+    (
+        "secrets",
+        "{type: kubernetes.io/service-account-token}",
+        ["metadata.annotations[kubernetes.io/service-account.name]: Required value"],
+    ),
+    (
+        "events",
+        "{involvedObject: {namespace: other}}",
+        ['involvedObject.namespace: Invalid value: "other": does not match event.namespace'],
+    ),
+    (
+        "events",
+        "{involvedObject: {namespace: d}, eventTime: x, reason: R, reportingInstance: i}",
+        [
+            "reportingController: Required value",
+            'reportingController: Invalid value: "": name part must be non-empty',
+            "reportingController: Invalid value: \"\": name part must consist of alphanumeric characters, '-', '_' or '.', and "
+            "must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for "
+            "validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')",
+            "action: Required value",
+        ],
+    ),
+    (
+        "namespaces",
+        "{spec: {finalizers: [kubernetes, mine]}}",
+        ['spec.finalizers: Invalid value: "mine": name is neither a standard finalizer name nor is it fully qualified'],
+    ),
+]
 
 
 @pytest.mark.parametrize(("resource", "text", "expected"), REFUSED)
@@ -149,13 +189,15 @@ def test_namespace_phases() -> None:
 def test_events_k8s_io_needs_an_event_time() -> None:
     served, event = "events.events.k8s.io", {"series": {"count": 1}, "type": "Odd", "count": 2}
     assert [f"{e.field}: {e.message}" for e in validate_as(served, "events", event, None)] == [
-        'series.count: Invalid value: "": should be at least 2', "series.lastObservedTime: Required value",
-        "eventTime: Required value", 'type: Invalid value: "": has invalid value: Odd',
+        'series.count: Invalid value: "": should be at least 2',
+        "series.lastObservedTime: Required value",
+        "eventTime: Required value",
+        'type: Invalid value: "": has invalid value: Odd',
         'count: Invalid value: "": needs to be unset',
-    ]  # fmt: skip
+    ]
     assert validate_as("events", "events", event, None) == []
     sound = {"eventTime": "2026-01-01T00:00:00.000000Z", "type": "Normal", "reason": "a"}
     assert validate_as(served, "events", sound, None) == []
     assert [f"{e.field}: {e.message}" for e in validate_as(served, "events", {**sound, "type": "Warning"}, sound)] == [
-        'type: Invalid value: "Warning": field is immutable',
+        'type: Invalid value: "Warning": field is immutable'
     ]

@@ -178,12 +178,7 @@ def changed(old: str, new: str) -> list[str]:
 
 @pytest.mark.parametrize(
     ("old", "new"),
-    [
-        ("{}", "{serviceName: other}"),
-        ("{}", "{podManagementPolicy: Parallel}"),
-        (SMALL, LARGE),
-        (SMALL, "{}"),
-    ],
+    [("{}", "{serviceName: other}"), ("{}", "{podManagementPolicy: Parallel}"), (SMALL, LARGE), (SMALL, "{}")],
 )
 def test_immutable_fields(old: str, new: str) -> None:
     assert changed(old, new) == [FIXED]

@@ -42,7 +42,13 @@ def claim(size: str, phase: str = "Bound", capacity: str = "2Gi", **spec: Any) -
 
 
 CLAIM_REFUSALS: list[tuple[Obj, list[str]]] = [
-    ({}, ["spec.accessModes: Required value: at least 1 access mode is required", "spec.resources[storage]: Required value"]),
+    (
+        {},
+        [
+            "spec.accessModes: Required value: at least 1 access mode is required",
+            "spec.resources[storage]: Required value",
+        ],
+    ),
     (
         {"accessModes": ["WriteOnce"], "resources": {"requests": {"storage": "0"}}},
         [
@@ -57,7 +63,9 @@ CLAIM_REFUSALS: list[tuple[Obj, list[str]]] = [
     ),
     (
         {
-            "volumeMode": "Tape", "storageClassName": "Bad_", "accessModes": ["ReadWriteOnce"],
+            "volumeMode": "Tape",
+            "storageClassName": "Bad_",
+            "accessModes": ["ReadWriteOnce"],
             "resources": {"requests": {"storage": "-1Gi"}},
         },
         [
@@ -68,18 +76,19 @@ CLAIM_REFUSALS: list[tuple[Obj, list[str]]] = [
     ),
     (
         {
-            "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}},
+            "accessModes": ["ReadWriteOnce"],
+            "resources": {"requests": {"storage": "1Gi"}},
             "dataSource": {"kind": "Disk", "name": "d"},
         },
         [
             "spec.dataSource: Invalid value: \"Disk\": must be 'PersistentVolumeClaim' when referencing the "
             "default apiGroup",
-            'spec.dataSourceRef: Invalid value: "Disk": must be \'PersistentVolumeClaim\' when referencing the '
-            'default '
+            "spec.dataSourceRef: Invalid value: \"Disk\": must be 'PersistentVolumeClaim' when referencing the "
+            "default "
             "apiGroup",
         ],
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("spec", "errors"), CLAIM_REFUSALS)
@@ -107,10 +116,12 @@ CLAIM_UPDATES: list[tuple[str, Obj, Obj, list[str]]] = [
     ("is bound again", claim("2Gi", volumeName="w"), claim("2Gi", volumeName="v"), [f"spec: Forbidden: {IMMUTABLE}"]),
     ("grows while Pending", claim("4Gi", "Pending"), claim("2Gi", "Pending"), [f"spec: Forbidden: {IMMUTABLE}"]),
     (
-        "changes its class", claim("2Gi", storageClassName="b"), claim("2Gi", storageClassName="a"),
+        "changes its class",
+        claim("2Gi", storageClassName="b"),
+        claim("2Gi", storageClassName="a"),
         [f"spec: Forbidden: {IMMUTABLE}"],
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("new", "old", "errors"), [u[1:] for u in CLAIM_UPDATES], ids=[u[0] for u in CLAIM_UPDATES])
@@ -130,13 +141,19 @@ def volume(**spec: Any) -> Obj:
 
 
 def test_defaults_of_a_volume() -> None:
-    made = default(VOLUMES, {
-        "metadata": {"creationTimestamp": "2026-01-01T00:00:00Z"}, "spec": {"hostPath": {"path": "/x"}},
-        "status": {"phase": "Pending"},
-    })  # fmt: skip
+    made = default(
+        VOLUMES,
+        {
+            "metadata": {"creationTimestamp": "2026-01-01T00:00:00Z"},
+            "spec": {"hostPath": {"path": "/x"}},
+            "status": {"phase": "Pending"},
+        },
+    )
     assert made["spec"] == {
-        "hostPath": {"path": "/x", "type": ""}, "persistentVolumeReclaimPolicy": "Retain", "volumeMode": "Filesystem",
-    }  # fmt: skip
+        "hostPath": {"path": "/x", "type": ""},
+        "persistentVolumeReclaimPolicy": "Retain",
+        "volumeMode": "Filesystem",
+    }
     assert made["status"] == {"phase": "Pending", "lastPhaseTransitionTime": "2026-01-01T00:00:00Z"}
 
 
@@ -144,7 +161,8 @@ VOLUME_REFUSALS: list[tuple[Obj, list[str]]] = [
     (
         {"accessModes": None, "capacity": None, "hostPath": None},
         [
-            "spec.accessModes: Required value", "spec.capacity: Required value",
+            "spec.accessModes: Required value",
+            "spec.capacity: Required value",
             'spec.capacity: Unsupported value: null: supported values: "storage"',
             "spec: Required value: must specify a volume type",
         ],
@@ -157,14 +175,15 @@ VOLUME_REFUSALS: list[tuple[Obj, list[str]]] = [
     (
         {"hostPath": None, "csi": {}},
         [
-            "spec.csi.driver: Required value", f'spec.csi.driver: Invalid value: "": {SUBDOMAIN}',
+            "spec.csi.driver: Required value",
+            f'spec.csi.driver: Invalid value: "": {SUBDOMAIN}',
             "spec.csi.volumeHandle: Required value",
         ],
     ),
     (
         {"hostPath": None, "local": {"path": "/a/../b"}},
         [
-            'spec.local.path: Invalid value: "/a/../b": must not contain \'..\'',
+            "spec.local.path: Invalid value: \"/a/../b\": must not contain '..'",
             "spec.nodeAffinity: Required value: Local volume requires node affinity",
         ],
     ),
@@ -176,7 +195,7 @@ VOLUME_REFUSALS: list[tuple[Obj, list[str]]] = [
             "spec.nodeAffinity.required: Required value: must specify required node constraints",
         ],
     ),
-]  # fmt: skip
+]
 
 
 @pytest.mark.parametrize(("spec", "errors"), VOLUME_REFUSALS)
@@ -232,10 +251,14 @@ def test_storage_classes() -> None:
 def test_drivers() -> None:
     made = of(DRIVERS, metadata={"name": "conform.example.com"}, spec={})
     assert made["spec"] == {
-        "attachRequired": True, "fsGroupPolicy": "ReadWriteOnceWithFSType", "podInfoOnMount": False,
-        "requiresRepublish": False, "seLinuxMount": False, "storageCapacity": False,
+        "attachRequired": True,
+        "fsGroupPolicy": "ReadWriteOnceWithFSType",
+        "podInfoOnMount": False,
+        "requiresRepublish": False,
+        "seLinuxMount": False,
+        "storageCapacity": False,
         "volumeLifecycleModes": ["Persistent"],
-    }  # fmt: skip
+    }
     changed = {**made, "spec": {**made["spec"], "attachRequired": False, "podInfoOnMount": True}}
     assert updated(DRIVERS, changed, made) == ["spec.attachRequired: Invalid value: false: field is immutable"]
 
@@ -253,5 +276,6 @@ def test_attachments() -> None:
 def test_csi_nodes() -> None:
     drivers = [{"name": "d.example.com", "nodeID": "a"}, {"name": "d.example.com"}]
     assert created("csinodes.storage.k8s.io", spec={"drivers": drivers}) == [
-        "spec.drivers[1].nodeID: Required value", 'spec.drivers[1].name: Duplicate value: "d.example.com"',
-    ]  # fmt: skip
+        "spec.drivers[1].nodeID: Required value",
+        'spec.drivers[1].name: Duplicate value: "d.example.com"',
+    ]

@@ -102,20 +102,31 @@ SILENT = {
     "one member": [members(1)],
     "an operator's set": [owned(members())],
     "a cache": [members(image="memcached:1.6")],
-    "a budget for the role that a pod gets later": [members(), budget(labels={"app": "etcd", "role": "primary"}, minAvailable=1)],
+    "a budget for the role that a pod gets later": [
+        members(),
+        budget(labels={"app": "etcd", "role": "primary"}, minAvailable=1),
+    ],
     "a loose budget of a cache": [members(image="memcached:1.6"), budget(maxUnavailable=3)],
     "a loose budget of separate servers": [members(image="prom/prometheus:v3"), budget(maxUnavailable=2)],
     "a loose budget of unknown software": [members(image="example.com/own:1"), budget(maxUnavailable=2)],
     "an operator's budget that allows nothing": [members(1), owned(budget(minAvailable=1))],
     "an autoscaler in place of replicas": [members(None), autoscaler(3), budget(minAvailable=2)],
-    "other pods that the budget counts": [members(1, tier="db"), web(tier="db"), budget(labels={"tier": "db"}, minAvailable=2)],
+    "other pods that the budget counts": [
+        members(1, tier="db"),
+        web(tier="db"),
+        budget(labels={"tier": "db"}, minAvailable=2),
+    ],
     "a percentage that is rounded up to one": [members(), budget(maxUnavailable="1%")],
     "two budgets of a set at 0": [members(0), budget(maxUnavailable=1), budget("other", maxUnavailable=1)],
-    "a budget that was left over": [members(), budget(maxUnavailable=1), budget("old", {"app": "ectd"}, maxUnavailable=1)],
+    "a budget that was left over": [
+        members(),
+        budget(maxUnavailable=1),
+        budget("old", {"app": "ectd"}, maxUnavailable=1),
+    ],
     "a single member": [members(1), budget(maxUnavailable=1)],
     "a policy that was chosen": [members(2), budget(maxUnavailable=1, unhealthyPodEvictionPolicy="IfHealthyBudget")],
     "an invalid budget": [members(), budget(minAvailable="many")],
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("case", SILENT)
@@ -124,28 +135,46 @@ def test_silent(case: str) -> None:
 
 
 FOUND = {
-    "only one of two sets has a budget": ("budget-missing", [*two_sets(), budget(labels={"part": "p1"}, maxUnavailable=1)]),
-    "the budget of a part that is off": ("budget-missing", [members(), web(), budget("proxy", {"app": "proxy"}, minAvailable=1)]),
-    "the budget of a sibling": ("budget-missing", [members(app="shard0"), web(), budget("b", {"app": "shard1"}, minAvailable=1)]),
+    "only one of two sets has a budget": (
+        "budget-missing",
+        [*two_sets(), budget(labels={"part": "p1"}, maxUnavailable=1)],
+    ),
+    "the budget of a part that is off": (
+        "budget-missing",
+        [members(), web(), budget("proxy", {"app": "proxy"}, minAvailable=1)],
+    ),
+    "the budget of a sibling": (
+        "budget-missing",
+        [members(app="shard0"), web(), budget("b", {"app": "shard1"}, minAvailable=1)],
+    ),
     "a misspelt value": ("budget-selects-nothing", [members(), web(), budget("b", {"app": "ectd"}, minAvailable=2)]),
     "another key": ("budget-selects-nothing", [members(), web(), budget("b", {"name": "etcd"}, minAvailable=2)]),
-    "the name of the set": ("budget-selects-nothing", [members(), web(), budget("etcd-pdb", {"a": "b"}, minAvailable=3)]),
+    "the name of the set": (
+        "budget-selects-nothing",
+        [members(), web(), budget("etcd-pdb", {"a": "b"}, minAvailable=3)],
+    ),
     "no selector": ("budget-selects-nothing", [members(), budget(selector=None, minAvailable=2)]),
     "a set beside one with a budget": (
         "budget-selects-nothing",
-        [*two_sets(), budget("etcd-1", {"prat": "p1"}, maxUnavailable=1), budget("etcd-2", {"part": "p2"}, maxUnavailable=1)],
+        [
+            *two_sets(),
+            budget("etcd-1", {"prat": "p1"}, maxUnavailable=1),
+            budget("etcd-2", {"part": "p2"}, maxUnavailable=1),
+        ],
     ),
     "a budget from before the set grew": ("budget-too-loose", [members(5), budget(minAvailable=2)]),
     "pods of another workload": (
-        "budget-too-loose", [members(tier="db"), web(tier="db"), budget(labels={"tier": "db"}, minAvailable=2)]
+        "budget-too-loose",
+        [members(tier="db"), web(tier="db"), budget(labels={"tier": "db"}, minAvailable=2)],
     ),
     "the minimum of an autoscaler": ("budget-blocks", [members(5), autoscaler(3), budget(minAvailable=3)]),
     "no limit": ("budget-blocks", [members(), budget()]),
     "none unavailable": ("budget-blocks", [members(), budget(maxUnavailable="0%")]),
     "a wide budget that would block the rest": (
-        "budgets-overlap", [members(), web(), budget(maxUnavailable=1), budget("all", {}, minAvailable=4)]
+        "budgets-overlap",
+        [members(), web(), budget(maxUnavailable=1), budget("all", {}, minAvailable=4)],
     ),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("case", FOUND)

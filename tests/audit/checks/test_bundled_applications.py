@@ -16,10 +16,12 @@ def members(name: str, image: str, replicas: int, **container: object) -> Obj:
     main = {"name": "main", "image": image, "volumeMounts": [{"name": "data", "mountPath": "/data"}], **container}
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     spec = {
-        "replicas": replicas, "serviceName": name, "selector": {"matchLabels": labels},
+        "replicas": replicas,
+        "serviceName": name,
+        "selector": {"matchLabels": labels},
         "template": {"metadata": {"labels": labels}, "spec": {"containers": [main]}},
         "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
-    }  # fmt: skip
+    }
     return {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name}, "spec": spec}
 
 

@@ -25,13 +25,18 @@ def stateful_set(name: str = "db", image: str = "postgres:17", script: str = "",
     labels = {"app": name, "tier": "store"}
     pod = {"containers": [{**container, "command": ["sh", "-c", script]} if script else container]}
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": name, "namespace": "default"},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": name, "namespace": "default"},
         "spec": {
-            "serviceName": "db", "replicas": 3, "selector": {"matchLabels": {"app": name}},
+            "serviceName": "db",
+            "replicas": 3,
+            "selector": {"matchLabels": {"app": name}},
             "template": {"metadata": {"labels": labels}, "spec": pod},
-            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}], **spec,
+            "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
+            **spec,
         },
-    }  # fmt: skip
+    }
 
 
 def service(name: str = "db", **spec: Any) -> Obj:

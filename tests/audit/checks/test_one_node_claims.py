@@ -36,9 +36,13 @@ def pod_spec(workload: Obj) -> Obj:
         {"nodeName": "a"},
         {"nodeSelector": {HOSTNAME: "a"}},
         {"affinity": {"nodeAffinity": {REQUIRED: {"nodeSelectorTerms": [ONE_NODE]}}}},
-        {"affinity": {"podAffinity": {REQUIRED: [{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": "db"}}}]}}},
+        {
+            "affinity": {
+                "podAffinity": {REQUIRED: [{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": "db"}}}]}
+            }
+        },
     ],
-)  # fmt: skip
+)
 def test_members_on_one_node_may_share_a_claim_unless_it_is_for_one_pod(fields: Obj) -> None:
     claim, db = example(SHARED)
     pod_spec(db).update(fields)
@@ -67,11 +71,14 @@ def test_a_cluster_can_show_that_several_nodes_mount_the_volume() -> None:
     owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "StatefulSetdb", "controller": True}
     pods = [
         {
-            "apiVersion": "v1", "kind": "Pod", "metadata": {"name": f"db-{i}", "ownerReferences": [owner]},
-            "spec": {**pod_spec(db), "nodeName": f"node-{i}"}, "status": {"conditions": [{"type": "Ready", "status": "True"}]},
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "metadata": {"name": f"db-{i}", "ownerReferences": [owner]},
+            "spec": {**pod_spec(db), "nodeName": f"node-{i}"},
+            "status": {"conditions": [{"type": "Ready", "status": "True"}]},
         }
         for i in range(2)
-    ]  # fmt: skip
+    ]
     assert not detected(SHARED, live(claim, db, *pods))
     claim["spec"]["volumeName"] = "share"
     share = {

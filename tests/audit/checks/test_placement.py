@@ -67,16 +67,20 @@ def running(obj: Obj, on: Sequence[Obj], places: str, volumes: str = "") -> list
         limit = {"matchExpressions": [{"key": volumes, "operator": "In", "values": [node["labels"].get(volumes)]}]}
         out += [
             {
-                "apiVersion": "v1", "kind": "Pod", "metadata": {**meta, **template["metadata"], "ownerReferences": [owner]},
+                "apiVersion": "v1",
+                "kind": "Pod",
+                "metadata": {**meta, **template["metadata"], "ownerReferences": [owner]},
                 "spec": {**template["spec"], "nodeName": node["name"], "volumes": data},
                 "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]},
             },
             {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": {"volumeName": pod}},
             {
-                "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": pod, "uid": pod},
+                "apiVersion": "v1",
+                "kind": "PersistentVolume",
+                "metadata": {"name": pod, "uid": pod},
                 "spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [limit]}}} if volumes else {},
             },
-        ]  # fmt: skip
+        ]
     return out
 
 
@@ -112,15 +116,14 @@ SILENT: dict[str, tuple[str, Any]] = {
     "a cluster of one zone": (ZONES, lambda: live(members(**apart()), "aaa", "012")),
     "two zones for a majority": (ZONES, lambda: live(members(**apart()), "aabb", "012")),
     "no zone named, no majority needed": (ZONES, lambda: members(image="ghcr.io/zalando/spilo-16:3.3", **apart())),
-    "a set for each zone": (
-        ZONES, lambda: manifests(members(name=f"etcd-{z}", nodeSelector={ZONE: z}) for z in "abc"),
-    ),
+    "a set for each zone": (ZONES, lambda: manifests(members(name=f"etcd-{z}", nodeSelector={ZONE: z}) for z in "abc")),
     "volumes in one zone are another check's": (ZONES, lambda: live(members(**apart()), "aaabc", "012", ZONE)),
     "nodes that manifests do not name": (IMPOSSIBLE, lambda: members(9, **apart())),
     "a constraint lets members share": (IMPOSSIBLE, lambda: live(members(5, **spread()), "ab", "")),
     "a preference": (IMPOSSIBLE, lambda: live(members(**apart(required=False)), "a", "")),
     "taints that the constraint honours": (
-        IMPOSSIBLE, lambda: live(members(**spread(nodeTaintsPolicy="Honor")), "abc", "", reserved=1),
+        IMPOSSIBLE,
+        lambda: live(members(**spread(nodeTaintsPolicy="Honor")), "abc", "", reserved=1),
     ),
     "a rule for another application": (IDLE, lambda: members(**apart(app="kafka"))),
     "a rule for other pods": (IDLE, lambda: manifests([members(**apart(app="etcd-2")), members(name="etcd-2")])),
@@ -134,7 +137,7 @@ SILENT: dict[str, tuple[str, Any]] = {
     "erasure coding": (EVEN, lambda: members(4, "minio/minio", container={"args": ["server", "http://m-{0...3}/d"]})),
     "more room for data": (EVEN, lambda: members(4, "cassandra:5.0")),
     "unknown software": (EVEN, lambda: members(2, "example.com/shop:1")),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("case", SILENT)
@@ -204,7 +207,12 @@ def test_the_fixes_for_nodes_and_zones_compose() -> None:
         (SPREAD, (members(), "abc", "001", ZONE), "make a place for etcd-1 on another node", False),
         (SPREAD, (members(5), "aaaa", "00012", "", 1), "add a spread constraint per node", True),
         (ZONES, (members(**apart()), "aaabc", "012"), "add a spread constraint over zones", True),
-        (ZONES, (members(nodeSelector={ZONE: "a"}), "aaabc", "012", ZONE), "make a place for etcd-2 in another zone", False),
+        (
+            ZONES,
+            (members(nodeSelector={ZONE: "a"}), "aaabc", "012", ZONE),
+            "make a place for etcd-2 in another zone",
+            False,
+        ),
         (IDLE, (members(**apart(app="etdc")), "ab", "010"), "make a place for etcd-2 on another node", False),
         (IMPOSSIBLE, (members(**apart()), "aa", "01"), "let the members use 3 nodes", False),
         (IMPOSSIBLE, (members(**spread()), "abc", "01", ZONE, 1), "use a spread constraint with maxSkew 2", True),
@@ -213,7 +221,7 @@ def test_the_fixes_for_nodes_and_zones_compose() -> None:
         (TOGETHER, (members(), "aabc", "012", ZONE), "rebuild etcd-1 in another zone, on a new volume", False),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
-)  # fmt: skip
+)
 def test_a_fix_for_a_cluster_changes_only_what_its_nodes_and_volumes_allow(
     check: str, given: tuple[Any, ...], title: str, has_changes: bool
 ) -> None:

@@ -52,19 +52,26 @@ def running(obj: Obj, container_status: Obj | None = None, ready: bool = True, *
         **meta,
     }
     status = {
-        "phase": "Running", "conditions": [{"type": "Ready", "status": str(ready)}],
+        "phase": "Running",
+        "conditions": [{"type": "Ready", "status": str(ready)}],
         "containerStatuses": [{"name": "db", **(container_status or {})}],
-    }  # fmt: skip
+    }
     spec = copy.deepcopy(obj["spec"]["template"]["spec"])
     return [obj, {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec, "status": status}]
 
 
 def killing(uid: str, message: str, second: int) -> Obj:
     return {
-        "apiVersion": "v1", "kind": "Event", "metadata": {"name": uid, "namespace": "default", "uid": f"event-{uid}"},
-        "involvedObject": {"kind": "Pod", "namespace": "default", "name": "db-0", "uid": uid}, "type": "Normal",
-        "reason": "Killing", "message": message, "firstTimestamp": at(second), "lastTimestamp": at(second),
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "Event",
+        "metadata": {"name": uid, "namespace": "default", "uid": f"event-{uid}"},
+        "involvedObject": {"kind": "Pod", "namespace": "default", "name": "db-0", "uid": uid},
+        "type": "Normal",
+        "reason": "Killing",
+        "message": message,
+        "firstTimestamp": at(second),
+        "lastTimestamp": at(second),
+    }
 
 
 def ended(code: int, after: int, reason: str = "Error") -> Obj:
@@ -85,16 +92,23 @@ SILENT = {
     "no probe runs before the container starts": (LIVENESS, {"notes": {"start-after": "2m"}}),
     "an invalid duration": (LIVENESS, {"notes": {"ready-after": "long"}}),
     "the probe waits long enough": (LIVENESS, {"container": {"livenessProbe": {"initialDelaySeconds": 100}}}),
-    "it looks for the process": (LIVENESS, {"container": {"livenessProbe": {"exec": {"command": ["pgrep", "postgres"]}}}}),
+    "it looks for the process": (
+        LIVENESS,
+        {"container": {"livenessProbe": {"exec": {"command": ["pgrep", "postgres"]}}}},
+    ),
     "no stop is declared": (GRACE, {"notes": {}}),
     "the stop just fits": (GRACE, {"notes": {"stop-after": "30s"}}),
     "a short sleep": (GRACE, {"notes": {}, "container": pre_stop("sleep", "5")}),
     "a sleep after the signal": (GRACE, {"notes": {}, "container": pre_stop("sh", "-c", "pg_ctl stop; sleep 60")}),
     "few seconds for a cache": (
-        GRACE, {"notes": {}, "container": {"image": "memcached:1.6"}, "pod": {"terminationGracePeriodSeconds": 1}},
+        GRACE,
+        {"notes": {}, "container": {"image": "memcached:1.6"}, "pod": {"terminationGracePeriodSeconds": 1}},
     ),
-    "few seconds that are declared enough": (GRACE, {"notes": {"stop-after": "1s"}, "pod": {"terminationGracePeriodSeconds": 3}}),
-}  # fmt: skip
+    "few seconds that are declared enough": (
+        GRACE,
+        {"notes": {"stop-after": "1s"}, "pod": {"terminationGracePeriodSeconds": 3}},
+    ),
+}
 
 
 @pytest.mark.parametrize("case", SILENT)

@@ -31,11 +31,16 @@ def definition(spec: Obj) -> Obj:
         "schema": {"openAPIV3Schema": {"type": "object", "properties": {"spec": spec}}},
     }
     return {
-        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "caches.example.com"},
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": "caches.example.com"},
         "spec": {
-            "group": "example.com", "scope": "Namespaced", "names": {"kind": "Cache", "plural": "caches"}, "versions": [version]
+            "group": "example.com",
+            "scope": "Namespaced",
+            "names": {"kind": "Cache", "plural": "caches"},
+            "versions": [version],
         },
-    }  # fmt: skip
+    }
 
 
 SIZED = definition({"type": "object", "properties": {"size": {"type": "integer", "minimum": 1}}})
@@ -45,11 +50,18 @@ def found(objects: list[Obj], version: str = "") -> tuple[Finding, ...]:
     return audited(manifests(objects, version), "schema", "api-removed").findings
 
 
-@pytest.mark.parametrize(("objects", "field", "fix"), [
-    ([etcd(replicas="3")], "spec.replicas", "write replicas: 3, without quotes"),
-    ([with_container(comand=["etcd"])], "spec.template.spec.containers[db].comand", "write command in place of comand"),
-    ([{**etcd(), "apiVersion": "v1"}], "apiVersion", "write apiVersion: apps/v1"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("objects", "field", "fix"),
+    [
+        ([etcd(replicas="3")], "spec.replicas", "write replicas: 3, without quotes"),
+        (
+            [with_container(comand=["etcd"])],
+            "spec.template.spec.containers[db].comand",
+            "write command in place of comand",
+        ),
+        ([{**etcd(), "apiVersion": "v1"}], "apiVersion", "write apiVersion: apps/v1"),
+    ],
+)
 def test_a_slip_has_a_played_fix(objects: list[Obj], field: str, fix: str) -> None:
     (finding,) = found(objects)
     assert (finding.severity, finding.field, finding.place) == ("error", field, "test.yaml:1")
@@ -58,33 +70,54 @@ def test_a_slip_has_a_played_fix(objects: list[Obj], field: str, fix: str) -> No
     assert change.patch and not found([change.new])
 
 
-@pytest.mark.parametrize(("objects", "message"), [
-    ([with_container(env=[{"name": "UMASK", "value": 18}])], "containers[0].env[0].value: number, where string is expected"),
-    ([with_container(resources={"limits": {"memory": "1GB"}})], "quantities must match"),
-    ([etcd(containers=[])], "spec.containers: unknown field"),
-    ([etcd(selector=None)], "spec.selector: Required value"),
-    ([etcd(selector={"matchLabels": {"app": "other"}})], "does not match template"),
-    ([{**etcd(), "spec": "text"}], "spec: string, where"),
-    ([{**etcd(), "metadata": {"name": 5}}], "metadata.name: number"),
-    ([{**etcd(), "kind": "Statefulset"}], "there is no kind Statefulset in apps/v1"),
-    ([plain("example.com/v1", "Cache", spec={"size": 0}), SIZED], "spec.size: Invalid value"),
-    ([SIZED, plain("example.com/v1", "Cache", spec={"sise": 1})], "spec.sise: unknown field"),
-    ([definition({"properties": {"size": {}}})], "must not be empty"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("objects", "message"),
+    [
+        (
+            [with_container(env=[{"name": "UMASK", "value": 18}])],
+            "containers[0].env[0].value: number, where string is expected",
+        ),
+        ([with_container(resources={"limits": {"memory": "1GB"}})], "quantities must match"),
+        ([etcd(containers=[])], "spec.containers: unknown field"),
+        ([etcd(selector=None)], "spec.selector: Required value"),
+        ([etcd(selector={"matchLabels": {"app": "other"}})], "does not match template"),
+        ([{**etcd(), "spec": "text"}], "spec: string, where"),
+        ([{**etcd(), "metadata": {"name": 5}}], "metadata.name: number"),
+        ([{**etcd(), "kind": "Statefulset"}], "there is no kind Statefulset in apps/v1"),
+        ([plain("example.com/v1", "Cache", spec={"size": 0}), SIZED], "spec.size: Invalid value"),
+        ([SIZED, plain("example.com/v1", "Cache", spec={"sise": 1})], "spec.sise: unknown field"),
+        ([definition({"properties": {"size": {}}})], "must not be empty"),
+    ],
+)
 def test_only_a_person_can_correct_it(objects: list[Obj], message: str) -> None:
     (finding,) = found(objects)
     assert finding.severity == "error" and message in finding.message and not finding.fix.changes
 
 
-@pytest.mark.parametrize("objects", [
-    [definition({"type": "object", "x-kubernetes-preserve-unknown-fields": True}), plain("example.com/v1", "Cache", spec={"a": 1})],
-    [plain("v1", "Pod", spec={"serviceAccountName": "a", "priorityClassName": "b", "containers": [{"name": "c", "image": "d"}]})],
-    [plain("v1", "Service", spec={"clusterIP": "172.20.0.10", "ports": [{"port": 53}]})],
-    [plain("v1", "Service", spec={"type": "NodePort", "ports": [{"port": 80, "nodePort": 80}]})],
-    [plain("v1", "Service", spec={"ipFamilyPolicy": "RequireDualStack", "ports": [{"port": 80}]})],
-    [plain("v1", "ConfigMap", metadata={"name": "exported", "resourceVersion": "12", "uid": "a"})],
-    [plain("admissionregistration.k8s.io/v1beta1", "MutatingAdmissionPolicy"), plain("serving.knative.dev/v1", "Service")],
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "objects",
+    [
+        [
+            definition({"type": "object", "x-kubernetes-preserve-unknown-fields": True}),
+            plain("example.com/v1", "Cache", spec={"a": 1}),
+        ],
+        [
+            plain(
+                "v1",
+                "Pod",
+                spec={"serviceAccountName": "a", "priorityClassName": "b", "containers": [{"name": "c", "image": "d"}]},
+            )
+        ],
+        [plain("v1", "Service", spec={"clusterIP": "172.20.0.10", "ports": [{"port": 53}]})],
+        [plain("v1", "Service", spec={"type": "NodePort", "ports": [{"port": 80, "nodePort": 80}]})],
+        [plain("v1", "Service", spec={"ipFamilyPolicy": "RequireDualStack", "ports": [{"port": 80}]})],
+        [plain("v1", "ConfigMap", metadata={"name": "exported", "resourceVersion": "12", "uid": "a"})],
+        [
+            plain("admissionregistration.k8s.io/v1beta1", "MutatingAdmissionPolicy"),
+            plain("serving.knative.dev/v1", "Service"),
+        ],
+    ],
+)
 def test_what_depends_on_the_cluster_is_no_error(objects: list[Obj]) -> None:
     assert not found(objects)
 

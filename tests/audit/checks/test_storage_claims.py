@@ -36,11 +36,15 @@ def test_sizes_may_differ_while_they_are_changed_and_an_operator_gets_no_command
 @pytest.mark.parametrize(("taken", "findings"), [("2026-02-28T00:00:00Z", 0), ("2026-01-02T00:00:00Z", 1)])
 def test_a_recent_backup_makes_up_for_the_reclaim_policy(taken: str, findings: int) -> None:
     objects = live_database("reclaim-deletes")
-    objects.append({
-        "apiVersion": "snapshot.storage.k8s.io/v1", "kind": "VolumeSnapshot",
-        "metadata": {"name": "nightly", "namespace": "prod", "uid": "snapshot-1", "creationTimestamp": taken},
-        "spec": {"source": {"persistentVolumeClaimName": "data-db-0"}}, "status": {"readyToUse": True, "creationTime": taken},
-    })  # fmt: skip
+    objects.append(
+        {
+            "apiVersion": "snapshot.storage.k8s.io/v1",
+            "kind": "VolumeSnapshot",
+            "metadata": {"name": "nightly", "namespace": "prod", "uid": "snapshot-1", "creationTimestamp": taken},
+            "spec": {"source": {"persistentVolumeClaimName": "data-db-0"}},
+            "status": {"readyToUse": True, "creationTime": taken},
+        }
+    )
     assert [f.fix.commands[0].split()[:4] for f in objects.findings()] == [
         ["kubectl", "patch", "pv", "pv-0"]
     ] * findings
@@ -91,10 +95,14 @@ def test_a_claim_of_no_set_is_unused_only_by_its_condition_and_never_if_a_cron_j
     claim["metadata"]["name"] = "reports"
     assert [f.object.name for f in objects.findings()] == ["reports"]
     pod = {"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "reports"}}]}}
-    objects.append({
-        "apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": "report", "namespace": "prod", "uid": "cron-1"},
-        "spec": {"schedule": "@monthly", "jobTemplate": {"spec": {"template": pod}}},
-    })  # fmt: skip
+    objects.append(
+        {
+            "apiVersion": "batch/v1",
+            "kind": "CronJob",
+            "metadata": {"name": "report", "namespace": "prod", "uid": "cron-1"},
+            "spec": {"schedule": "@monthly", "jobTemplate": {"spec": {"template": pod}}},
+        }
+    )
     assert not objects.findings()
     del objects[-1], claim["status"]["conditions"]
     assert not objects.findings()

@@ -76,8 +76,13 @@ def test_members_that_are_spread_over_the_zones_start_as_the_driver_takes_them_i
     del objects.pod_spec["nodeSelector"]
     objects.the("StatefulSet")["spec"]["replicas"] = 3
     objects.pod_spec["topologySpreadConstraints"] = [
-        {"topologyKey": ZONE, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app": "db"}}}
-    ]  # fmt: skip
+        {
+            "topologyKey": ZONE,
+            "maxSkew": 1,
+            "whenUnsatisfiable": "DoNotSchedule",
+            "labelSelector": {"matchLabels": {"app": "db"}},
+        }
+    ]
     (finding,) = audited(objects.input, objects.check).findings
     assert (finding.severity, finding.proven.kind) == ("note", "refuted")
 

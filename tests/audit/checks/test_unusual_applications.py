@@ -21,10 +21,12 @@ def members(name: str, image: str, replicas: int = 3, command: str = "", **conta
     obj["metadata"] = {"name": name, "namespace": "default"}
     main = {"name": "main", "image": image, "args": command.split(), "ports": [{"containerPort": 7000}], **container}
     obj["spec"] |= {
-        "replicas": replicas, "serviceName": name, "podManagementPolicy": "OrderedReady",
+        "replicas": replicas,
+        "serviceName": name,
+        "podManagementPolicy": "OrderedReady",
         "selector": {"matchLabels": {"app": name}},
         "template": {"metadata": {"labels": {"app": name}}, "spec": {"containers": [main]}},
-    }  # fmt: skip
+    }
     return obj
 
 

@@ -26,9 +26,15 @@ UPDATED = parse_time("2026-03-02T10:00:00Z")
 LATER = UPDATED + 48 * HOUR
 OPERATOR = [{"apiVersion": "example.com/v1", "kind": "EtcdCluster", "name": "etcd", "uid": "x", "controller": True}]
 RECORD = {
-    "apiVersion": "v1", "kind": "ConfigMap",
-    "metadata": {"name": "quorate-change-etcd", "namespace": "prod", "uid": "record", "labels": {"quorate.dev/change": "rollout"}},
-}  # fmt: skip
+    "apiVersion": "v1",
+    "kind": "ConfigMap",
+    "metadata": {
+        "name": "quorate-change-etcd",
+        "namespace": "prod",
+        "uid": "record",
+        "labels": {"quorate.dev/change": "rollout"},
+    },
+}
 
 
 def dumped(check: str) -> list[Obj]:
@@ -106,10 +112,18 @@ def test_a_broken_pod_is_deleted_first_and_the_leader_last() -> None:
 @pytest.mark.parametrize(
     ("version", "value", "is_found"),
     [
-        ("", 3, False), ("1.34.2", 3, True), ("1.35.0", 3, False), ("v1.35.3-gke.1", 3, False), ("1.35.4", 3, True),
-        ("1.35", 3, True), ("1.38", 3, False), ("1.36", 1, False), ("1.36", "25%", False), ("1.36", "50%", True),
+        ("", 3, False),
+        ("1.34.2", 3, True),
+        ("1.35.0", 3, False),
+        ("v1.35.3-gke.1", 3, False),
+        ("1.35.4", 3, True),
+        ("1.35", 3, True),
+        ("1.38", 3, False),
+        ("1.36", 1, False),
+        ("1.36", "25%", False),
+        ("1.36", "50%", True),
     ],
-)  # fmt: skip
+)
 def test_which_versions_drop_max_unavailable(version: str, value: int | str, is_found: bool) -> None:
     (obj,) = example(MAX_UNAVAILABLE)
     obj["spec"]["updateStrategy"]["rollingUpdate"]["maxUnavailable"] = value
@@ -128,10 +142,13 @@ def test_in_a_cluster_what_was_applied_tells_that_max_unavailable_was_dropped() 
 @pytest.mark.parametrize(
     ("image", "spec"),
     [
-        ("etcd:3.6", {"podManagementPolicy": "Parallel"}), ("etcd:3.6", {"updateStrategy": {"type": "OnDelete"}}),
-        ("etcd:3.6", {"replicas": 1}), ("example/store:1", {}), ("postgres:17", {}),
+        ("etcd:3.6", {"podManagementPolicy": "Parallel"}),
+        ("etcd:3.6", {"updateStrategy": {"type": "OnDelete"}}),
+        ("etcd:3.6", {"replicas": 1}),
+        ("example/store:1", {}),
+        ("postgres:17", {}),
     ],
-)  # fmt: skip
+)
 def test_a_revert_that_may_be_blocked_is_not_worth_telling(image: str, spec: Obj) -> None:
     (obj,) = example(REVERT)
     obj["spec"] |= spec

@@ -38,9 +38,13 @@ def combined(
         given = input_of_documents(manifests_in(texts["db.yaml"], "db.yaml"), "db.yaml")
         obj = given.manifests[0].obj
         findings = (
-            finding(check, *([replace(patched(obj, {"spec": patch}), place="db.yaml:1")] if patch else []), severity=severity)
+            finding(
+                check,
+                *([replace(patched(obj, {"spec": patch}), place="db.yaml:1")] if patch else []),
+                severity=severity,
+            )
             for check, severity, patch in rules(obj["spec"])
-        )  # fmt: skip
+        )
         return AuditedTexts(texts, given, AuditResult("manifests", "db.yaml", tuple(findings)))
 
     def worse_drill(before: AuditInput, after: AuditInput) -> str:

@@ -35,22 +35,33 @@ CASES = {
     "an empty value": ("a:  # none\nb:\n", "{a: 1, b: {c: 1}}", "a: 1  # none\nb:\n  c: 1\n"),
     "empty braces": ("a: {}  # none\nb: 1\n", "a: {c: 1}", "a:  # none\n  c: 1\nb: 1\n"),
     "a key goes to the end of its map": (
-        "a:\n  b:\n    c: 1 # c\n    # more about c\n\n# about d\nd: 1\n", "a: {e: 1}",
+        "a:\n  b:\n    c: 1 # c\n    # more about c\n\n# about d\nd: 1\n",
+        "a: {e: 1}",
         "a:\n  b:\n    c: 1 # c\n    # more about c\n  e: 1\n\n# about d\nd: 1\n",
     ),
     "four blanks, and indented lists": (
-        "a:\n    b:\n      -   x: 1\n", "c: {d: [{e: 1, f: 2}]}",
+        "a:\n    b:\n      -   x: 1\n",
+        "c: {d: [{e: 1, f: 2}]}",
         "a:\n    b:\n      -   x: 1\nc:\n    d:\n      -   e: 1\n          f: 2\n",
     ),
-    "after text of several lines": ("a: |\n  x\n  # y\n\nb: |+\n  z\n\n", "c: 1", "a: |\n  x\n  # y\n\nb: |+\n  z\n\nc: 1\n"),
+    "after text of several lines": (
+        "a: |\n  x\n  # y\n\nb: |+\n  z\n\n",
+        "c: 1",
+        "a: |\n  x\n  # y\n\nb: |+\n  z\n\nc: 1\n",
+    ),
     "text of several lines": ("a: |\n  x\n  y\nb: 1\n", 'a: "x\\nz\\n"', "a: |\n  x\n  z\nb: 1\n"),
-    "flow stays flow": ("a: { b: 1 }\nc: [x]\n", "{a: {d: {e: 'f,g'}}, c: [w, x]}", 'a: { b: 1, d: {e: "f,g"} }\nc: [w, x]\n'),
+    "flow stays flow": (
+        "a: { b: 1 }\nc: [x]\n",
+        "{a: {d: {e: 'f,g'}}, c: [w, x]}",
+        'a: { b: 1, d: {e: "f,g"} }\nc: [w, x]\n',
+    ),
     "flow over several lines": ("a: {\n  b: 1  # b\n}\n", "a: {c: 2}", "a: {\n  b: 1,  # b\n  c: 2\n}\n"),
     "a key is removed with its comment": ("a:\n  # b\n  b: 1 # b\n  c: 2\n", "a: {b: null}", "a:\n  # b\n  c: 2\n"),
     "the only key is removed": ("a:\n  b: 1\nc: 2\n", "a: {b: null}", "a: {}\nc: 2\n"),
     "the first key of an item is removed": ("a:\n- b: 1\n  c: 2\n", "a: [{c: 2}]", "a:\n- c: 2\n"),
     "items are found by name": (
-        "a:\n- name: p # p\n- name: q # q\n", "a: [{name: o}, {name: q, v: 1}, {name: r}]",
+        "a:\n- name: p # p\n- name: q # q\n",
+        "a: [{name: o}, {name: q, v: 1}, {name: r}]",
         "a:\n- name: o # p\n- name: q # q\n  v: 1\n- name: r\n",
     ),
     "the last of two equal keys counts": ("a: 1\na: 2\n", "a: 3", "a: 1\na: 3\n"),
@@ -59,7 +70,7 @@ CASES = {
     "an alias is written out": ("a: &x {b: 1}\nc: *x\n", "c: {d: 2}", "a: &x {b: 1}\nc:\n  b: 1\n  d: 2\n"),
     "an anchor and its alias change alike": ("a: &x 1\nc: *x\n", "{a: 2, c: 2}", "a: &x 2\nc: *x\n"),
     "a merged key is overridden": ("a: &x {b: 1}\nc:\n  <<: *x\n", "c: {b: 2}", "a: &x {b: 1}\nc:\n  <<: *x\n  b: 2\n"),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("newline", ["\n", "\r\n"], ids=["LF", "CRLF"])

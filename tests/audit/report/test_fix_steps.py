@@ -98,8 +98,9 @@ def test_an_immutable_field_points_to_resize_if_that_can_change_it() -> None:
     assert "resize" not in in_cluster(stateful_set(ownerReferences=[OPERATOR]), name, immutable="spec.serviceName")
     (template,) = stateful_set()["spec"]["volumeClaimTemplates"]
     for spec, expected in (
-        ({"resources": {"requests": {"storage": "2Gi"}}}, "--storage data=2Gi"), ({"storageClassName": "a"}, "cannot change it"),
-    ):  # fmt: skip
+        ({"resources": {"requests": {"storage": "2Gi"}}}, "--storage data=2Gi"),
+        ({"storageClassName": "a"}, "cannot change it"),
+    ):
         patch = {"spec": {"volumeClaimTemplates": [{**template, "spec": template["spec"] | spec}]}}
         assert expected in in_cluster(stateful_set(), patch, immutable="spec.volumeClaimTemplates[data]")
 
@@ -115,11 +116,17 @@ def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> 
 @pytest.mark.parametrize(
     ("command", "expected"),
     [
-        ("kubectl get pv -o yaml | kubectl apply -f -", "kubectl --context eu get pv -o yaml | kubectl --context eu apply -f -"),
+        (
+            "kubectl get pv -o yaml | kubectl apply -f -",
+            "kubectl --context eu get pv -o yaml | kubectl --context eu apply -f -",
+        ),
         ("quorate claims -n a  # then decide", "quorate claims -n a --context eu  # then decide"),
-        ("until kubectl get pv; do echo 'kubectl get'; done", "until kubectl --context eu get pv; do echo 'kubectl get'; done"),
+        (
+            "until kubectl get pv; do echo 'kubectl get'; done",
+            "until kubectl --context eu get pv; do echo 'kubectl get'; done",
+        ),
         ("quorate rules | kubectl apply -f -", "quorate rules | kubectl --context eu apply -f -"),
     ],
-)  # fmt: skip
+)
 def test_commands_of_checks_get_the_context(command: str, expected: str) -> None:
     assert for_cluster(command, EU) == expected

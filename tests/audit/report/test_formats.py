@@ -19,9 +19,13 @@ from quorate.audit.result import Ignored
 
 UNDECIDED = tuple(Undecided(OTHER, n, "nodes: forbidden", "kubectl auth can-i list nodes") for n in ("a", "b"))
 MIXED = result(
-    finding(), finding("logs", severity="warning"), undecided=UNDECIDED, baselined=(finding("old"),),
-    ignored=(Ignored(finding("cache"), "a cache", "c.yaml:3"),), gone=(finding("fixed").key,),
-)  # fmt: skip
+    finding(),
+    finding("logs", severity="warning"),
+    undecided=UNDECIDED,
+    baselined=(finding("old"),),
+    ignored=(Ignored(finding("cache"), "a cache", "c.yaml:3"),),
+    gone=(finding("fixed").key,),
+)
 ROOT = PurePosixPath("/repository")
 
 
@@ -113,11 +117,13 @@ def test_sarif_has_rules_fingerprints_and_suppressions() -> None:
 @pytest.mark.parametrize(
     ("place", "uri", "line"),
     [
-        ("../k8s/a b.yaml:12", "k8s/a%20b.yaml", 12), ("prod (kustomize):40", "apps/prod/kustomization.yaml", 1),
-        ("db/templates/set.yaml", "apps/db/templates/set.yaml", 1), ("<stdin>:7", "prod/StatefulSet/db", 1),
+        ("../k8s/a b.yaml:12", "k8s/a%20b.yaml", 12),
+        ("prod (kustomize):40", "apps/prod/kustomization.yaml", 1),
+        ("db/templates/set.yaml", "apps/db/templates/set.yaml", 1),
+        ("<stdin>:7", "prod/StatefulSet/db", 1),
         ("", "prod/StatefulSet/db", 1),
     ],
-)  # fmt: skip
+)
 def test_each_result_of_sarif_has_a_place_in_the_repository(place: str, uri: str, line: int) -> None:
     (found,) = sarif(Report(result(finding(place=place))), ROOT / "apps", ROOT)["runs"][0]["results"]
     assert found["locations"][0]["physicalLocation"] == {

@@ -25,10 +25,31 @@ def test_types_to_check_skips_wildcards() -> None:
 
     assert names(APPS, PODS) == ["Pod", "Deployment", "StatefulSet"]
     assert names({**APPS, "apiGroups": ["*"]}, {**PODS, "apiVersions": ["*"]}, {**PODS, "resources": ["*"]}) == []
-    assert len(names({"apiGroups": ["", "apps", "batch"], "apiVersions": ["v1"], "resources": [
-        "pods", "nodes", "services", "secrets", "configmaps", "namespaces", "endpoints", "events", "limitranges",
-        "deployments", "jobs", "cronjobs",
-    ]})) == 10  # fmt: skip
+    assert (
+        len(
+            names(
+                {
+                    "apiGroups": ["", "apps", "batch"],
+                    "apiVersions": ["v1"],
+                    "resources": [
+                        "pods",
+                        "nodes",
+                        "services",
+                        "secrets",
+                        "configmaps",
+                        "namespaces",
+                        "endpoints",
+                        "events",
+                        "limitranges",
+                        "deployments",
+                        "jobs",
+                        "cronjobs",
+                    ],
+                }
+            )
+        )
+        == 10
+    )
 
 
 @pytest.mark.parametrize(
@@ -66,18 +87,20 @@ def test_type_errors_become_warnings() -> None:
             " | ............^\n\napps/v1, Kind=StatefulSet: ERROR: <input>:1:13: undefined field 'nope'\n"
             " | 'a' + object.nope\n | ............^\n",
         },
-    ]  # fmt: skip
+    ]
 
 
 def test_variables_and_params_are_typed() -> None:
     made = policy(
-        "variables.count > params.data['most']", "variables.broken == 1", "params.nope == 1",
+        "variables.count > params.data['most']",
+        "variables.broken == 1",
+        "params.nope == 1",
         variables=[
             {"name": "count", "expression": "object.spec.containers.size()"},
             {"name": "broken", "expression": "object.nope"},
         ],
         paramKind={"apiVersion": "v1", "kind": "ConfigMap"},
-    )  # fmt: skip
+    )
     found = {row["fieldRef"]: row["warning"] for row in type_checking_warnings(made)}
     assert list(found) == ["spec.validations[0].expression", "spec.validations[2].expression"]
     assert "applied to '(int, string)'" in found["spec.validations[0].expression"]

@@ -12,12 +12,18 @@ from quorate.kernel.clock import MINUTE, SECOND
 Obj = dict[str, Any]
 NAME = "v1beta1.stats.example.com"
 API_SERVICE: Obj = {
-    "apiVersion": "apiregistration.k8s.io/v1", "kind": "APIService", "metadata": {"name": NAME},
+    "apiVersion": "apiregistration.k8s.io/v1",
+    "kind": "APIService",
+    "metadata": {"name": NAME},
     "spec": {
-        "group": "stats.example.com", "version": "v1beta1", "groupPriorityMinimum": 100, "versionPriority": 100,
-        "insecureSkipTLSVerify": True, "service": {"name": "stats", "namespace": "default"},
+        "group": "stats.example.com",
+        "version": "v1beta1",
+        "groupPriorityMinimum": 100,
+        "versionPriority": 100,
+        "insecureSkipTLSVerify": True,
+        "service": {"name": "stats", "namespace": "default"},
     },
-}  # fmt: skip
+}
 V2 = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
 

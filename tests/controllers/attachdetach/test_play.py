@@ -17,10 +17,17 @@ SIM = "sim.quorate.dev/"
 class Play:
     def __init__(self, made: World) -> None:
         self.world, self.client = made, made.client()
-        self.client.create("storageclasses.storage.k8s.io", {
-            "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "disk"},
-            "provisioner": DISK_DRIVER, "reclaimPolicy": "Delete", "allowVolumeExpansion": True,
-        })  # fmt: skip
+        self.client.create(
+            "storageclasses.storage.k8s.io",
+            {
+                "apiVersion": "storage.k8s.io/v1",
+                "kind": "StorageClass",
+                "metadata": {"name": "disk"},
+                "provisioner": DISK_DRIVER,
+                "reclaimPolicy": "Delete",
+                "allowVolumeExpansion": True,
+            },
+        )
 
     def claim(self, name: str = "data", mode: str = "ReadWriteOnce", **annotations: str) -> None:
         meta = {
@@ -28,23 +35,42 @@ class Play:
             "namespace": "default",
             "annotations": {SIM + k.replace("_", "-"): v for k, v in annotations.items()},
         }
-        self.client.create(CLAIMS, {
-            "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta,
-            "spec": {"accessModes": [mode], "storageClassName": "disk", "resources": {"requests": {"storage": "1Gi"}}},
-        })  # fmt: skip
+        self.client.create(
+            CLAIMS,
+            {
+                "apiVersion": "v1",
+                "kind": "PersistentVolumeClaim",
+                "metadata": meta,
+                "spec": {
+                    "accessModes": [mode],
+                    "storageClassName": "disk",
+                    "resources": {"requests": {"storage": "1Gi"}},
+                },
+            },
+        )
         self.go()
 
     def pod(self, name: str, node: str, claim: str = "data", **annotations: str) -> None:
         tolerations = [{"operator": "Exists"}]
         volume = {"name": "disk", "persistentVolumeClaim": {"claimName": claim}}
-        self.client.create("pods", {
-            "apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": name, "namespace": "default", "annotations": {SIM + k: v for k, v in annotations.items()}},
-            "spec": {
-                "nodeName": node, "tolerations": tolerations, "volumes": [volume],
-                "containers": [{"name": "main", "image": "app:1"}],
+        self.client.create(
+            "pods",
+            {
+                "apiVersion": "v1",
+                "kind": "Pod",
+                "metadata": {
+                    "name": name,
+                    "namespace": "default",
+                    "annotations": {SIM + k: v for k, v in annotations.items()},
+                },
+                "spec": {
+                    "nodeName": node,
+                    "tolerations": tolerations,
+                    "volumes": [volume],
+                    "containers": [{"name": "main", "image": "app:1"}],
+                },
             },
-        })  # fmt: skip
+        )
 
     def go(self, duration: Duration = 2 * SECOND) -> None:
         self.world.run_for(duration)
@@ -103,8 +129,10 @@ def test_a_volume_is_attached_mounted_and_detached(on: Play) -> None:
     assert attachment["metadata"]["name"] == attachment_name(DISK_DRIVER, handle, "node-0")
     assert attachment["metadata"]["finalizers"] == ["external-attacher/disk-csi-sim-quorate-dev"]
     assert attachment["spec"] == {
-        "attacher": DISK_DRIVER, "nodeName": "node-0", "source": {"persistentVolumeName": on.volume}
-    }  # fmt: skip
+        "attacher": DISK_DRIVER,
+        "nodeName": "node-0",
+        "source": {"persistentVolumeName": on.volume},
+    }
     on.delete("a")
     assert on.in_status("node-0") == ([], [])
     assert on.attached() == ["node-0"]
@@ -113,10 +141,15 @@ def test_a_volume_is_attached_mounted_and_detached(on: Play) -> None:
 
 
 def test_a_driver_without_attach_gets_no_volume_attachment(on: Play) -> None:
-    on.client.create(CLAIMS, {
-        "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "plain", "namespace": "default"},
-        "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
-    })  # fmt: skip
+    on.client.create(
+        CLAIMS,
+        {
+            "apiVersion": "v1",
+            "kind": "PersistentVolumeClaim",
+            "metadata": {"name": "plain", "namespace": "default"},
+            "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+        },
+    )
     on.go()
     on.pod("a", "node-0", "plain")
     on.go()
@@ -270,18 +303,32 @@ def test_a_volume_is_deleted_once_it_is_detached(on: Play) -> None:
 
 
 def test_a_stateful_set_pod_moves_with_its_volume(on: Play) -> None:
-    template = {"metadata": {"name": "data"}, "spec": {
-        "accessModes": ["ReadWriteOnce"], "storageClassName": "disk", "resources": {"requests": {"storage": "1Gi"}},
-    }}  # fmt: skip
-    on.client.create("statefulsets.apps", {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "default"},
+    template = {
+        "metadata": {"name": "data"},
         "spec": {
-            "replicas": 1, "serviceName": "db", "selector": {"matchLabels": {"app": "db"}}, "volumeClaimTemplates": [template],
-            "template": {
-                "metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "main", "image": "db:1"}]},
+            "accessModes": ["ReadWriteOnce"],
+            "storageClassName": "disk",
+            "resources": {"requests": {"storage": "1Gi"}},
+        },
+    }
+    on.client.create(
+        "statefulsets.apps",
+        {
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet",
+            "metadata": {"name": "db", "namespace": "default"},
+            "spec": {
+                "replicas": 1,
+                "serviceName": "db",
+                "selector": {"matchLabels": {"app": "db"}},
+                "volumeClaimTemplates": [template],
+                "template": {
+                    "metadata": {"labels": {"app": "db"}},
+                    "spec": {"containers": [{"name": "main", "image": "db:1"}]},
+                },
             },
         },
-    })  # fmt: skip
+    )
     on.go(5 * SECOND)
     before = on.attached()
     assert on.phase("db-0") == "Running" and len(before) == 1

@@ -22,9 +22,15 @@ IP, MAIL = x509.IPAddress(ip_address("10.0.0.1")), x509.RFC822Name("a@example.co
 
 
 def ask(
-    world: World, signer: str = CLIENT, usages: tuple[str, ...] = ("client auth",), user: str = "jane", group: str = "devs",
-    names: tuple[x509.GeneralName, ...] = (), answer: str = "Approved", **spec: Any,
-) -> dict[str, Any]:  # fmt: skip
+    world: World,
+    signer: str = CLIENT,
+    usages: tuple[str, ...] = ("client auth",),
+    user: str = "jane",
+    group: str = "devs",
+    names: tuple[x509.GeneralName, ...] = (),
+    answer: str = "Approved",
+    **spec: Any,
+) -> dict[str, Any]:
     """Create a request, answer it, and return it as it is a moment later."""
     subject = [x509.NameAttribute(NameOID.ORGANIZATION_NAME, group), x509.NameAttribute(NameOID.COMMON_NAME, user)]
     builder = x509.CertificateSigningRequestBuilder().subject_name(x509.Name(subject))
@@ -67,7 +73,12 @@ def world() -> World:
             "usages did not match [client auth digital signature key encipherment]",
         ),
         (
-            {"signer": KUBELET, "group": "system:nodes", "user": "system:node:a", "usages": ("digital signature", "client auth")},
+            {
+                "signer": KUBELET,
+                "group": "system:nodes",
+                "user": "system:node:a",
+                "usages": ("digital signature", "client auth"),
+            },
             "",
         ),
         ({"signer": KUBELET, "group": "system:nodes", "names": (IP,)}, "IP subjectAltNames are not allowed"),
@@ -75,13 +86,16 @@ def world() -> World:
         ({"signer": SERVING, "group": "system:nodes", "names": (IP, MAIL)}, "Email subjectAltNames are not allowed"),
         (
             {
-                "signer": SERVING, "group": "system:nodes", "user": "system:node:a", "names": (IP,),
+                "signer": SERVING,
+                "group": "system:nodes",
+                "user": "system:node:a",
+                "names": (IP,),
                 "usages": ("digital signature", "server auth"),
             },
             "",
         ),
     ],
-)  # fmt: skip
+)
 def test_a_request_is_signed_or_fails(world: World, requested: dict[str, Any], problem: str) -> None:
     status = ask(world, **requested)["status"]
     failed = [(c["reason"], c["message"]) for c in status["conditions"] if c["type"] == "Failed"]

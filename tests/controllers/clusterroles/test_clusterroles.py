@@ -17,14 +17,17 @@ def role(name: str, *rules: dict, labels: dict | None = None, gathers: dict | No
     )
 
 
-@pytest.mark.parametrize(("own", "sources", "rules"), [
-    ([], [[A], [B]], [A, B]),
-    ([], [[A, B], [B, A]], [A, B]),
-    ([B], [[A]], [A]),
-    ([A], [], []),
-    ([A, B], [[A], [B]], None),
-    ([], [], None),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("own", "sources", "rules"),
+    [
+        ([], [[A], [B]], [A, B]),
+        ([], [[A, B], [B, A]], [A, B]),
+        ([B], [[A]], [A]),
+        ([A], [], []),
+        ([A, B], [[A], [B]], None),
+        ([], [], None),
+    ],
+)
 def test_rules_are_merged_without_duplicates(own: list, sources: list, rules: list | None) -> None:
     snapshot = Snapshot(role("all", *own, gathers={"x": "y"}), tuple(role(f"r{i}", *s) for i, s in enumerate(sources)))
     plan = decide(snapshot, 0)

@@ -23,10 +23,15 @@ class Play:
         pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "app:1"}]}
         template = {"metadata": {"annotations": sim or {}}, "spec": pod}
         made = {"metadata": {"labels": {"a": "b"}}, "spec": {"template": template, **(job or {})}}
-        self.client.create(CRON_JOBS, {
-            "apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": "tick", "namespace": "default"},
-            "spec": {"schedule": schedule, "jobTemplate": made, **spec},
-        })  # fmt: skip
+        self.client.create(
+            CRON_JOBS,
+            {
+                "apiVersion": "batch/v1",
+                "kind": "CronJob",
+                "metadata": {"name": "tick", "namespace": "default"},
+                "spec": {"schedule": schedule, "jobTemplate": made, **spec},
+            },
+        )
         self.world.settle()
 
     def go(self, duration: Duration = MINUTE) -> None:
@@ -205,9 +210,11 @@ def test_a_manually_created_job_does_not_affect_the_schedule(on: Play) -> None:
     }
     meta = {"name": "by-hand", "namespace": "default", "ownerReferences": [owner]}
     job = {
-        "apiVersion": "batch/v1", "kind": "Job", "metadata": meta,
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": meta,
         "spec": on.cron_job["spec"]["jobTemplate"]["spec"],
-    }  # fmt: skip
+    }
     on.client.create(JOBS, job)
     on.go_to("01:00:30")
     assert on.events("UnexpectedJob") == ["Saw a job that the controller did not create or forgot: by-hand"]
@@ -227,9 +234,11 @@ def test_a_foreign_job_of_the_same_name_is_left_alone(on: Play) -> None:
     on.apply(sim=None)
     on.go_to("00:00:30")
     job = {
-        "apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "tick-29453761", "namespace": "default"},
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {"name": "tick-29453761", "namespace": "default"},
         "spec": on.cron_job["spec"]["jobTemplate"]["spec"],
-    }  # fmt: skip
+    }
     on.client.create(JOBS, job)
     on.go_to("00:01:30")
     assert on.active() == [] and on.events() == []

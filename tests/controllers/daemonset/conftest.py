@@ -17,8 +17,11 @@ def daemon(image: str = "app:1", annotations: dict[str, str] | None = None, **sp
     meta = {"labels": {"app": "agent"}, "annotations": annotations or {}}
     body = {"selector": {"matchLabels": {"app": "agent"}}, "template": {"metadata": meta, "spec": pod}, **spec}
     return {
-        "apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "agent", "namespace": "default"}, "spec": body,
-    }  # fmt: skip
+        "apiVersion": "apps/v1",
+        "kind": "DaemonSet",
+        "metadata": {"name": "agent", "namespace": "default"},
+        "spec": body,
+    }
 
 
 class Play:

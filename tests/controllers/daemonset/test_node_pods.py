@@ -17,9 +17,11 @@ def a_set(selected: bool, min_ready: int) -> dict[str, Any]:
     return {
         "metadata": {"name": "agent", "namespace": "default", "uid": "ds"},
         "spec": {
-            "selector": {"matchLabels": {"app": "agent"}}, "template": {"spec": spec}, "minReadySeconds": min_ready,
+            "selector": {"matchLabels": {"app": "agent"}},
+            "template": {"spec": spec},
+            "minReadySeconds": min_ready,
         },
-    }  # fmt: skip
+    }
 
 
 def a_node(name: str, on: bool, taint: str) -> dict[str, Any]:
@@ -38,9 +40,14 @@ def a_pod(name: str, node: str, ready: bool, mark: str, owned: bool, app: str) -
 
 NODE = st.builds(a_node, st.sampled_from("abc"), st.booleans(), st.sampled_from(["", "", "NoSchedule", "NoExecute"]))
 POD = st.builds(
-    a_pod, st.sampled_from("pqrst"), st.sampled_from("abcd"), st.booleans(), st.sampled_from("12"),
-    st.booleans(), st.sampled_from(["agent", "agent", "other"]),
-)  # fmt: skip
+    a_pod,
+    st.sampled_from("pqrst"),
+    st.sampled_from("abcd"),
+    st.booleans(),
+    st.sampled_from("12"),
+    st.booleans(),
+    st.sampled_from(["agent", "agent", "other"]),
+)
 CHANGE = st.one_of(
     st.tuples(st.just("nodes"), NODE),
     st.tuples(st.just("pods"), POD),

@@ -58,5 +58,9 @@ def test_an_equal_toleration_is_replaced_in_place() -> None:
     assert out[0] == {k: v for k, v in brief.items() if k != "tolerationSeconds"}
     assert out[1] == other
     assert [t["key"].removeprefix("node.kubernetes.io/") for t in out[2:]] == [
-        "unreachable", "disk-pressure", "memory-pressure", "pid-pressure", "unschedulable"
-    ]  # fmt: skip
+        "unreachable",
+        "disk-pressure",
+        "memory-pressure",
+        "pid-pressure",
+        "unschedulable",
+    ]

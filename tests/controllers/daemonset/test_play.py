@@ -13,9 +13,13 @@ def test_every_node_gets_a_pod_with_node_affinity(play: Any) -> None:
     on.apply()
     assert on.where() == ALL
     assert on.status == {
-        "currentNumberScheduled": 3, "desiredNumberScheduled": 3, "numberMisscheduled": 0, "numberReady": 3,
-        "updatedNumberScheduled": 3, "numberAvailable": 3,
-    }  # fmt: skip
+        "currentNumberScheduled": 3,
+        "desiredNumberScheduled": 3,
+        "numberMisscheduled": 0,
+        "numberReady": 3,
+        "updatedNumberScheduled": 3,
+        "numberAvailable": 3,
+    }
     pod = on.on("node-1")
     required = pod["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
     assert required == {
@@ -111,9 +115,10 @@ def test_a_surge_starts_the_new_pod_beside_the_old_one(play: Any) -> None:
 def test_a_surge_leaves_an_excluded_node_once_another_pod_is_available(play: Any) -> None:
     on = play(nodes=2, zones=2)
     on.apply(
-        annotations=READY_AFTER, pod={"nodeSelector": {"kubernetes.io/hostname": "node-0"}},
+        annotations=READY_AFTER,
+        pod={"nodeSelector": {"kubernetes.io/hostname": "node-0"}},
         updateStrategy={"rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}},
-    )  # fmt: skip
+    )
     on.go(6 * SECOND)
     on.edit(template={"spec": {"nodeSelector": {"kubernetes.io/hostname": "node-1"}}})
     on.go(SECOND)
@@ -186,9 +191,12 @@ def test_a_revision_name_conflict_increases_the_collision_count(play: Any) -> No
     on.client.delete("daemonsets.apps", "default", "agent")
     on.go()
     rival = {
-        "apiVersion": "apps/v1", "kind": "ControllerRevision", "metadata": {"name": name, "namespace": "default"},
-        "data": {"other": 1}, "revision": 1,
-    }  # fmt: skip
+        "apiVersion": "apps/v1",
+        "kind": "ControllerRevision",
+        "metadata": {"name": name, "namespace": "default"},
+        "data": {"other": 1},
+        "revision": 1,
+    }
     on.client.create("controllerrevisions.apps", rival)
     on.apply()
     assert on.status["collisionCount"] == 1
@@ -217,9 +225,11 @@ def test_orphans_are_adopted_and_unmatched_pods_released(play: Any) -> None:
 def test_a_quota_error_stops_creation_and_is_reported(play: Any) -> None:
     on = play(nodes=4)
     quota = {
-        "apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "few", "namespace": "default"},
+        "apiVersion": "v1",
+        "kind": "ResourceQuota",
+        "metadata": {"name": "few", "namespace": "default"},
         "spec": {"hard": {"pods": "2"}},
-    }  # fmt: skip
+    }
     on.client.create("resourcequotas", quota)
     on.go()
     on.apply()

@@ -19,9 +19,11 @@ MOVES = st.one_of(
 
 @settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
-    surge=st.sampled_from([0, 0, 0, 1, 2, "50%"]), unavailable=st.sampled_from([1, 2, "25%", "60%"]),
-    min_ready=st.sampled_from([0, 3]), moves=st.lists(MOVES, max_size=8),
-)  # fmt: skip
+    surge=st.sampled_from([0, 0, 0, 1, 2, "50%"]),
+    unavailable=st.sampled_from([1, 2, "25%", "60%"]),
+    min_ready=st.sampled_from([0, 3]),
+    moves=st.lists(MOVES, max_size=8),
+)
 def test_invariants_hold_and_updates_complete(
     play: Any, surge: Any, unavailable: Any, min_ready: int, moves: Any
 ) -> None:

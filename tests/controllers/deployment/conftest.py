@@ -24,10 +24,13 @@ def make_deployment(**spec: Any) -> Obj:
     rolling = {"maxSurge": spec.pop("surge", 1), "maxUnavailable": spec.pop("unavailable", 0)}
     labels = {"app": "web"}
     body = {
-        "replicas": 3, "selector": {"matchLabels": labels}, "progressDeadlineSeconds": 600, "revisionHistoryLimit": 10,
+        "replicas": 3,
+        "selector": {"matchLabels": labels},
+        "progressDeadlineSeconds": 600,
+        "revisionHistoryLimit": 10,
         "strategy": {"type": "RollingUpdate", "rollingUpdate": rolling},
         "template": {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": image}]}},
-    }  # fmt: skip
+    }
     meta = {"name": "web", "namespace": "default", "uid": "web-uid", "generation": 1}
     return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": {**body, **spec}}
 

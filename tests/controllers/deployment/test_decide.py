@@ -16,8 +16,10 @@ def test_a_first_rollout(stage: Any) -> None:
     assert one["metadata"]["name"] == f"web-{hashed}"
     assert one["spec"]["selector"]["matchLabels"] == {"app": "web", "pod-template-hash": hashed}
     assert one["metadata"]["annotations"] == {
-        REVISION: "1", "deployment.kubernetes.io/desired-replicas": "3", "deployment.kubernetes.io/max-replicas": "4"
-    }  # fmt: skip
+        REVISION: "1",
+        "deployment.kubernetes.io/desired-replicas": "3",
+        "deployment.kubernetes.io/max-replicas": "4",
+    }
     assert on.deployment["metadata"]["annotations"] == {REVISION: "1"}
     assert [c["type"] for c in on.status["conditions"]] == ["Available", "Progressing"]
     assert on.reason() == "ReplicaSetUpdated"
@@ -25,9 +27,13 @@ def test_a_first_rollout(stage: Any) -> None:
     assert on.reason() == "NewReplicaSetAvailable"
     conditions = on.status.pop("conditions")
     assert on.status == {
-        "observedGeneration": 1, "replicas": 3, "updatedReplicas": 3, "readyReplicas": 3, "availableReplicas": 3,
+        "observedGeneration": 1,
+        "replicas": 3,
+        "updatedReplicas": 3,
+        "readyReplicas": 3,
+        "availableReplicas": 3,
         "terminatingReplicas": 0,
-    }  # fmt: skip
+    }
     assert [(c["type"], c["message"]) for c in conditions] == [
         ("Available", "Deployment has minimum availability."),
         ("Progressing", f'ReplicaSet "web-{hashed}" has successfully progressed.'),
@@ -106,13 +112,7 @@ def test_recreate_waits_until_every_old_pod_is_gone(running: Any) -> None:
 
 @pytest.mark.parametrize(
     ("replicas", "surge", "unavailable", "to", "sizes"),
-    [
-        (5, 2, 1, 8, [6, 4]),
-        (4, 1, 1, 8, [5, 4]),
-        (10, 3, 2, 20, [14, 9]),
-        (10, 3, 2, 5, [5, 3]),
-        (10, 3, 2, 0, [0, 0]),
-    ],
+    [(5, 2, 1, 8, [6, 4]), (4, 1, 1, 8, [5, 4]), (10, 3, 2, 20, [14, 9]), (10, 3, 2, 5, [5, 3]), (10, 3, 2, 0, [0, 0])],
 )
 def test_scaling_in_the_middle_of_a_rollout_is_proportional(
     running: Any, replicas: int, surge: int, unavailable: int, to: int, sizes: list[int]
@@ -280,10 +280,11 @@ def test_a_replica_set_of_the_same_template_is_adopted(stage: Any) -> None:
     on = stage(replicas=1)
     template = on.deployment["spec"]["template"]
     handmade = {
-        "apiVersion": "apps/v1", "kind": "ReplicaSet",
+        "apiVersion": "apps/v1",
+        "kind": "ReplicaSet",
         "metadata": {"name": "handmade", "namespace": "default", "uid": "h", "labels": {"app": "web"}, "generation": 1},
         "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web"}}, "template": template},
-    }  # fmt: skip
+    }
     on.put("replicasets.apps", handmade)
     on.play()
     (one,) = on.replica_sets

@@ -64,10 +64,12 @@ def pod(name: str, by: Obj | None = None, ready: bool = True, app: str = "web", 
 def budget(name: str = "web", status: Obj | None = None, selector: Any = None, **spec: Any) -> Obj:
     wanted = {"matchLabels": {"app": "web"}} if selector is None else selector
     return {
-        "apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+        "apiVersion": "policy/v1",
+        "kind": "PodDisruptionBudget",
         "metadata": {"name": name, "namespace": "n", "uid": name, "generation": 1, "resourceVersion": "4"},
-        "spec": {"selector": wanted, **spec}, "status": status or {},
-    }  # fmt: skip
+        "spec": {"selector": wanted, **spec},
+        "status": status or {},
+    }
 
 
 def cache(*objs: Obj) -> Indexer:
@@ -161,14 +163,17 @@ def test_a_deployments_scale_is_used_instead_of_its_replica_sets() -> None:
 
 
 CRD = {
-    "kind": "CustomResourceDefinition", "metadata": {"name": "etcds.db.io", "uid": "crd"},
+    "kind": "CustomResourceDefinition",
+    "metadata": {"name": "etcds.db.io", "uid": "crd"},
     "spec": {
-        "group": "db.io", "scope": "Namespaced", "names": {"kind": "Etcd", "plural": "etcds"},
-        "versions": [{
-            "name": "v1", "served": True, "subresources": {"scale": {"specReplicasPath": ".spec.members.count"}},
-        }],
+        "group": "db.io",
+        "scope": "Namespaced",
+        "names": {"kind": "Etcd", "plural": "etcds"},
+        "versions": [
+            {"name": "v1", "served": True, "subresources": {"scale": {"specReplicasPath": ".spec.members.count"}}}
+        ],
     },
-}  # fmt: skip
+}
 
 
 def test_a_custom_owner_is_counted_by_its_scale() -> None:

@@ -15,9 +15,12 @@ from quorate.objects.indexer import Indexer
 Obj = dict[str, Any]
 SLICE_CONTROLLER, LEGACY, MIRROR = CONTROLLERS
 RESOURCES = {
-    "Service": "services", "Pod": "pods", "Node": "nodes", "EndpointSlice": "endpointslices.discovery.k8s.io",
+    "Service": "services",
+    "Pod": "pods",
+    "Node": "nodes",
+    "EndpointSlice": "endpointslices.discovery.k8s.io",
     "Endpoints": "endpoints",
-}  # fmt: skip
+}
 
 
 def service(name: str = "web", labels: Obj | None = None, **spec: Any) -> Obj:
@@ -46,8 +49,10 @@ def pod(
 
 
 NODE = {
-    "kind": "Node", "metadata": {"name": "node-0", "uid": "node", "labels": {"topology.kubernetes.io/zone": "zone-a"}}, "spec": {},
-}  # fmt: skip
+    "kind": "Node",
+    "metadata": {"name": "node-0", "uid": "node", "labels": {"topology.kubernetes.io/zone": "zone-a"}},
+    "spec": {},
+}
 
 
 def cache(*objs: Obj) -> Indexer:
@@ -88,9 +93,10 @@ def test_a_new_slice() -> None:
     assert isinstance(plan.actions[0], Create)
     obj = made(plan)
     assert obj["metadata"]["generateName"] == "web-" and obj["metadata"]["labels"] == {
-        "team": "x", "kubernetes.io/service-name": "web",
+        "team": "x",
+        "kubernetes.io/service-name": "web",
         "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io",
-    }  # fmt: skip
+    }
     assert obj["metadata"]["ownerReferences"] == [
         {
             "apiVersion": "v1",
@@ -102,11 +108,16 @@ def test_a_new_slice() -> None:
         }
     ]
     assert obj["addressType"] == "IPv4" and obj["ports"] == [{"name": "", "port": 8080, "protocol": "TCP"}]
-    assert obj["endpoints"] == [{
-        "addresses": ["10.1.0.7"], "conditions": {"ready": True, "serving": True, "terminating": False},
-        "targetRef": {"kind": "Pod", "namespace": "n", "name": "web-0", "uid": "web-0"}, "hostname": "web-0",
-        "nodeName": "node-0", "zone": "zone-a",
-    }]  # fmt: skip
+    assert obj["endpoints"] == [
+        {
+            "addresses": ["10.1.0.7"],
+            "conditions": {"ready": True, "serving": True, "terminating": False},
+            "targetRef": {"kind": "Pod", "namespace": "n", "name": "web-0", "uid": "web-0"},
+            "hostname": "web-0",
+            "nodeName": "node-0",
+            "zone": "zone-a",
+        }
+    ]
 
 
 STATES = [
@@ -120,13 +131,18 @@ STATES = [
 def test_conditions() -> None:
     others = [pod("failed", phase="Failed"), pod("done", phase="Succeeded"), pod("homeless", ip=None, phase="Pending")]
     assert conditions(made(sync(service(), *STATES, *others))) == {
-        "good": (True, True, False), "bad": (False, False, False), "leaves": (False, True, True),
+        "good": (True, True, False),
+        "bad": (False, False, False),
+        "leaves": (False, True, True),
         "leaves-bad": (False, False, True),
-    }  # fmt: skip
+    }
     lax = made(sync(service(publishNotReadyAddresses=True), *STATES, *others))
     assert conditions(lax) == {
-        "good": (True, True, False), "bad": (True, False, False), "leaves": (True, True, True), "leaves-bad": (True, False, True),
-    }  # fmt: skip
+        "good": (True, True, False),
+        "bad": (True, False, False),
+        "leaves": (True, True, True),
+        "leaves-bad": (True, False, True),
+    }
 
 
 def test_headless_services_are_labelled_and_may_have_no_ports() -> None:
@@ -146,8 +162,10 @@ def test_named_target_ports_split_the_pods() -> None:
     plan = sync(named, with_port, sidecar, pod("c"))
     found = {
         e["targetRef"]["name"]: [p["port"] for p in a.obj["ports"]]
-        for a in plan.actions if isinstance(a, Create) for e in a.obj["endpoints"]
-    }  # fmt: skip
+        for a in plan.actions
+        if isinstance(a, Create)
+        for e in a.obj["endpoints"]
+    }
     assert found == {"a": [8000, 99], "b": [7000, 99], "c": [99]}
 
 
@@ -298,9 +316,10 @@ def test_manual_endpoints_are_mirrored() -> None:
         {"addresses": ["10.9.0.2"], "conditions": {"ready": False}},
     ]
     assert four["metadata"]["labels"] == {
-        "team": "x", "kubernetes.io/service-name": "web",
+        "team": "x",
+        "kubernetes.io/service-name": "web",
         "endpointslice.kubernetes.io/managed-by": "endpointslicemirroring-controller.k8s.io",
-    }  # fmt: skip
+    }
     assert four["metadata"]["annotations"] == {"note": "y"} and four["metadata"]["generateName"] == "web-"
     assert four["metadata"]["ownerReferences"][0]["kind"] == "Endpoints"
     held = [stored(four, "web-4"), stored(six, "web-6")]

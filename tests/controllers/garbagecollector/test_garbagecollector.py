@@ -213,9 +213,10 @@ class House:
             assert old is not None
             uid = old["metadata"]["uid"]
             self.left[old["metadata"]["name"]] = [
-                d["metadata"]["name"] for d in self.cache.indexed("*", "owners", uid)
+                d["metadata"]["name"]
+                for d in self.cache.indexed("*", "owners", uid)
                 if any(r["uid"] == uid and r.get("blockOwnerDeletion") for r in d["metadata"]["ownerReferences"])
-            ]  # fmt: skip
+            ]
         self.cache.apply(MAPS, old, new, self.version)
         self.queue.extend(COLLECTOR.watches[0].keys(self.cache, old, new))
 

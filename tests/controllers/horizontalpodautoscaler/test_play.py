@@ -22,19 +22,32 @@ class Play:
     def deploy(self, name: str = "web", replicas: int = 2, **annotations: str) -> None:
         container = {"name": "main", "image": "app:1", "resources": {"requests": {"cpu": "100m", "memory": "1Mi"}}}
         meta = {"labels": {"app": name}, "annotations": {f"sim.quorate.dev/{k}": v for k, v in annotations.items()}}
-        self.client.create(DEPLOYMENTS, {
-            "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "namespace": "default"},
-            "spec": {"replicas": replicas, "selector": {"matchLabels": {"app": name}},
-                     "template": {"metadata": meta, "spec": {"containers": [container]}}},
-        })  # fmt: skip
+        self.client.create(
+            DEPLOYMENTS,
+            {
+                "apiVersion": "apps/v1",
+                "kind": "Deployment",
+                "metadata": {"name": name, "namespace": "default"},
+                "spec": {
+                    "replicas": replicas,
+                    "selector": {"matchLabels": {"app": name}},
+                    "template": {"metadata": meta, "spec": {"containers": [container]}},
+                },
+            },
+        )
 
     def scale(self, name: str = "web", target: str = "web", kind: str = "Deployment", **spec: Any) -> None:
         ref = {"apiVersion": "apps/v1", "kind": kind, "name": target}
         body = {"minReplicas": 1, "maxReplicas": 10, "metrics": [CPU], "scaleTargetRef": ref, **spec}
-        self.client.create(HPAS, {
-            "apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler",
-            "metadata": {"name": name, "namespace": "default"}, "spec": body,
-        })  # fmt: skip
+        self.client.create(
+            HPAS,
+            {
+                "apiVersion": "autoscaling/v2",
+                "kind": "HorizontalPodAutoscaler",
+                "metadata": {"name": name, "namespace": "default"},
+                "spec": body,
+            },
+        )
 
     def use(self, cpu: str) -> None:
         """Set the usage of all existing pods; later pods use what the template says."""
@@ -79,11 +92,16 @@ def test_scale_up_is_immediate_and_scale_down_after_five_minutes(on: Play) -> No
     on.scale()
     on.go()
     assert on.status() == {
-        "currentReplicas": 2, "desiredReplicas": 2, "conditions": on.status()["conditions"],
+        "currentReplicas": 2,
+        "desiredReplicas": 2,
+        "conditions": on.status()["conditions"],
         "currentMetrics": [
-            {"type": "Resource", "resource": {"name": "cpu", "current": {"averageUtilization": 50, "averageValue": "50m"}}}
+            {
+                "type": "Resource",
+                "resource": {"name": "cpu", "current": {"averageUtilization": 50, "averageValue": "50m"}},
+            }
         ],
-    }  # fmt: skip
+    }
     assert on.conditions() == {
         "AbleToScale": ("True", "ReadyForNewScale", "recommended size matches current size"),
         "ScalingActive": ("True", "ValidMetricFound", SCALED),
@@ -94,8 +112,9 @@ def test_scale_up_is_immediate_and_scale_down_after_five_minutes(on: Play) -> No
     assert on.replicas() == 4
     assert on.events() == ["New size: 4; reason: cpu resource utilization (percentage of request) above target"]
     assert on.conditions()["AbleToScale"][1:] == (
-        "SucceededRescale", "the HPA controller was able to update the target scale to 4",
-    )  # fmt: skip
+        "SucceededRescale",
+        "the HPA controller was able to update the target scale to 4",
+    )
     assert on.status()["lastScaleTime"]
     on.use("20m")
     on.go(2 * MINUTE)
@@ -195,20 +214,32 @@ def test_two_autoscalers_for_the_same_pods(on: Play) -> None:
 
 
 def test_a_stateful_set_and_a_behaviour(on: Play) -> None:
-    on.client.create("statefulsets.apps", {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "default"},
-        "spec": {
-            "replicas": 1, "serviceName": "db", "selector": {"matchLabels": {"app": "db"}},
-            "template": {
-                "metadata": {"labels": {"app": "db"}, "annotations": {"sim.quorate.dev/memory": "1Gi"}},
-                "spec": {"containers": [{"name": "main", "image": "db:1"}]},
+    on.client.create(
+        "statefulsets.apps",
+        {
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet",
+            "metadata": {"name": "db", "namespace": "default"},
+            "spec": {
+                "replicas": 1,
+                "serviceName": "db",
+                "selector": {"matchLabels": {"app": "db"}},
+                "template": {
+                    "metadata": {"labels": {"app": "db"}, "annotations": {"sim.quorate.dev/memory": "1Gi"}},
+                    "spec": {"containers": [{"name": "main", "image": "db:1"}]},
+                },
             },
         },
-    })  # fmt: skip
+    )
     target = {"type": "AverageValue", "averageValue": "256Mi"}
     slow = {"policies": [{"type": "Pods", "value": 1, "periodSeconds": 60}]}
-    on.scale("db", "db", "StatefulSet", metrics=[{"type": "Resource", "resource": {"name": "memory", "target": target}}],
-             behavior={"scaleUp": slow})  # fmt: skip
+    on.scale(
+        "db",
+        "db",
+        "StatefulSet",
+        metrics=[{"type": "Resource", "resource": {"name": "memory", "target": target}}],
+        behavior={"scaleUp": slow},
+    )
     on.go(50 * SECOND)
     assert on.world.get("statefulsets.apps", "default", "db")["spec"]["replicas"] == 2  # type: ignore[index]
     assert on.conditions("db")["ScalingLimited"][:2] == ("True", "ScaleUpLimit")

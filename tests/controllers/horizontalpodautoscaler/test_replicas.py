@@ -13,9 +13,16 @@ PLAIN = Tolerance()
 
 
 def pod(
-    name: str, cpu: str | None = None, ready: bool = True, since: int = 30 * 60, age: int = 30 * 60, phase: str = "Running",
-    going: bool = False, request: str | None = "1", **annotations: str,
-) -> Obj:  # fmt: skip
+    name: str,
+    cpu: str | None = None,
+    ready: bool = True,
+    since: int = 30 * 60,
+    age: int = 30 * 60,
+    phase: str = "Running",
+    going: bool = False,
+    request: str | None = "1",
+    **annotations: str,
+) -> Obj:
     """`since` and `age` in seconds ago; each pod requests one CPU."""
     given = {"sim.quorate.dev/cpu": cpu, **{f"sim.quorate.dev/{k}": v for k, v in annotations.items()}}
     meta: Obj = {"name": name, "namespace": "ns", "annotations": {k: v for k, v in given.items() if v is not None}}

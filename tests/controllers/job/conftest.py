@@ -17,9 +17,11 @@ def make_job(name: str = "work", sim: dict[str, str] | None = None, policy: str 
     meta = {"annotations": {PREFIX + k: v for k, v in (sim or {}).items()}}
     pod = {"restartPolicy": policy, "containers": [{"name": "main", "image": "app:1"}], **spec.pop("pod", {})}
     return {
-        "apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": name, "namespace": "default"},
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": {"name": name, "namespace": "default"},
         "spec": {"template": {"metadata": meta, "spec": pod}, **spec},
-    }  # fmt: skip
+    }
 
 
 class Play:

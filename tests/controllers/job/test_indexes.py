@@ -8,8 +8,7 @@ SETS = st.sets(st.integers(0, 30))
 
 
 @pytest.mark.parametrize(
-    ("indexes", "text"),
-    [([], ""), ([0], "0"), ([0, 1], "0,1"), ([0, 1, 2], "0-2"), ([1, 3, 4, 5, 7, 8], "1,3-5,7,8")],
+    ("indexes", "text"), [([], ""), ([0], "0"), ([0, 1], "0,1"), ([0, 1, 2], "0-2"), ([1, 3, 4, 5, 7, 8], "1,3-5,7,8")]
 )
 def test_formatting(indexes: list[int], text: str) -> None:
     assert str(of(indexes)) == text
@@ -18,13 +17,7 @@ def test_formatting(indexes: list[int], text: str) -> None:
 
 @pytest.mark.parametrize(
     ("text", "total", "expected"),
-    [
-        ("0-9", 5, "0-4"),
-        ("0,7-9", 7, "0"),
-        ("0,x,2", 5, "0,2"),
-        ("0-1,2-3", 9, "0-3"),
-        ("1-x,4", 9, "4"),
-    ],
+    [("0-9", 5, "0-4"), ("0,7-9", 7, "0"), ("0,x,2", 5, "0,2"), ("0-1,2-3", 9, "0-3"), ("1-x,4", 9, "4")],
 )
 def test_invalid_parts_are_skipped(text: str, total: int, expected: str) -> None:
     assert str(parse(text, total)) == expected

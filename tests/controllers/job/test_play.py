@@ -175,9 +175,10 @@ def test_each_index_runs_once(play: Any) -> None:
     first = on.pods()[0]
     assert first["metadata"]["name"].startswith("work-0-")
     assert (first["spec"]["hostname"], first["metadata"]["labels"][INDEX]) == ("work-0", "0")
-    env = {"name": "JOB_COMPLETION_INDEX", "valueFrom": {
-        "fieldRef": {"apiVersion": "v1", "fieldPath": f"metadata.labels['{INDEX}']"},
-    }}  # fmt: skip
+    env = {
+        "name": "JOB_COMPLETION_INDEX",
+        "valueFrom": {"fieldRef": {"apiVersion": "v1", "fieldPath": f"metadata.labels['{INDEX}']"}},
+    }
     assert first["spec"]["containers"][0]["env"] == [env]
     on.go(4 * SECOND)
     assert on.status["completedIndexes"] == "0,1"
@@ -218,9 +219,7 @@ def test_backoff_limit_per_index(play: Any) -> None:
 
 def test_max_failed_indexes(play: Any) -> None:
     on = play()
-    on.apply(
-        parallelism=4, completions=4, completionMode="Indexed", backoffLimitPerIndex=0, maxFailedIndexes=1
-    )  # fmt: skip
+    on.apply(parallelism=4, completions=4, completionMode="Indexed", backoffLimitPerIndex=0, maxFailedIndexes=1)
     on.go(2 * SECOND)
     for pod in on.pods()[:2]:
         on.finish(pod, "Failed")
@@ -290,9 +289,11 @@ def test_orphans_lose_their_finalizer(play: Any) -> None:
 def test_finished_pods_are_counted_although_a_quota_blocks_new_ones(play: Any) -> None:
     on = play()
     quota = {
-        "apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "few", "namespace": "default"},
+        "apiVersion": "v1",
+        "kind": "ResourceQuota",
+        "metadata": {"name": "few", "namespace": "default"},
         "spec": {"hard": {"pods": "1"}},
-    }  # fmt: skip
+    }
     on.client.create("resourcequotas", quota)
     on.go()
     on.apply(parallelism=2, completions=2, sim={"stop-after": "1s"})

@@ -52,10 +52,13 @@ class Flaky:
 
 @settings(max_examples=100, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
-    parallelism=st.integers(1, 4), completions=st.integers(1, 6), mode=st.sampled_from(["NonIndexed", "Indexed", "PerIndex"]),
-    replacement=st.sampled_from(["Failed", "TerminatingOrFailed"]), lag=st.sampled_from([0, 0, 700 * MILLISECOND]),
+    parallelism=st.integers(1, 4),
+    completions=st.integers(1, 6),
+    mode=st.sampled_from(["NonIndexed", "Indexed", "PerIndex"]),
+    replacement=st.sampled_from(["Failed", "TerminatingOrFailed"]),
+    lag=st.sampled_from([0, 0, 700 * MILLISECOND]),
     moves=st.lists(MOVES, max_size=30),
-)  # fmt: skip
+)
 def test_every_pod_is_counted_exactly_once(
     play: Any, parallelism: int, completions: int, mode: str, replacement: str, lag: int, moves: Any
 ) -> None:
@@ -118,7 +121,8 @@ def _promises(on: Any, parallelism: int, completions: int) -> None:
     assert status.get("succeeded", 0) <= won
     assert status.get("succeeded", 0) + status.get("failed", 0) <= len(on.made)
     active = [
-        p for p in on.pods()
+        p
+        for p in on.pods()
         if p["status"]["phase"] in ("Pending", "Running") and not p["metadata"].get("deletionTimestamp")
-    ]  # fmt: skip
+    ]
     assert len(active) <= parallelism

@@ -17,8 +17,12 @@ def test_fail_index_affects_only_its_index(play: Any) -> None:
     on = play()
     rules = [{"action": "FailIndex", "onExitCodes": CODES}]
     on.apply(
-        parallelism=2, completions=2, completionMode="Indexed", backoffLimitPerIndex=5, podFailurePolicy={"rules": rules},
-    )  # fmt: skip
+        parallelism=2,
+        completions=2,
+        completionMode="Indexed",
+        backoffLimitPerIndex=5,
+        podFailurePolicy={"rules": rules},
+    )
     on.go(2 * SECOND)
     on.finish(on.pods()[0], "Failed")
     on.go(2 * MINUTE)

@@ -7,19 +7,28 @@ from quorate.kernel.clock import MINUTE, SECOND
 
 Obj = dict[str, Any]
 SET: Obj = {
-    "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"namespace": "n", "name": "web"},
+    "apiVersion": "apps/v1",
+    "kind": "StatefulSet",
+    "metadata": {"namespace": "n", "name": "web"},
     "spec": {
-        "serviceName": "web", "replicas": 3, "selector": {"matchLabels": {"app": "web"}},
+        "serviceName": "web",
+        "replicas": 3,
+        "selector": {"matchLabels": {"app": "web"}},
         "template": {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "c", "image": "i"}]}},
-        "volumeClaimTemplates": [{"metadata": {"name": "d"}, "spec": {
-            "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}},
-        }}],
+        "volumeClaimTemplates": [
+            {
+                "metadata": {"name": "d"},
+                "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+            }
+        ],
     },
-}  # fmt: skip
+}
 QUOTA: Obj = {
-    "apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"namespace": "n", "name": "q"},
+    "apiVersion": "v1",
+    "kind": "ResourceQuota",
+    "metadata": {"namespace": "n", "name": "q"},
     "spec": {"hard": {"pods": "2", "requests.storage": "10Gi"}},
-}  # fmt: skip
+}
 
 
 def made() -> World:
@@ -68,7 +77,8 @@ def test_a_finalizer_blocks_the_deletion_of_its_namespace() -> None:
     w.run_for(MINUTE)
     conditions = (w.reader.get("namespaces", "", "n") or {})["status"]["conditions"]
     assert [c["type"] for c in conditions if c["status"] == "True"] == [
-        "NamespaceContentRemaining", "NamespaceFinalizersRemaining",
-    ]  # fmt: skip
+        "NamespaceContentRemaining",
+        "NamespaceFinalizersRemaining",
+    ]
     w.client().patch("configmaps", "n", "held", {"metadata": {"finalizers": None}})
     assert w.run_until(lambda: is_gone(w), MINUTE)

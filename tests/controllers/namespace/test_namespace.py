@@ -20,9 +20,12 @@ KEY = ("", "n")
 def namespace(version: str = "7", finalizers: tuple[str, ...] = ("kubernetes",), **status: Any) -> Obj:
     meta = {"name": "n", "uid": "u", "resourceVersion": version, "deletionTimestamp": time_text(EPOCH)}
     return {
-        "apiVersion": "v1", "kind": "Namespace", "metadata": meta, "spec": {"finalizers": list(finalizers)},
+        "apiVersion": "v1",
+        "kind": "Namespace",
+        "metadata": meta,
+        "spec": {"finalizers": list(finalizers)},
         "status": {"phase": "Terminating", **status},
-    }  # fmt: skip
+    }
 
 
 def named(name: str, going: bool = False, **rest: Any) -> Obj:
@@ -90,8 +93,10 @@ def test_pods_are_deleted_first(store: Indexer) -> None:
     put(store, "pods", named("p", going=True, spec={"terminationGracePeriodSeconds": 30}))
     plan = act(store)
     assert conditions(plan)["NamespaceContentRemaining"] == (
-        "True", "SomeResourcesRemain", "Some resources are remaining: pods. has 1 resource instances",
-    )  # fmt: skip
+        "True",
+        "SomeResourcesRemain",
+        "Some resources are remaining: pods. has 1 resource instances",
+    )
     assert len(plan.actions) == 1 and plan.requeue_at == EPOCH + DELETION_GRACE_PERIOD + 16 * SECOND
 
 
@@ -102,9 +107,14 @@ def test_then_all_other_objects_are_deleted(store: Indexer) -> None:
     }
     put(store, "customresourcedefinitions.apiextensions.k8s.io", definition)
     resources = (
-        "configmaps", "cups.e.com", "events", "leases.coordination.k8s.io", "persistentvolumeclaims", "serviceaccounts",
+        "configmaps",
+        "cups.e.com",
+        "events",
+        "leases.coordination.k8s.io",
+        "persistentvolumeclaims",
+        "serviceaccounts",
         "statefulsets.apps",
-    )  # fmt: skip
+    )
     for resource in resources:
         put(store, resource, named("x"))
     put(store, "nodes", {"metadata": {"name": "n", "uid": "node"}})
@@ -119,21 +129,27 @@ def test_remaining_objects_are_reported(store: Indexer) -> None:
     assert conditions(plan) == {
         "NamespaceDeletionDiscoveryFailure": ("False", "ResourcesDiscovered", "All resources successfully discovered"),
         "NamespaceDeletionGroupVersionParsingFailure": (
-            "False", "ParsedGroupVersions", "All legacy kube types successfully parsed",
+            "False",
+            "ParsedGroupVersions",
+            "All legacy kube types successfully parsed",
         ),
         "NamespaceDeletionContentFailure": (
-            "False", "ContentDeleted", "All content successfully deleted, may be waiting on finalization",
+            "False",
+            "ContentDeleted",
+            "All content successfully deleted, may be waiting on finalization",
         ),
         "NamespaceContentRemaining": (
-            "True", "SomeResourcesRemain",
+            "True",
+            "SomeResourcesRemain",
             "Some resources are remaining: configmaps. has 1 resource instances, jobs.batch has 2 resource instances",
         ),
         "NamespaceFinalizersRemaining": (
-            "True", "SomeFinalizersRemain",
+            "True",
+            "SomeFinalizersRemain",
             "Some content in the namespace has finalizers remaining: example.com/f in 3 resource instances, "
             "example.com/g in 2 resource instances",
         ),
-    }  # fmt: skip
+    }
     assert plan.requeue_at == EPOCH + DELETION_GRACE_PERIOD + 8_500_000
 
 

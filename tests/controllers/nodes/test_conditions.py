@@ -14,9 +14,10 @@ def node(conditions: dict[str, str], taints: list[tuple[str, str]] | None = None
     if taints:
         spec["taints"] = [{"key": k, "effect": e} for k, e in taints]
     return {
-        "metadata": {"name": "n", "resourceVersion": "7"}, "spec": spec,
+        "metadata": {"name": "n", "resourceVersion": "7"},
+        "spec": spec,
         "status": {"conditions": [{"type": k, "status": v} for k, v in conditions.items()]},
-    }  # fmt: skip
+    }
 
 
 def key(name: str) -> str:
@@ -55,8 +56,9 @@ def test_foreign_taints_are_kept() -> None:
     (patch,) = decide(Snapshot(found), EPOCH).actions
     assert isinstance(patch, Patch)
     assert [(t["key"], t["effect"]) for t in patch.body["spec"]["taints"]] == [
-        ("mine", "NoSchedule"), (key("unreachable"), "NoExecute"),
-    ]  # fmt: skip
+        ("mine", "NoSchedule"),
+        (key("unreachable"), "NoExecute"),
+    ]
 
 
 def test_deprecated_labels_are_reconciled() -> None:

@@ -17,8 +17,9 @@ MARKED, CANCELLED = "Marking for deletion Pod ns/web-0", "Cancelling deletion of
 def pod(*tolerations: dict[str, Any], uid: str = "u", **meta: Any) -> dict[str, Any]:
     return {
         "metadata": {"name": "web-0", "namespace": "ns", "uid": uid, "generation": 3, **meta},
-        "spec": {"nodeName": "n", "tolerations": list(tolerations)}, "status": {},
-    }  # fmt: skip
+        "spec": {"nodeName": "n", "tolerations": list(tolerations)},
+        "status": {},
+    }
 
 
 def exists(key: str = "node.kubernetes.io/unreachable", **more: Any) -> dict[str, Any]:
@@ -83,8 +84,7 @@ def test_its_events_carry_no_uid() -> None:
 
 
 @pytest.mark.parametrize(
-    ("found", "taints"),
-    [(pod(exists(tolerationSeconds=300)), ()), (None, None), (pod(exists()), UNREACHABLE)],
+    ("found", "taints"), [(pod(exists(tolerationSeconds=300)), ()), (None, None), (pod(exists()), UNREACHABLE)]
 )
 def test_an_unneeded_timer_is_cancelled(found: Any, taints: Any) -> None:
     plan = see(found, taints, Timer("u", EPOCH + SECOND))

@@ -21,12 +21,18 @@ def node(
     ]
     spec = {"taints": [{"key": k, "effect": "NoExecute"} for k in taints]} if taints else {}
     return {
-        "apiVersion": "v1", "kind": "Node", "spec": spec, "status": {"conditions": conditions if ready else []},
+        "apiVersion": "v1",
+        "kind": "Node",
+        "spec": spec,
+        "status": {"conditions": conditions if ready else []},
         "metadata": {
-            "name": name, "uid": f"uid-{name}", "resourceVersion": "1", "creationTimestamp": time_text(beat),
+            "name": name,
+            "uid": f"uid-{name}",
+            "resourceVersion": "1",
+            "creationTimestamp": time_text(beat),
             "labels": {"topology.kubernetes.io/zone": zone},
         },
-    }  # fmt: skip
+    }
 
 
 def sync(nodes: list[dict[str, Any]], at: int, memory: Any = None, renewed: int | None = T0) -> Plan:

@@ -15,10 +15,16 @@ from quorate.kernel.clock import SECOND
 @pytest.mark.parametrize(
     ("ready", "unready", "state"),
     [
-        (3, 0, "Normal"), (0, 1, "FullDisruption"), (0, 5, "FullDisruption"), (1, 2, "Normal"), (2, 3, "PartialDisruption"),
-        (3, 3, "Normal"), (9, 11, "PartialDisruption"), (0, 0, "Normal"),
+        (3, 0, "Normal"),
+        (0, 1, "FullDisruption"),
+        (0, 5, "FullDisruption"),
+        (1, 2, "Normal"),
+        (2, 3, "PartialDisruption"),
+        (3, 3, "Normal"),
+        (9, 11, "PartialDisruption"),
+        (0, 0, "Normal"),
     ],
-)  # fmt: skip
+)
 def test_the_state_of_a_zone(ready: int, unready: int, state: str) -> None:
     assert compute_zone_state(ready, unready) == state
 
@@ -27,9 +33,11 @@ def test_a_partially_disrupted_zone_has_a_lower_rate() -> None:
     zones, change = handle_disruption({}, {"a": (0, 3), "b": (2, 3), "c": (20, 40), "d": (3, 0)}, 0)
     assert change == ""
     assert {n: (z.state, z.taint_interval) for n, z in zones.items()} == {
-        "a": ("FullDisruption", TAINT_INTERVAL), "b": ("PartialDisruption", None),
-        "c": ("PartialDisruption", LARGE_CLUSTER_TAINT_INTERVAL), "d": ("Normal", TAINT_INTERVAL),
-    }  # fmt: skip
+        "a": ("FullDisruption", TAINT_INTERVAL),
+        "b": ("PartialDisruption", None),
+        "c": ("PartialDisruption", LARGE_CLUSTER_TAINT_INTERVAL),
+        "d": ("Normal", TAINT_INTERVAL),
+    }
 
 
 def test_when_everything_is_lost_nothing_is_evicted_until_something_returns() -> None:

@@ -16,8 +16,9 @@ T0 = 50_000 * PERIOD
 def pod(name: str = "p", phase: str = "Running", **meta: Any) -> dict[str, Any]:
     return {
         "metadata": {"name": name, "namespace": "d", "uid": f"u-{name}", "generation": 1, **meta},
-        "spec": {"nodeName": "n"}, "status": {"phase": phase},
-    }  # fmt: skip
+        "spec": {"nodeName": "n"},
+        "status": {"phase": phase},
+    }
 
 
 def names(plan: Plan) -> list[str]:
@@ -75,9 +76,10 @@ class Reader:
 
 def node(ready: str, *taints: str) -> dict[str, Any]:
     return {
-        "metadata": {"name": "n"}, "spec": {"taints": [{"key": k, "effect": "NoExecute"} for k in taints]},
+        "metadata": {"name": "n"},
+        "spec": {"taints": [{"key": k, "effect": "NoExecute"} for k in taints]},
         "status": {"conditions": [{"type": "Ready", "status": ready}]},
-    }  # fmt: skip
+    }
 
 
 @pytest.mark.parametrize(

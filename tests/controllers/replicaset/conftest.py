@@ -29,22 +29,33 @@ def make_set(replicas: int = 3, **fields: Any) -> Obj:
 
 
 def make_pod(
-    name: str, owned: bool = True, phase: str = "Running", ready: bool = True, node: str = "node-0", age: Instant = 0,
-    since: Instant | None = None, **meta: Any,
-) -> Obj:  # fmt: skip
+    name: str,
+    owned: bool = True,
+    phase: str = "Running",
+    ready: bool = True,
+    node: str = "node-0",
+    age: Instant = 0,
+    since: Instant | None = None,
+    **meta: Any,
+) -> Obj:
     """Return a pod created `age` ago and ready since `since` ago (default: `age`)."""
     conditions = []
     if ready:
         at = time_text(EPOCH - (age if since is None else since))
         conditions = [{"type": "Ready", "status": "True", "lastTransitionTime": at}]
     fields = {
-        "name": name, "namespace": "default", "uid": name, "labels": {"app": "web"},
-        "creationTimestamp": time_text(EPOCH - age), "ownerReferences": [REF] if owned else [],
-    }  # fmt: skip
+        "name": name,
+        "namespace": "default",
+        "uid": name,
+        "labels": {"app": "web"},
+        "creationTimestamp": time_text(EPOCH - age),
+        "ownerReferences": [REF] if owned else [],
+    }
     return {
-        "metadata": {**fields, **meta}, "spec": {"nodeName": node} if node else {},
+        "metadata": {**fields, **meta},
+        "spec": {"nodeName": node} if node else {},
         "status": {"phase": phase, "conditions": conditions},
-    }  # fmt: skip
+    }
 
 
 def sync(found: Obj, *pods: Obj, others: tuple[tuple[str, Obj], ...] = ()) -> Any:

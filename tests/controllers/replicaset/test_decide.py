@@ -10,9 +10,13 @@ from quorate.kernel.clock import EPOCH, SECOND
 from quorate.objects.indexer import Indexer
 
 STATUS = {
-    "replicas": 3, "fullyLabeledReplicas": 3, "readyReplicas": 3, "availableReplicas": 3, "terminatingReplicas": 0,
+    "replicas": 3,
+    "fullyLabeledReplicas": 3,
+    "readyReplicas": 3,
+    "availableReplicas": 3,
+    "terminatingReplicas": 0,
     "observedGeneration": 1,
-}  # fmt: skip
+}
 
 
 def names(actions: Any) -> list[str]:
@@ -119,9 +123,14 @@ def test_a_terminating_set_only_updates_its_status(make: Any, pod: Any, plan: An
 
 @pytest.mark.parametrize(
     ("labels", "old", "woken"),
-    [({"app": "web"}, None, True), ({"app": "db"}, None, False), ({"app": "web"}, {"app": "web"}, False),
-     ({"app": "web"}, {"app": "db"}, True), ({}, None, False)],
-)  # fmt: skip
+    [
+        ({"app": "web"}, None, True),
+        ({"app": "db"}, None, False),
+        ({"app": "web"}, {"app": "web"}, False),
+        ({"app": "web"}, {"app": "db"}, True),
+        ({}, None, False),
+    ],
+)
 def test_which_orphans_enqueue_the_set(make: Any, pod: Any, labels: Any, old: Any, woken: bool) -> None:
     cache = Indexer()
     for index in CONTROLLERS[0].indexes:

@@ -50,10 +50,17 @@ def status(plan: Plan) -> Obj:
 
 
 HARD = {
-    "pods": "3", "requests.cpu": "1", "limits.cpu": "2", "requests.storage": "5Gi", "services": "2", "secrets": "1",
-    "services.nodeports": "0", "count/statefulsets.apps": "1", "storage": "1",
+    "pods": "3",
+    "requests.cpu": "1",
+    "limits.cpu": "2",
+    "requests.storage": "5Gi",
+    "services": "2",
+    "secrets": "1",
+    "services.nodeports": "0",
+    "count/statefulsets.apps": "1",
+    "storage": "1",
     "retained.storageclass.storage.k8s.io/persistentvolumeclaims": "0",
-}  # fmt: skip
+}
 
 
 def test_unused_resources_are_zero(store: Indexer) -> None:
@@ -74,10 +81,16 @@ def test_existing_objects_are_counted(store: Indexer) -> None:
     put(store, "statefulsets.apps", named("StatefulSet", "w", spec={}))
     used = status(decided(store))["used"]
     assert used == {
-        "pods": "1", "requests.cpu": "250m", "limits.cpu": "0", "requests.storage": "3Gi", "services": "1",
-        "secrets": "0", "services.nodeports": "2", "count/statefulsets.apps": "1",
+        "pods": "1",
+        "requests.cpu": "250m",
+        "limits.cpu": "0",
+        "requests.storage": "3Gi",
+        "services": "1",
+        "secrets": "0",
+        "services.nodeports": "2",
+        "count/statefulsets.apps": "1",
         "retained.storageclass.storage.k8s.io/persistentvolumeclaims": "1",
-    }  # fmt: skip
+    }
 
 
 def test_scopes_limit_what_is_counted(store: Indexer) -> None:

@@ -45,11 +45,13 @@ def test_a_token_secret_is_filled(play: World) -> None:
     assert made["metadata"]["annotations"] == {NAME: "robot", UID: uid(play)}
     payload = data["token"].split(".")[1]
     assert orjson.loads(urlsafe_b64decode(payload + "=" * (-len(payload) % 4))) == {
-        "iss": "kubernetes/serviceaccount", "sub": "system:serviceaccount:default:robot",
-        "kubernetes.io/serviceaccount/namespace": "default", "kubernetes.io/serviceaccount/secret.name": "t",
+        "iss": "kubernetes/serviceaccount",
+        "sub": "system:serviceaccount:default:robot",
+        "kubernetes.io/serviceaccount/namespace": "default",
+        "kubernetes.io/serviceaccount/secret.name": "t",
         "kubernetes.io/serviceaccount/service-account.name": "robot",
         "kubernetes.io/serviceaccount/service-account.uid": uid(play),
-    }  # fmt: skip
+    }
 
 
 def test_removed_data_is_restored(play: World) -> None:
@@ -93,8 +95,9 @@ def test_a_changed_root_ca_reaches_tokens_and_namespaces(play: World) -> None:
     token(play)
     for certificates in ("ONE", "TWO"):
         body = {
-            "metadata": {"namespace": CERTIFICATES[0], "name": CERTIFICATES[1]}, "data": {"client-ca-file": certificates}
-        }  # fmt: skip
+            "metadata": {"namespace": CERTIFICATES[0], "name": CERTIFICATES[1]},
+            "data": {"client-ca-file": certificates},
+        }
         if certificates == "ONE":
             play.client().create("configmaps", body)
         else:

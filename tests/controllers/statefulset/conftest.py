@@ -28,10 +28,14 @@ def make_set(**spec: Any) -> Obj:
     policy = spec.pop("policy", None)
     labels = {"app": "web"}
     body: Obj = {
-        "replicas": 3, "selector": {"matchLabels": labels}, "serviceName": "web", "podManagementPolicy": "OrderedReady",
-        "revisionHistoryLimit": 10, "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}},
+        "replicas": 3,
+        "selector": {"matchLabels": labels},
+        "serviceName": "web",
+        "podManagementPolicy": "OrderedReady",
+        "revisionHistoryLimit": 10,
+        "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 0}},
         "template": {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": image}]}},
-    }  # fmt: skip
+    }
     if templates:
         body["volumeClaimTemplates"] = [
             {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name}, "spec": {}}
@@ -40,10 +44,11 @@ def make_set(**spec: Any) -> Obj:
     if policy:
         body["persistentVolumeClaimRetentionPolicy"] = {"whenScaled": policy[0], "whenDeleted": policy[1]}
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet",
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
         "metadata": {"name": "web", "namespace": "default", "uid": "set-uid", "generation": 1},
         "spec": {**body, **spec},
-    }  # fmt: skip
+    }
 
 
 class Stage:

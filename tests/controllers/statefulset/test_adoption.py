@@ -18,9 +18,13 @@ def test_an_orphan_with_matching_name_and_labels_is_adopted(stage: Any) -> None:
     assert plan.status is None
     assert patch.body["metadata"]["uid"] == on.pod("web-0")["metadata"]["uid"]
     assert on.pod("web-0")["metadata"]["ownerReferences"][0] == {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web", "uid": "set-uid", "controller": True,
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "name": "web",
+        "uid": "set-uid",
+        "controller": True,
         "blockOwnerDeletion": True,
-    }  # fmt: skip
+    }
 
 
 def test_an_adopted_pod_is_labelled_then_rolled(stage: Any) -> None:
@@ -30,8 +34,14 @@ def test_an_adopted_pod_is_labelled_then_rolled(stage: Any) -> None:
     on.play()
     assert "SuccessfulUpdate: Update Pod web-0 in StatefulSet web successful" in on.events()
     assert on.trail == [
-        "web-0 ready", "+web-1@1", "web-1 ready", "web-0 terminating", "-web-0", "+web-0@1", "web-0 ready"
-    ]  # fmt: skip
+        "web-0 ready",
+        "+web-1@1",
+        "web-1 ready",
+        "web-0 terminating",
+        "-web-0",
+        "+web-0@1",
+        "web-0 ready",
+    ]
 
 
 def test_other_pods_are_ignored(stage: Any) -> None:

@@ -63,9 +63,15 @@ def test_a_created_pod_counts_only_once_it_is_in_the_cache(stage: Any) -> None:
     assert on.step().status.obj["status"]["replicas"] == 0
     name = on.revisions[0]["metadata"]["name"]
     assert on.step().status.obj["status"] == {
-        "observedGeneration": 1, "replicas": 1, "currentReplicas": 1, "updatedReplicas": 1, "collisionCount": 0,
-        "availableReplicas": 0, "currentRevision": name, "updateRevision": name,
-    }  # fmt: skip
+        "observedGeneration": 1,
+        "replicas": 1,
+        "currentReplicas": 1,
+        "updatedReplicas": 1,
+        "collisionCount": 0,
+        "availableReplicas": 0,
+        "currentRevision": name,
+        "updateRevision": name,
+    }
 
 
 @BOTH
@@ -477,9 +483,7 @@ def test_a_collision_is_counted_in_the_status(running: Any, stage: Any) -> None:
 @BOTH
 def test_identity_labels_are_restored(running: Any, policy: str) -> None:
     on = running(podManagementPolicy=policy)
-    for name, label in (
-        ("web-0", "apps.kubernetes.io/pod-index"), ("web-1", "statefulset.kubernetes.io/pod-name")
-    ):  # fmt: skip
+    for name, label in (("web-0", "apps.kubernetes.io/pod-index"), ("web-1", "statefulset.kubernetes.io/pod-name")):
         pod = on.pod(name)
         labels = {k: v for k, v in pod["metadata"]["labels"].items() if k != label}
         on.put("pods", {**pod, "metadata": {**pod["metadata"], "labels": labels}})

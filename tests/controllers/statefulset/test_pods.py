@@ -13,28 +13,41 @@ from quorate.kernel.clock import EPOCH
 def test_a_pod_gets_its_identity_from_the_set(make: Any) -> None:
     template = {
         "metadata": {
-            "name": "ignored", "annotations": {"note": "copied"}, "finalizers": ["x/y"],
+            "name": "ignored",
+            "annotations": {"note": "copied"},
+            "finalizers": ["x/y"],
             "labels": {
-                "app": "web", "statefulset.kubernetes.io/pod-name": "wrong", "controller-revision-hash": "wrong"
+                "app": "web",
+                "statefulset.kubernetes.io/pod-name": "wrong",
+                "controller-revision-hash": "wrong",
             },
         },
         "spec": {"containers": [], "hostname": "mine", "subdomain": "mine"},
-    }  # fmt: skip
+    }
     made = new_pod(make(serviceName="peers"), template, 7, "web-abc")
     assert made["metadata"] == {
-        "name": "web-7", "generateName": "web-", "namespace": "default",
+        "name": "web-7",
+        "generateName": "web-",
+        "namespace": "default",
         "labels": {
-            "app": "web", "statefulset.kubernetes.io/pod-name": "web-7", "apps.kubernetes.io/pod-index": "7",
+            "app": "web",
+            "statefulset.kubernetes.io/pod-name": "web-7",
+            "apps.kubernetes.io/pod-index": "7",
             "controller-revision-hash": "web-abc",
         },
-        "annotations": {"note": "copied"}, "finalizers": ["x/y"],
+        "annotations": {"note": "copied"},
+        "finalizers": ["x/y"],
         "ownerReferences": [
             {
-                "apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web", "uid": "set-uid", "controller": True,
+                "apiVersion": "apps/v1",
+                "kind": "StatefulSet",
+                "name": "web",
+                "uid": "set-uid",
+                "controller": True,
                 "blockOwnerDeletion": True,
             }
         ],
-    }  # fmt: skip
+    }
     assert made["spec"] == {"containers": [], "hostname": "web-7", "subdomain": "peers"}
     assert template["metadata"]["labels"]["controller-revision-hash"] == "wrong"
 
@@ -66,8 +79,10 @@ def test_only_the_name_label_is_checked(make: Any) -> None:
     bare = replica_from_pod({**pod, "metadata": {**pod["metadata"], "labels": {"app": "web"}}}, 0, EPOCH)
     assert not identity_matches(found, bare)
     assert updated_pod(found, bare)["metadata"]["labels"] == {
-        "app": "web", "statefulset.kubernetes.io/pod-name": "web-0", "apps.kubernetes.io/pod-index": "0"
-    }  # fmt: skip
+        "app": "web",
+        "statefulset.kubernetes.io/pod-name": "web-0",
+        "apps.kubernetes.io/pod-index": "0",
+    }
 
 
 def test_a_name_with_a_leading_zero_is_not_the_pods_own(make: Any) -> None:

@@ -15,16 +15,23 @@ REAL = {
             "spec": {
                 "containers": [
                     {
-                        "image": "test", "imagePullPolicy": "Always", "name": "test", "resources": {},
-                        "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File",
+                        "image": "test",
+                        "imagePullPolicy": "Always",
+                        "name": "test",
+                        "resources": {},
+                        "terminationMessagePath": "/dev/termination-log",
+                        "terminationMessagePolicy": "File",
                     }
                 ],
-                "dnsPolicy": "ClusterFirst", "restartPolicy": "Always", "schedulerName": "default-scheduler",
-                "securityContext": {}, "terminationGracePeriodSeconds": 30,
+                "dnsPolicy": "ClusterFirst",
+                "restartPolicy": "Always",
+                "schedulerName": "default-scheduler",
+                "securityContext": {},
+                "terminationGracePeriodSeconds": 30,
             },
         }
     }
-}  # fmt: skip
+}
 
 
 def held(make: Any, image: str, number: int, **meta: Any) -> dict[str, Any]:

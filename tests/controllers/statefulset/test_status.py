@@ -53,9 +53,13 @@ def test_when_an_update_is_complete(make: Any, counts: Counts, spec: Any, curren
 
 def test_zeroes_of_optional_fields_are_left_out(make: Any) -> None:
     assert status.status_of(make(), Counts(0, 0, 0, 0, 0), "r1", "r1", 0) == {
-        "observedGeneration": 1, "replicas": 0, "currentRevision": "r1", "updateRevision": "r1", "collisionCount": 0,
+        "observedGeneration": 1,
+        "replicas": 0,
+        "currentRevision": "r1",
+        "updateRevision": "r1",
+        "collisionCount": 0,
         "availableReplicas": 0,
-    }  # fmt: skip
+    }
 
 
 def test_an_unchanged_status_is_not_written(make: Any) -> None:

@@ -31,9 +31,12 @@ def claim(
     }
     full = {k: v for k, v in full.items() if v is not None}
     return {
-        "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": full,
+        "apiVersion": "v1",
+        "kind": "PersistentVolumeClaim",
+        "metadata": meta,
+        "spec": full,
         "status": status or {"phase": "Pending"},
-    }  # fmt: skip
+    }
 
 
 def volume(
@@ -50,9 +53,12 @@ def volume(
     if labels:
         meta["labels"] = labels
     full = {
-        "accessModes": ["ReadWriteOnce"], "storageClassName": "c", "capacity": {"storage": size},
-        "persistentVolumeReclaimPolicy": "Retain", **spec,
-    }  # fmt: skip
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "c",
+        "capacity": {"storage": size},
+        "persistentVolumeReclaimPolicy": "Retain",
+        **spec,
+    }
     return {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": meta, "spec": full, "status": {"phase": phase}}
 
 
@@ -75,9 +81,11 @@ def ref(name: str = "data", uid: str | None = "claim-data") -> Obj:
 
 
 RESOURCES = {
-    "PersistentVolumeClaim": "persistentvolumeclaims", "PersistentVolume": "persistentvolumes",
-    "StorageClass": "storageclasses.storage.k8s.io", "Pod": "pods",
-}  # fmt: skip
+    "PersistentVolumeClaim": "persistentvolumeclaims",
+    "PersistentVolume": "persistentvolumes",
+    "StorageClass": "storageclasses.storage.k8s.io",
+    "Pod": "pods",
+}
 
 
 def sync(key: tuple[str, str], *objs: Obj, memory: Any = None, now: int = NOW) -> Plan:
@@ -107,17 +115,22 @@ def test_binding_writes_volume_then_claim() -> None:
     first, phase, second, status = plan.actions
     assert isinstance(first, Update) and first.resource == "persistentvolumes"
     assert first.obj["spec"]["claimRef"] == {
-        "kind": "PersistentVolumeClaim", "apiVersion": "v1", "namespace": "n", "name": "data", "uid": "claim-data",
+        "kind": "PersistentVolumeClaim",
+        "apiVersion": "v1",
+        "namespace": "n",
+        "name": "data",
+        "uid": "claim-data",
         "resourceVersion": "7",
-    }  # fmt: skip
+    }
     assert first.obj["metadata"]["annotations"] == {"pv.kubernetes.io/bound-by-controller": "yes"}
     assert first.obj["metadata"]["resourceVersion"] == "9"
     assert isinstance(phase, Patch)
     assert phase.body == {"status": {"phase": "Bound", "lastPhaseTransitionTime": "2026-01-01T00:00:00Z"}}
     assert isinstance(second, Update) and second.obj["spec"]["volumeName"] == "v"
     assert second.obj["metadata"]["annotations"] == {
-        "pv.kubernetes.io/bound-by-controller": "yes", "pv.kubernetes.io/bind-completed": "yes",
-    }  # fmt: skip
+        "pv.kubernetes.io/bound-by-controller": "yes",
+        "pv.kubernetes.io/bind-completed": "yes",
+    }
     assert isinstance(status, Patch) and status.subresource == "status"
     assert status.body == {
         "status": {"phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "2Gi"}}
@@ -157,12 +170,7 @@ SAYS = [
         [],
         ("Normal", "FailedBinding", "no persistent volumes available for this claim and no storage class is set"),
     ),
-    (
-        "class missing",
-        claim(),
-        [],
-        ("Warning", "ProvisioningFailed", 'storageclass.storage.k8s.io "c" not found'),
-    ),
+    ("class missing", claim(), [], ("Warning", "ProvisioningFailed", 'storageclass.storage.k8s.io "c" not found')),
     (
         "external provisioner",
         claim(),
@@ -384,9 +392,13 @@ def test_a_volume_whose_claim_is_bound_elsewhere_is_released() -> None:
     users = sync(("", "v"), elsewhere, volume("v", phase="Bound", claimRef=ref())).actions[0]
     assert isinstance(users, Update) and users.obj["spec"]["claimRef"] == ref(uid=None)
     made = volume(
-        "v", phase="Bound", claimRef=ref(), persistentVolumeReclaimPolicy="Delete", csi={},
+        "v",
+        phase="Bound",
+        claimRef=ref(),
+        persistentVolumeReclaimPolicy="Delete",
+        csi={},
         annotations={"pv.kubernetes.io/provisioned-by": "p"},
-    )  # fmt: skip
+    )
     assert statuses(sync(("", "v"), elsewhere, made))[0]["phase"] == "Released"
 
 

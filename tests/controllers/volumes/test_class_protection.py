@@ -6,12 +6,16 @@ from quorate.controllers.volumes.class_protection import CLASSES
 VERSIONED = {"apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttributesClass", "metadata": {"name": "fast"}}
 CLASS = {**VERSIONED, "driverName": "csi.sim.quorate.dev", "parameters": {"iops": "1"}}
 CLAIM = {
-    "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "c", "namespace": "default"},
+    "apiVersion": "v1",
+    "kind": "PersistentVolumeClaim",
+    "metadata": {"name": "c", "namespace": "default"},
     "spec": {
-        "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeAttributesClassName": "fast",
+        "accessModes": ["ReadWriteOnce"],
+        "resources": {"requests": {"storage": "1Gi"}},
+        "volumeAttributesClassName": "fast",
         "storageClassName": "nobodys",
     },
-}  # fmt: skip
+}
 
 
 def test_a_class_is_kept_while_claims_refer_to_it() -> None:

@@ -97,9 +97,11 @@ def test_a_volume_grows_and_then_its_file_system(w: World) -> None:
     pod(w)
     w.run_for(MINUTE)
     assert status(w) == {
-        "phase": "Bound", "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "3Gi"},
+        "phase": "Bound",
+        "accessModes": ["ReadWriteOnce"],
+        "capacity": {"storage": "3Gi"},
         "allocatedResources": {"storage": "3Gi"},
-    }  # fmt: skip
+    }
     (volume,) = w.reader.list(VOLUMES)
     assert volume["spec"]["capacity"] == {"storage": "3Gi"}
     recorded = set(reasons(w))
@@ -122,8 +124,11 @@ def test_a_manually_created_volume_is_bound_by_the_next_sync(w: World) -> None:
     claim(w, storage_class="")
     w.run_for(SECOND)
     spec = {
-        "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "2Gi"}, "storageClassName": "", "hostPath": {"path": "/x"},
-    }  # fmt: skip
+        "accessModes": ["ReadWriteOnce"],
+        "capacity": {"storage": "2Gi"},
+        "storageClassName": "",
+        "hostPath": {"path": "/x"},
+    }
     w.client().create(
         VOLUMES, {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "mine"}, "spec": spec}
     )
@@ -138,8 +143,11 @@ def test_a_manually_created_volume_is_bound_by_the_next_sync(w: World) -> None:
 
 def test_two_claims_never_share_a_volume(w: World) -> None:
     spec = {
-        "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "2Gi"}, "storageClassName": "", "hostPath": {"path": "/x"},
-    }  # fmt: skip
+        "accessModes": ["ReadWriteOnce"],
+        "capacity": {"storage": "2Gi"},
+        "storageClassName": "",
+        "hostPath": {"path": "/x"},
+    }
     w.client().create(
         VOLUMES, {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "one"}, "spec": spec}
     )

@@ -104,9 +104,10 @@ def test_only_pods_that_may_have_released_a_claim_enqueue_it() -> None:
 def test_a_grown_claim_is_left_to_the_driver() -> None:
     def grown(size: str, phase: str = "Bound") -> Obj:
         return {
-            **claim([PROTECTION], False), "spec": {"resources": {"requests": {"storage": size}}},
+            **claim([PROTECTION], False),
+            "spec": {"resources": {"requests": {"storage": size}}},
             "status": {"phase": phase, "capacity": {"storage": "1Gi"}},
-        }  # fmt: skip
+        }
 
     keys = expansion.CONTROLLER.watches[0].keys
     assert list(keys(Indexer(), grown("1Gi"), grown("1024Mi"))) == []
@@ -114,6 +115,8 @@ def test_a_grown_claim_is_left_to_the_driver() -> None:
     plan = sync(expansion.CONTROLLER, ("n", "data"), persistentvolumeclaims=grown("2Gi"))
     (event,) = plan.actions
     assert (event.reason, event.message, event.component) == (
-        "ExternalExpanding", "waiting for an external controller to expand this PVC", "volume_expand",
-    )  # fmt: skip
+        "ExternalExpanding",
+        "waiting for an external controller to expand this PVC",
+        "volume_expand",
+    )
     assert sync(expansion.CONTROLLER, ("n", "data"), persistentvolumeclaims=grown("1Gi")).actions == ()

@@ -19,9 +19,13 @@ def service(name: str, namespace: str = "shop", **spec: Any) -> Obj:
 
 
 SERVICES = [
-    service("cache", clusterIP="10.96.0.7"), service("db", clusterIP="None"), service("orders"), service("db", "data"),
-    obj("Namespace", "data", namespace=""), obj("Namespace", "gone", namespace=""),
-]  # fmt: skip
+    service("cache", clusterIP="10.96.0.7"),
+    service("db", clusterIP="None"),
+    service("orders"),
+    service("db", "data"),
+    obj("Namespace", "data", namespace=""),
+    obj("Namespace", "gone", namespace=""),
+]
 
 
 def called(*more: Obj, **container: Any) -> list[tuple[str, str, int | None]]:
@@ -99,7 +103,12 @@ server {
 def test_names_of_services() -> None:
     evidence = Evidence(collect(SERVICES), 0)
     named = {
-        "cache": ("shop", "cache"), "db-0.db": ("shop", "db"), "db.data": ("data", "db"), "db-0.db.data": ("data", "db"),
-        "db-0.db.data.svc.cluster.local": ("data", "db"), "x.y.svc": ("y", "x"), "example.com": None,
-    }  # fmt: skip
+        "cache": ("shop", "cache"),
+        "db-0.db": ("shop", "db"),
+        "db.data": ("data", "db"),
+        "db-0.db.data": ("data", "db"),
+        "db-0.db.data.svc.cluster.local": ("data", "db"),
+        "x.y.svc": ("y", "x"),
+        "example.com": None,
+    }
     assert {host: service_named(evidence, host, "shop") for host in named} == named

@@ -12,14 +12,18 @@ LINE = "[ERROR] plugin/errors: 2 api.partner.example. A: read udp 10.244.1.3:417
 
 def objects(forward: str) -> list[dict[str, Any]]:
     pod = {
-        "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "coredns-7c9d8-x", "namespace": "kube-system"},
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "coredns-7c9d8-x", "namespace": "kube-system"},
         "spec": {"containers": [{"name": "coredns"}]},
-    }  # fmt: skip
+    }
     corefile = f".:53 {{\n  kubernetes cluster.local\n  forward . {forward}\n}}\n"
     config = {
-        "apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "coredns", "namespace": "kube-system"},
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": "coredns", "namespace": "kube-system"},
         "data": {"Corefile": corefile},
-    }  # fmt: skip
+    }
     return [pod, config]
 
 

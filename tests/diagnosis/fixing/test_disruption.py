@@ -13,9 +13,12 @@ Obj = dict[str, Any]
 
 def pod(number: int, ready: bool = True, going: bool = False) -> Obj:
     meta: Obj = {
-        "name": f"db-{number}", "namespace": "prod", "uid": f"pod-{number}", "labels": {"app": "db"},
+        "name": f"db-{number}",
+        "namespace": "prod",
+        "uid": f"pod-{number}",
+        "labels": {"app": "db"},
         "ownerReferences": [{"kind": "StatefulSet", "name": "db", "uid": "set", "controller": True}],
-    }  # fmt: skip
+    }
     if going:
         meta["deletionTimestamp"] = "2026-01-01T00:00:00Z"
     status = {"phase": "Running", "conditions": [{"type": "Ready", "status": str(ready)}]}
@@ -60,11 +63,34 @@ TABLE = [
     ("two budgets and an eviction", pod(0), ALL, [budget(1), budget(1, "other")], owner(3), True, "both cover"),
     ("two budgets and a deletion", pod(0), ALL, [budget(1), budget(0, "other")], owner(3), False, "budget other"),
     ("deleting an unready one asks no budget", ILL, [pod(0), pod(1)], [budget(0)], owner(3), False, None),
-    ("evicting an unready one while enough are well", ILL, [pod(0), pod(1)], [budget(0, healthy=2)], owner(3), True, None),
-    ("evicting an unready one while too few are", ILL, [pod(0)], [budget(0, healthy=1)], owner(3), True, "1 of 2 required"),
-    ("evicting an unready one that may always go", ILL, [pod(0)],
-     [budget(0, healthy=1, unhealthyPodEvictionPolicy="AlwaysAllow")], owner(3), True, None),
-]  # fmt: skip
+    (
+        "evicting an unready one while enough are well",
+        ILL,
+        [pod(0), pod(1)],
+        [budget(0, healthy=2)],
+        owner(3),
+        True,
+        None,
+    ),
+    (
+        "evicting an unready one while too few are",
+        ILL,
+        [pod(0)],
+        [budget(0, healthy=1)],
+        owner(3),
+        True,
+        "1 of 2 required",
+    ),
+    (
+        "evicting an unready one that may always go",
+        ILL,
+        [pod(0)],
+        [budget(0, healthy=1, unhealthyPodEvictionPolicy="AlwaysAllow")],
+        owner(3),
+        True,
+        None,
+    ),
+]
 
 
 @pytest.mark.parametrize(

@@ -9,9 +9,11 @@ from quorate.diagnosis.fixing.drift import find_drift
 Obj = dict[str, Any]
 
 SET: Obj = {
-    "kind": "StatefulSet", "metadata": {"name": "db", "uid": "a", "resourceVersion": "1", "labels": {"x": "y"}},
-    "spec": {"replicas": 3, "template": {"spec": {}}}, "status": {"readyReplicas": 3},
-}  # fmt: skip
+    "kind": "StatefulSet",
+    "metadata": {"name": "db", "uid": "a", "resourceVersion": "1", "labels": {"x": "y"}},
+    "spec": {"replicas": 3, "template": {"spec": {}}},
+    "status": {"readyReplicas": 3},
+}
 
 
 def with_meta(obj: Obj, **meta: Any) -> Obj:

@@ -154,5 +154,7 @@ def test_what_was_not_read_is_a_line_for_each_reason() -> None:
     terminal.notes(console, ["a remark"], unread)
     assert isinstance(console.file, io.StringIO)
     assert console.file.getvalue().splitlines() == [
-        "a remark", "not read (forbidden): events in prod, nodes", "not read (not served): jobs.batch",
-    ]  # fmt: skip
+        "a remark",
+        "not read (forbidden): events in prod, nodes",
+        "not read (not served): jobs.batch",
+    ]

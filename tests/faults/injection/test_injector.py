@@ -28,9 +28,12 @@ def down(it: World) -> list[str]:
 def test_an_active_fault_as_dict(it: World) -> None:
     made = it.inject("node-down", node="node-0", lasting=MINUTE)
     assert made.to_dict() == {
-        "id": "node-down-1", "fault": "node-down", "arguments": {"node": "node-0", "zone": ""},
-        "since": "2026-01-01T00:00:00Z", "until": "2026-01-01T00:01:00Z",
-    }  # fmt: skip
+        "id": "node-down-1",
+        "fault": "node-down",
+        "arguments": {"node": "node-0", "zone": ""},
+        "since": "2026-01-01T00:00:00Z",
+        "until": "2026-01-01T00:01:00Z",
+    }
     assert it.faults.active() == (made,)
     assert made.since - EPOCH < SECOND
 

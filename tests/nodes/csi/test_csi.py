@@ -24,14 +24,17 @@ def claim(class_name: str = "standard", uid: str = "u-1", **annotations: str) ->
     marks = {"volume.kubernetes.io/storage-provisioner": DRIVER}
     marks |= {k.replace("__", "/").replace("_", "-"): v for k, v in annotations.items()}
     return {
-        "apiVersion": "v1", "kind": "PersistentVolumeClaim",
+        "apiVersion": "v1",
+        "kind": "PersistentVolumeClaim",
         "metadata": {"name": "data", "namespace": "n", "uid": uid, "resourceVersion": "5", "annotations": marks},
         "spec": {
-            "accessModes": ["ReadWriteOnce"], "storageClassName": class_name, "volumeMode": "Filesystem",
+            "accessModes": ["ReadWriteOnce"],
+            "storageClassName": class_name,
+            "volumeMode": "Filesystem",
             "resources": {"requests": {"storage": "2Gi"}},
         },
         "status": {"phase": "Pending"},
-    }  # fmt: skip
+    }
 
 
 def marked(key: str, value: str, base: Obj) -> Obj:
@@ -221,8 +224,9 @@ def test_a_driver_that_cannot_expand_volumes() -> None:
     error = "rpc error: code = Internal desc = simulated by sim.quorate.dev/fault"
     assert found["status"]["capacity"] == {"storage": "1Gi"}
     assert [(c["type"], c.get("message")) for c in found["status"]["conditions"]] == [
-        ("Resizing", None), ("ControllerResizeError", f"failed to expand pvc with {error}"),
-    ]  # fmt: skip
+        ("Resizing", None),
+        ("ControllerResizeError", f"failed to expand pvc with {error}"),
+    ]
     (event,) = [e for e in world.reader.list("events", "default") if e["reason"] == "VolumeResizeFailed"]
     assert event["message"] == f'resize volume "{found["spec"]["volumeName"]}" by resizer "{DRIVER}" failed: {error}'
     assert event["count"] > 3
@@ -237,9 +241,11 @@ def test_the_file_system_is_expanded_under_a_running_pod() -> None:
     status = plan.actions[0]
     assert isinstance(status, Patch)
     assert status.body["status"] == {
-        "capacity": {"storage": "2Gi"}, "allocatedResources": {"storage": "2Gi"}, "allocatedResourceStatuses": None,
+        "capacity": {"storage": "2Gi"},
+        "allocatedResources": {"storage": "2Gi"},
+        "allocatedResourceStatuses": None,
         "conditions": None,
-    }  # fmt: skip
+    }
     message = 'MountVolume.NodeExpandVolume succeeded for volume "pvc-1" node-1'
     assert events(plan) == [("FileSystemResizeSuccessful", message)] * 2
 
@@ -254,9 +260,10 @@ def test_expanding_a_block_device() -> None:
 
 def test_default_objects() -> None:
     assert [(c["metadata"]["name"], c["volumeBindingMode"], c["reclaimPolicy"]) for c in storage_classes()] == [
-        ("standard", "Immediate", "Delete"), ("topology-aware", "WaitForFirstConsumer", "Delete"),
+        ("standard", "Immediate", "Delete"),
+        ("topology-aware", "WaitForFirstConsumer", "Delete"),
         ("retained", "Immediate", "Retain"),
-    ]  # fmt: skip
+    ]
     assert all(c["allowVolumeExpansion"] and c["provisioner"] == DRIVER for c in storage_classes())
     assert [bool(c["metadata"].get("annotations")) for c in storage_classes()] == [True, False, False]
     assert csi_driver()["spec"] == {"attachRequired": False} and csi_driver()["metadata"]["name"] == DRIVER

@@ -13,9 +13,7 @@ from quorate.nodes.csi.snapshotter.names import BOUND_FINALIZER, CLAIM_FINALIZER
 
 Obj = dict[str, Any]
 API = "snapshot.storage.k8s.io/v1"
-SNAPSHOTS, CONTENTS, CLASSES = (
-    f"volumesnapshot{s}.snapshot.storage.k8s.io" for s in ("s", "contents", "classes")
-)  # fmt: skip
+SNAPSHOTS, CONTENTS, CLASSES = (f"volumesnapshot{s}.snapshot.storage.k8s.io" for s in ("s", "contents", "classes"))
 CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
 
 
@@ -52,9 +50,12 @@ class Play:
 
     def content(self, name: str = "old", **spec: Any) -> None:
         whole = {
-            "driver": "csi.sim.quorate.dev", "deletionPolicy": "Retain", "source": {"snapshotHandle": "h-1"},
-            "volumeSnapshotRef": {"name": "s", "namespace": "default"}, **spec,
-        }  # fmt: skip
+            "driver": "csi.sim.quorate.dev",
+            "deletionPolicy": "Retain",
+            "source": {"snapshotHandle": "h-1"},
+            "volumeSnapshotRef": {"name": "s", "namespace": "default"},
+            **spec,
+        }
         meta = {"name": name, "annotations": {"sim.quorate.dev/restore-size": "3Gi"}}
         self.client.create(
             CONTENTS, {"apiVersion": API, "kind": "VolumeSnapshotContent", "metadata": meta, "spec": whole}
@@ -63,9 +64,7 @@ class Play:
 
     def class_(self, name: str, **fields: Any) -> None:
         made = {"apiVersion": API, "kind": "VolumeSnapshotClass", "metadata": {"name": name}}
-        self.client.create(
-            CLASSES, {**made, "driver": "csi.sim.quorate.dev", "deletionPolicy": "Delete", **fields}
-        )  # fmt: skip
+        self.client.create(CLASSES, {**made, "driver": "csi.sim.quorate.dev", "deletionPolicy": "Delete", **fields})
 
     def mark(self, resource: str, name: str, annotations: dict[str, str | None], namespace: str = "") -> None:
         self.client.patch(resource, namespace, name, {"metadata": {"annotations": annotations}})
@@ -107,24 +106,30 @@ def test_a_snapshot_is_taken_uploaded_and_ready(on: Play) -> None:
     content = on.bound()
     volume = on.get(VOLUMES, claim["spec"]["volumeName"])
     assert volume is not None
-    assert content["metadata"]["annotations"] == {
-        "snapshot.storage.kubernetes.io/volumesnapshot-being-created": "yes"
-    }  # fmt: skip
+    assert content["metadata"]["annotations"] == {"snapshot.storage.kubernetes.io/volumesnapshot-being-created": "yes"}
     assert content["spec"] == {
-        "deletionPolicy": "Delete", "driver": "csi.sim.quorate.dev",
-        "source": {"volumeHandle": volume["spec"]["csi"]["volumeHandle"]}, "sourceVolumeMode": "Filesystem",
+        "deletionPolicy": "Delete",
+        "driver": "csi.sim.quorate.dev",
+        "source": {"volumeHandle": volume["spec"]["csi"]["volumeHandle"]},
+        "sourceVolumeMode": "Filesystem",
         "volumeSnapshotClassName": "standard",
         "volumeSnapshotRef": {
-            "apiVersion": API, "kind": "VolumeSnapshot", "name": "s", "namespace": "default",
-            "uid": found["metadata"]["uid"], "resourceVersion": content["spec"]["volumeSnapshotRef"]["resourceVersion"],
+            "apiVersion": API,
+            "kind": "VolumeSnapshot",
+            "name": "s",
+            "namespace": "default",
+            "uid": found["metadata"]["uid"],
+            "resourceVersion": content["spec"]["volumeSnapshotRef"]["resourceVersion"],
         },
-    }  # fmt: skip
+    }
     assert on.events("s") == ["CreatingSnapshot: Waiting for a snapshot default/s to be created by the CSI driver."]
     on.go(11 * SECOND)
     assert on.status() == {
-        "boundVolumeSnapshotContentName": name, "readyToUse": False, "creationTime": "2026-01-01T00:00:10Z",
+        "boundVolumeSnapshotContentName": name,
+        "readyToUse": False,
+        "creationTime": "2026-01-01T00:00:10Z",
         "restoreSize": "2Gi",
-    }  # fmt: skip
+    }
     cut = on.bound()["status"]
     assert (cut["creationTime"] // 10**9, cut["restoreSize"], cut["readyToUse"]) == (1767225610, 2 << 30, False)
     assert not on.bound()["metadata"].get("annotations")
@@ -167,9 +172,7 @@ def test_deletion_policy(on: Play, policy: str) -> None:
     left = on.get(CONTENTS, name)
     assert (left is None) is (policy == "Delete")
     if left is not None:
-        assert left["metadata"]["annotations"] == {
-            "snapshot.storage.kubernetes.io/volumesnapshot-being-deleted": "yes"
-        }  # fmt: skip
+        assert left["metadata"]["annotations"] == {"snapshot.storage.kubernetes.io/volumesnapshot-being-deleted": "yes"}
         on.client.delete(CONTENTS, "", name)
         on.go()
         assert on.get(CONTENTS, name) is None
@@ -221,19 +224,22 @@ def test_a_pre_provisioned_snapshot(on: Play) -> None:
     ("spec", "reason", "message"),
     [
         (
-            {"source": {"volumeHandle": "v-1"}, "volumeSnapshotClassName": "standard"}, "SnapshotContentMismatch",
+            {"source": {"volumeHandle": "v-1"}, "volumeSnapshotClassName": "standard"},
+            "SnapshotContentMismatch",
             "VolumeSnapshotContent is dynamically provisioned while expecting a pre-provisioned one",
         ),
         (
-            {"volumeSnapshotRef": {"name": "s", "namespace": "other"}}, "SnapshotContentMisbound",
+            {"volumeSnapshotRef": {"name": "s", "namespace": "other"}},
+            "SnapshotContentMisbound",
             "VolumeSnapshotContent [old] is bound to a different snapshot",
         ),
         (
-            {"volumeSnapshotRef": {"name": "s", "namespace": "default", "uid": "else"}}, "SnapshotContentMisbound",
+            {"volumeSnapshotRef": {"name": "s", "namespace": "default", "uid": "else"}},
+            "SnapshotContentMisbound",
             "VolumeSnapshotContent [old] is bound to a different snapshot",
         ),
     ],
-)  # fmt: skip
+)
 def test_a_content_that_does_not_match(on: Play, spec: Obj, reason: str, message: str) -> None:
     on.content(**spec)
     on.snap(source={"volumeSnapshotContentName": "old"})
@@ -265,19 +271,35 @@ NOT_FOUND = 'failed to retrieve PVC nothing from the lister: "persistentvolumecl
 @pytest.mark.parametrize(
     ("claim", "chosen", "reason", "message"),
     [
-        ("data", "none", "GetSnapshotClassFailed",
-         'Failed to get snapshot class with error volumesnapshotclass.snapshot.storage.k8s.io "none" not found'),
-        ("nothing", None, "SetDefaultSnapshotClassFailed", f"Failed to set default snapshot class with error {NOT_FOUND}"),
-        ("waits", None, "SetDefaultSnapshotClassFailed",
-         f"Failed to set default snapshot class with error {UNBOUND}"),
-        ("nothing", "standard", "SnapshotContentCreationFailed",
-         "Failed to create snapshot content with error snapshot controller failed to update s on API server: "
-         "cannot get claim from snapshot"),
-        ("waits", "standard", "SnapshotContentCreationFailed",
-         "Failed to create snapshot content with error failed to get input parameters to create snapshot s: "
-         f'"{UNBOUND}"'),
+        (
+            "data",
+            "none",
+            "GetSnapshotClassFailed",
+            'Failed to get snapshot class with error volumesnapshotclass.snapshot.storage.k8s.io "none" not found',
+        ),
+        (
+            "nothing",
+            None,
+            "SetDefaultSnapshotClassFailed",
+            f"Failed to set default snapshot class with error {NOT_FOUND}",
+        ),
+        ("waits", None, "SetDefaultSnapshotClassFailed", f"Failed to set default snapshot class with error {UNBOUND}"),
+        (
+            "nothing",
+            "standard",
+            "SnapshotContentCreationFailed",
+            "Failed to create snapshot content with error snapshot controller failed to update s on API server: "
+            "cannot get claim from snapshot",
+        ),
+        (
+            "waits",
+            "standard",
+            "SnapshotContentCreationFailed",
+            "Failed to create snapshot content with error failed to get input parameters to create snapshot s: "
+            f'"{UNBOUND}"',
+        ),
     ],
-)  # fmt: skip
+)
 def test_missing_objects_are_reported_once(on: Play, claim: str, chosen: str | None, reason: str, message: str) -> None:
     on.claim("waits", storageClassName="topology-aware")
     on.snap(source={"persistentVolumeClaimName": claim}, chosen=chosen)
@@ -367,17 +389,20 @@ def test_a_snapshot_is_kept_while_it_is_restored(on: Play) -> None:
     [
         ("1Gi", {}, "requested volume size 1073741824 is less than the size 2147483648 for the source snapshot s"),
         ("2Gi", {"storageClassName": "disk"}, "snapshot s not bound"),
-        ("2Gi", {"volumeMode": "Block"},
-         "requested volume default/back modifies the mode of the source volume but does not have permission to do so. "
-         "snapshot.storage.kubernetes.io/allow-volume-mode-change annotation is not present on snapshotcontent {content}"),
+        (
+            "2Gi",
+            {"volumeMode": "Block"},
+            "requested volume default/back modifies the mode of the source volume but does not have permission to do so. "
+            "snapshot.storage.kubernetes.io/allow-volume-mode-change annotation is not present on snapshotcontent {content}",
+        ),
         ("2Gi", {}, ""),
         ("3Gi", {"storageClassName": "retained"}, ""),
     ],
-)  # fmt: skip
+)
 def test_claims_that_cannot_restore_a_snapshot(on: Play, size: str, spec: Obj, message: str) -> None:
-    on.client.create("storageclasses.storage.k8s.io", {
-        "metadata": {"name": "disk"}, "provisioner": "disk.csi.sim.quorate.dev",
-    })  # fmt: skip
+    on.client.create(
+        "storageclasses.storage.k8s.io", {"metadata": {"name": "disk"}, "provisioner": "disk.csi.sim.quorate.dev"}
+    )
     on.snap()
     on.claim("back", size, "VolumeSnapshot/s", **spec)
     on.go(5 * SECOND)
@@ -385,7 +410,7 @@ def test_claims_that_cannot_restore_a_snapshot(on: Play, size: str, spec: Obj, m
     events = on.events("back", "ProvisioningFailed")
     assert [text.partition("by Name s: ")[2] for text in events] == (
         [message.format(content=on.bound()["metadata"]["name"])] if message else []
-    )  # fmt: skip
+    )
     if "volumeMode" in spec:
         allow = {"snapshot.storage.kubernetes.io/allow-volume-mode-change": "true"}
         on.mark(CONTENTS, on.bound()["metadata"]["name"], dict(allow))
@@ -397,15 +422,24 @@ def test_claims_that_cannot_restore_a_snapshot(on: Play, size: str, spec: Obj, m
     ("source", "size", "message"),
     [
         ("data", "2Gi", ""),
-        ("data", "1Gi",
-         "error, new PVC request must be greater than or equal in size to the specified PVC data source, "
-         "requested 1073741824 but source is 2147483648"),
-        ("waits", "2Gi",
-         "the PVC DataSource waits must have a status of Bound.  Got {{Pending [] map[] [] map[] map[] <nil> <nil>}}"),
-        ("nothing", "2Gi",
-         'error getting PVC nothing (namespace "default") from api server: persistentvolumeclaim "nothing" not found'),
+        (
+            "data",
+            "1Gi",
+            "error, new PVC request must be greater than or equal in size to the specified PVC data source, "
+            "requested 1073741824 but source is 2147483648",
+        ),
+        (
+            "waits",
+            "2Gi",
+            "the PVC DataSource waits must have a status of Bound.  Got {{Pending [] map[] [] map[] map[] <nil> <nil>}}",
+        ),
+        (
+            "nothing",
+            "2Gi",
+            'error getting PVC nothing (namespace "default") from api server: persistentvolumeclaim "nothing" not found',
+        ),
     ],
-)  # fmt: skip
+)
 def test_a_claim_may_be_cloned(on: Play, source: str, size: str, message: str) -> None:
     on.claim("waits", storageClassName="topology-aware")
     on.claim("copy", size, f"PersistentVolumeClaim/{source}")
@@ -459,13 +493,17 @@ def test_the_source_is_immutable(on: Play) -> None:
 @pytest.mark.parametrize(
     ("path", "columns"),
     [
-        ("namespaces/default/volumesnapshots",
-         "Name ReadyToUse SourcePVC SourceSnapshotContent RestoreSize SnapshotClass SnapshotContent CreationTime Age"),
-        ("volumesnapshotcontents",
-         "Name ReadyToUse RestoreSize DeletionPolicy Driver VolumeSnapshotClass VolumeSnapshot VolumeSnapshotNamespace Age"),
+        (
+            "namespaces/default/volumesnapshots",
+            "Name ReadyToUse SourcePVC SourceSnapshotContent RestoreSize SnapshotClass SnapshotContent CreationTime Age",
+        ),
+        (
+            "volumesnapshotcontents",
+            "Name ReadyToUse RestoreSize DeletionPolicy Driver VolumeSnapshotClass VolumeSnapshot VolumeSnapshotNamespace Age",
+        ),
         ("volumesnapshotclasses", "Name Driver DeletionPolicy Age"),
     ],
-)  # fmt: skip
+)
 def test_columns(on: Play, path: str, columns: str) -> None:
     headers = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
     made: Any = on.world.handler.handle(HttpRequest("GET", f"/apis/{API}/{path}", {}, headers))

@@ -140,10 +140,16 @@ class Cluster:
         status["conditions"] = [
             {"type": "PodScheduled", "status": "True", "lastTransitionTime": time_text(self.loop.now())}
         ]
-        made = self.create("pods", {
-            "apiVersion": "v1", "kind": "Pod", "spec": body, "status": status,
-            "metadata": {"name": name, "namespace": "default", "annotations": prefixed, **(meta or {})},
-        })  # fmt: skip
+        made = self.create(
+            "pods",
+            {
+                "apiVersion": "v1",
+                "kind": "Pod",
+                "spec": body,
+                "status": status,
+                "metadata": {"name": name, "namespace": "default", "annotations": prefixed, **(meta or {})},
+            },
+        )
         self.run(0)
         return made
 

@@ -85,10 +85,7 @@ def client_log(world: World, calls: str, **annotations: str) -> str:
         ("db:5433", "dial tcp IP:5433: i/o timeout"),
         ("data:5432", "dial tcp: lookup data on 10.96.0.10:53: no such host"),
         ("http://data/x", 'Get "http://data/x": dial tcp: lookup data on 10.96.0.10:53: no such host'),
-        (
-            "postgresql://nobody/shop",
-            'connection to server at "nobody" (IP), port 5432 failed: Connection refused',
-        ),
+        ("postgresql://nobody/shop", 'connection to server at "nobody" (IP), port 5432 failed: Connection refused'),
         ("redis://nobody", "Could not connect to Redis at nobody:6379: Connection timed out"),
     ],
 )
@@ -109,8 +106,7 @@ NO_DNS = {
 
 
 @pytest.mark.parametrize(
-    ("spec", "expected"),
-    [(DENY_ALL, "dial tcp IP:5432: i/o timeout"), (NO_DNS, "dial tcp: lookup db: i/o timeout")],
+    ("spec", "expected"), [(DENY_ALL, "dial tcp IP:5432: i/o timeout"), (NO_DNS, "dial tcp: lookup db: i/o timeout")]
 )
 def test_network_policies(world: World, spec: Obj, expected: str) -> None:
     meta = {"name": "p", "namespace": "default"}
@@ -154,9 +150,15 @@ def test_a_policy_keeps_members_apart() -> None:
     client.create("services", service("db", 5432, clusterIP="None", publishNotReadyAddresses=True))
     template = pod("db", 5432, needs_peers="2")
     spec = {
-        "replicas": 3, "serviceName": "db", "podManagementPolicy": "Parallel", "selector": {"matchLabels": {"app": "db"}},
-        "template": {"metadata": {k: template["metadata"][k] for k in ("labels", "annotations")}, "spec": template["spec"]},
-    }  # fmt: skip
+        "replicas": 3,
+        "serviceName": "db",
+        "podManagementPolicy": "Parallel",
+        "selector": {"matchLabels": {"app": "db"}},
+        "template": {
+            "metadata": {k: template["metadata"][k] for k in ("labels", "annotations")},
+            "spec": template["spec"],
+        },
+    }
     client.create("statefulsets.apps", {"metadata": {"name": "db", "namespace": "default"}, "spec": spec})
     world.run_for(MINUTE)
     pods = list(world.reader.list("pods", "default"))

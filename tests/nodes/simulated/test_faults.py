@@ -74,8 +74,9 @@ def test_crash_loop_back_off(cluster: Any) -> None:
     assert container["restartCount"] == 1 and container["lastState"]["terminated"]["exitCode"] == 1
     where = f"web-0_default({made['metadata']['uid']})"
     assert container["state"]["waiting"] == {
-        "reason": "CrashLoopBackOff", "message": f"back-off 10s restarting failed container=main pod={where}",
-    }  # fmt: skip
+        "reason": "CrashLoopBackOff",
+        "message": f"back-off 10s restarting failed container=main pod={where}",
+    }
     assert cluster.messages("BackOff") == [f"Back-off restarting failed container main in pod {where}"]
     counts = {}
     for second in range(1, 1000):
@@ -120,9 +121,14 @@ def test_ten_minutes_of_running_reset_the_backoff(cluster: Any) -> None:
 
 @pytest.mark.parametrize(
     ("policy", "code", "phase", "restarts"),
-    [("Never", "1", "Failed", 0), ("Never", "0", "Succeeded", 0), ("OnFailure", "0", "Succeeded", 0),
-     ("OnFailure", "3", "Running", 1), ("Always", "0", "Running", 1)],
-)  # fmt: skip
+    [
+        ("Never", "1", "Failed", 0),
+        ("Never", "0", "Succeeded", 0),
+        ("OnFailure", "0", "Succeeded", 0),
+        ("OnFailure", "3", "Running", 1),
+        ("Always", "0", "Running", 1),
+    ],
+)
 def test_restart_policies(cluster: Any, policy: str, code: str, phase: str, restarts: int) -> None:
     cluster.run_pod(annotations={"crash-after": "5s", "exit-code": code}, restartPolicy=policy)
     cluster.run(8)
@@ -147,10 +153,13 @@ def test_a_claim_must_be_bound(cluster: Any) -> None:
     claim = {"metadata": {"name": "data", "namespace": "default"}, "spec": {}, "status": {"phase": "Pending"}}
     made = cluster.create("persistentvolumeclaims", claim)
     cluster.run_pod(volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}])
-    assert cluster.events == [(
-        "FailedMount", "Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], "
-        "failed to process volumes=[data]: error processing PVC default/data: PVC is not bound",
-    )]  # fmt: skip
+    assert cluster.events == [
+        (
+            "FailedMount",
+            "Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], "
+            "failed to process volumes=[data]: error processing PVC default/data: PVC is not bound",
+        )
+    ]
     cluster.put("persistentvolumeclaims", {**made, "spec": {"volumeName": "pv"}, "status": {"phase": "Bound"}})
     cluster.run(10)
     assert cluster.ready()

@@ -21,8 +21,10 @@ def conditions(cluster: Any) -> dict[str, dict[str, Any]]:
 
 def test_the_lease_is_renewed_every_ten_seconds(cluster: Any) -> None:
     assert lease(cluster)["spec"] == {
-        "holderIdentity": "node-0", "leaseDurationSeconds": 40, "renewTime": micro_time_text(EPOCH),
-    }  # fmt: skip
+        "holderIdentity": "node-0",
+        "leaseDurationSeconds": 40,
+        "renewTime": micro_time_text(EPOCH),
+    }
     assert lease(cluster)["metadata"]["ownerReferences"][0]["kind"] == "Node"
     cluster.run(25)
     assert lease(cluster)["spec"]["renewTime"] == micro_time_text(EPOCH + 20 * SECOND)
@@ -50,8 +52,12 @@ def test_a_stopped_kubelet_sends_no_heartbeats(cluster: Any) -> None:
     assert conditions(cluster)["Ready"]["status"] == "True"
     assert conditions(cluster)["Ready"]["lastTransitionTime"] == time_text(EPOCH + 100 * SECOND)
     assert cluster.reasons() == [
-        "Starting", "NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID", "NodeReady",
-    ]  # fmt: skip
+        "Starting",
+        "NodeHasSufficientMemory",
+        "NodeHasNoDiskPressure",
+        "NodeHasSufficientPID",
+        "NodeReady",
+    ]
 
 
 def test_a_node_that_is_cut_off_is_not_heard_of(cluster: Any) -> None:

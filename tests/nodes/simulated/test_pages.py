@@ -63,7 +63,7 @@ def test_a_pod_serves_its_annotated_metrics(made: World) -> None:
         ("web:80", "", 400, NO_PROCESS),
         ("web:80", "healthz", 400, NO_PROCESS),
     ],
-)  # fmt: skip
+)
 def test_pages_that_do_not_exist(made: World, name: str, path: str, code: int, message: str) -> None:
     address = made.reader.get("pods", "default", "web")["status"]["podIP"].removeprefix("10.244.")  # type: ignore[index]
     assert get(made, f"{PODS}/{name}/proxy/{path}") == (code, message.format(address))

@@ -56,8 +56,9 @@ def test_a_resize_for_which_there_is_room(world: World) -> None:
     assert shown(world) == ("2", "2", [])
     summary = '{"containers":[{"name":"main","resources":{"requests":{"cpu":"2","memory":"1Gi"}}}],"generation":2}'
     assert events(world) == [
-        ("ResizeStarted", f"Pod resize started: {summary}"), ("ResizeCompleted", f"Pod resize completed: {summary}"),
-    ]  # fmt: skip
+        ("ResizeStarted", f"Pod resize started: {summary}"),
+        ("ResizeCompleted", f"Pod resize completed: {summary}"),
+    ]
 
 
 def test_a_deferred_resize_is_done_when_there_is_room(world: World) -> None:

@@ -19,12 +19,28 @@ from quorate.nodes.simulated.sync import Idle
 
 NAMES = ("web-0", "web-1", "web-2")
 PROBE = {"httpGet": {"port": 80}, "periodSeconds": 2}
-ANNOTATIONS = st.sampled_from([
-    {}, {}, {"ready-after": "3s"}, {"ready": "false"}, {"ready": "true"}, {"live": "false"}, {"start-after": "1s"},
-    {"pull-after": "2s"}, {"init-after": "2s"}, {"crash-after": "4s"}, {"crash-after.proxy": "1s"}, {"calls": "db:5432"},
-    {"needs-peers": "2"}, {"fault": "CrashLoopBackOff"}, {"fault": "ImagePullBackOff"}, {"fault": "Succeeded"},
-    {"architecture": "amd64"}, {"killed-at": "2026-01-01T00:00:08Z"},
-])  # fmt: skip
+ANNOTATIONS = st.sampled_from(
+    [
+        {},
+        {},
+        {"ready-after": "3s"},
+        {"ready": "false"},
+        {"ready": "true"},
+        {"live": "false"},
+        {"start-after": "1s"},
+        {"pull-after": "2s"},
+        {"init-after": "2s"},
+        {"crash-after": "4s"},
+        {"crash-after.proxy": "1s"},
+        {"calls": "db:5432"},
+        {"needs-peers": "2"},
+        {"fault": "CrashLoopBackOff"},
+        {"fault": "ImagePullBackOff"},
+        {"fault": "Succeeded"},
+        {"architecture": "amd64"},
+        {"killed-at": "2026-01-01T00:00:08Z"},
+    ]
+)
 CONTAINERS = st.tuples(
     st.fixed_dictionaries(
         {"name": st.just("main"), "image": st.just("app:1")},
@@ -32,11 +48,17 @@ CONTAINERS = st.tuples(
     ),
     st.sampled_from([[], [{"name": "proxy", "image": "proxy:1"}]]),
 ).map(lambda drawn: [drawn[0], *drawn[1]])
-FIELDS = st.sampled_from([
-    {}, {}, {"restartPolicy": "Never"}, {"activeDeadlineSeconds": 6}, {"readinessGates": [{"conditionType": "Initialized"}]},
-    {"initContainers": [{"name": "init", "image": "init:1"}]},
-    {"initContainers": [{"name": "sidecar", "image": "init:1", "restartPolicy": "Always"}]},
-])  # fmt: skip
+FIELDS = st.sampled_from(
+    [
+        {},
+        {},
+        {"restartPolicy": "Never"},
+        {"activeDeadlineSeconds": 6},
+        {"readinessGates": [{"conditionType": "Initialized"}]},
+        {"initContainers": [{"name": "init", "image": "init:1"}]},
+        {"initContainers": [{"name": "sidecar", "image": "init:1", "restartPolicy": "Always"}]},
+    ]
+)
 CHANGES = ("annotate", "stop", "image", "status", "registry", "node", "nothing")
 MOVES = st.lists(
     st.tuples(st.sampled_from(CHANGES), st.sampled_from(NAMES), ANNOTATIONS, st.sampled_from([0, 1, 7])), max_size=5

@@ -114,9 +114,14 @@ SMALL = st.integers(0, 90)
 
 @settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
-    stop=SMALL, hook=SMALL, grace=SMALL.filter(bool), start=st.integers(0, 10), crash=st.none() | SMALL, requested=SMALL,
+    stop=SMALL,
+    hook=SMALL,
+    grace=SMALL.filter(bool),
+    start=st.integers(0, 10),
+    crash=st.none() | SMALL,
+    requested=SMALL,
     shorter=st.none() | st.integers(1, 30),
-)  # fmt: skip
+)
 def test_a_stop_always_ends_and_never_exceeds_its_grace(
     make: Any, stop: int, hook: int, grace: int, start: int, crash: int | None, requested: int, shorter: int | None
 ) -> None:

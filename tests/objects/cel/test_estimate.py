@@ -66,25 +66,25 @@ NESTED = mapping(WITH_REQUIRED)
         ("self.contains('test')", STRING, 314574),
         ("self.contains('test')", of("string", maxLength=10), 5),
         ("self.startsWith('test')", STRING, 2),
-        ("size(self + \"hello\") > size(\"hello\")", STRING, 314578),
-        ("size(self + \"hello\") > size(\"hello\")", of("string", maxLength=4), 7),
+        ('size(self + "hello") > size("hello")', STRING, 314578),
+        ('size(self + "hello") > size("hello")', of("string", maxLength=4), 7),
         ("self[1] == 0.0", array(NUMBER), 2),
         ("self[1] == self[1]", array(STRING), 314577),
         ("self.all(x, self.all(y, true))", array(NUMBER, maxItems=10), 352),
         ("self.all(x, self.all(y, self.all(z, true)))", array(NUMBER, maxItems=10), 3552),
-        ("self.matches(\"x\")", STRING, 314574),
-        ("self.matches(\"x\")", of("string", maxLength=50), 22),
-        ("\"\".matches(\"(((((((((())))))))))[0-9]\")", STRING, 7),
-        ("self.matches(\"\")", STRING, 1),
+        ('self.matches("x")', STRING, 314574),
+        ('self.matches("x")', of("string", maxLength=50), 22),
+        ('"".matches("(((((((((())))))))))[0-9]")', STRING, 7),
+        ('self.matches("")', STRING, 1),
         ("self.all(x, x.contains(self[x]))", mapping(STRING), 2752507),
         ("self.all(x, x.contains(self[x]))", mapping(of("string", maxLength=10), maxProperties=10), 72),
-        ("self[\"x\"] == 0.0", mapping(NUMBER), 2),
-        ("self == \"x\"", STRING, 2),
-        ("self == \"x\"", of("string", maxLength=0), 1),
-        ("self == b\"x\"", format("byte"), 2),
+        ('self["x"] == 0.0', mapping(NUMBER), 2),
+        ('self == "x"', STRING, 2),
+        ('self == "x"', of("string", maxLength=0), 1),
+        ('self == b"x"', format("byte"), 2),
         ("self.all(x, x == 0.0)", array(NUMBER), 6291454),
-        ("self.all(x, x[\"y\"].required == \"z\")", array(mapping(WITH_REQUIRED)), 7340027),
-        ("self.all(x, x[\"y\"].required == \"z\")", array(mapping(WITH_REQUIRED), maxItems=10), 72),
+        ('self.all(x, x["y"].required == "z")', array(mapping(WITH_REQUIRED)), 7340027),
+        ('self.all(x, x["y"].required == "z")', array(mapping(WITH_REQUIRED), maxItems=10), 72),
         ("self[0] == 5", array(INT_OR_STRING), 3),
         ("self[0] == null", array(WITH_REQUIRED), 2),
         ("self[0][0] == -1.0", array(array(NUMBER)), 3),
@@ -100,12 +100,12 @@ NESTED = mapping(WITH_REQUIRED)
         ("self.str.split(self.separator) == []", of("object", properties={"str": STRING, "separator": STRING}), 629160),
         ("self.lowerAscii() == 'lower!'", STRING, 314575),
         ("oldSelf.size() == self.size()", mapping(of("integer")), 5),
-        ("self[\"a\"] == self[\"b\"]", mapping(format("date-time")), 8),
-        ("self[\"c\"] == self[\"d\"]", mapping(format("duration")), 8),
+        ('self["a"] == self["b"]', mapping(format("date-time")), 8),
+        ('self["c"] == self["d"]', mapping(format("duration")), 8),
         ("self.contains('A')", of("string", enum=["A", "B", "LongValue"]), 2),
         ("self.contains('A')", of("string", enum=["A"], maxLength=1000), 401),
     ],
-)  # fmt: skip
+)
 def test_the_cost_of_a_rule(rule: str, schema: Schema, expected: int) -> None:
     assert cost(rule, schema) == expected
 
@@ -113,9 +113,9 @@ def test_the_cost_of_a_rule(rule: str, schema: Schema, expected: int) -> None:
 def test_replace_can_make_a_text_longer() -> None:
     def schema(most: int | None) -> Schema:
         text = STRING if most is None else of("string", maxLength=most)
-        return of("object", properties={
-            "str": text, "before": of("string", maxLength=2), "after": of("string", maxLength=4),
-        })  # fmt: skip
+        return of(
+            "object", properties={"str": text, "before": of("string", maxLength=2), "after": of("string", maxLength=4)}
+        )
 
     rule = "self.str.replace(self.before, self.after) == 'does not matter'"
     assert [cost(rule, schema(None)), cost(rule, schema(4))] == [629154, 12]
@@ -134,13 +134,16 @@ def test_replace_can_make_a_text_longer() -> None:
         ("'abc 123 def 123'.replace('', 'x')", 3),
         ("'abc 123 def 123'.split(' ', 1)", 3),
         ("'abc 123 def 123'.findAll('123', 1)", 2),
-        ("quantity(\"50k\").add(20).sub(quantity(\"100k\")).asInteger() > 0", 6),
-        ("quantity(\"50.703k\").asApproximateFloat() > 0.0", 3),
-        ("sets.contains([], [])", 21), ("sets.contains([1, 2, 3, 4], [2, 3])", 29), ("sets.contains([1], [1, 1])", 23),
-        ("sets.equivalent([1, 2, 3], [3, 2, 1])", 39), ("!sets.intersects([1], [])", 22),
+        ('quantity("50k").add(20).sub(quantity("100k")).asInteger() > 0', 6),
+        ('quantity("50.703k").asApproximateFloat() > 0.0', 3),
+        ("sets.contains([], [])", 21),
+        ("sets.contains([1, 2, 3, 4], [2, 3])", 29),
+        ("sets.contains([1], [1, 1])", 23),
+        ("sets.equivalent([1, 2, 3], [3, 2, 1])", 39),
+        ("!sets.intersects([1], [])", 22),
         ("cel.bind(x, 'abc', x.startsWith('a') && x.endsWith('c'))", 14),
     ],
-)  # fmt: skip
+)
 def test_the_cost_of_literals(text: str, expected: int) -> None:
     assert compile_text(text, {}).max_cost(DYN) == expected
 

@@ -46,11 +46,13 @@ def run(text: str, **variables: Any) -> Any:
         ("'%b %o %x %X'.format([5, 11, 30, 30])", "101 13 1e 1E"),
         ("'%X %x'.format(['Hello', 'b'])", "48656C6C6F 62"),
         ("'100%%: %s'.format([type('')])", "100%: string"),
-        ("""'%s'.format([[dyn('a"b'), dyn(3.14), dyn(null), dyn(duration('2h'))]])""",
-         '["a\\"b", 3.140000, null, duration("7200s")]'),
+        (
+            """'%s'.format([[dyn('a"b'), dyn(3.14), dyn(null), dyn(duration('2h'))]])""",
+            '["a\\"b", 3.140000, null, duration("7200s")]',
+        ),
         ("'%s'.format([{'k': b'xyz', 'a': b''}])", '{"a":b"", "k":b"xyz"}'),
     ],
-)  # fmt: skip
+)
 def test_value(text: str, expected: Any) -> None:
     assert run(text) == expected
 
@@ -58,20 +60,27 @@ def test_value(text: str, expected: Any) -> None:
 @pytest.mark.parametrize(
     ("address", "expected"),
     [
-        ("", "unable to parse IP"), ("nope", "unable to parse IP"), ("192.168.0.1.0", "IPv4 address too long"),
-        ("1.2.3", "IPv4 address too short"), ("1..2.3", 'IPv4 field must have at least one digit (at ".2.3")'),
-        ("1.2.3.256", "IPv4 field has value >255"), ("1.2.3.04", "IPv4 field has octet with leading zero"),
-        ("1.2.3.x", 'unexpected character (at "x")'), ("a.b", 'unexpected character (at "a.b")'),
+        ("", "unable to parse IP"),
+        ("nope", "unable to parse IP"),
+        ("192.168.0.1.0", "IPv4 address too long"),
+        ("1.2.3", "IPv4 address too short"),
+        ("1..2.3", 'IPv4 field must have at least one digit (at ".2.3")'),
+        ("1.2.3.256", "IPv4 field has value >255"),
+        ("1.2.3.04", "IPv4 field has octet with leading zero"),
+        ("1.2.3.x", 'unexpected character (at "x")'),
+        ("a.b", 'unexpected character (at "a.b")'),
         ("2001:db8:::68", 'each colon-separated field must have at least one digit (at ":68")'),
-        ("2001:db8", "address string too short"), ("1::2::3", 'multiple :: in address (at ":3")'),
+        ("2001:db8", "address string too short"),
+        ("1::2::3", 'multiple :: in address (at ":3")'),
         ("12345::", 'each group must have 4 or less digits (at "12345::")'),
         ("::g", 'each colon-separated field must have at least one digit (at "g")'),
         ("1:2:3:4:5:6:7:8:9", 'trailing garbage after address (at "9")'),
         ("1:2:3:4:5:6:7::8", "the :: must expand to at least one field of zeros"),
         ("1:", 'colon must be followed by more characters (at ":")'),
-        ("1::1.2.3", "IPv4 address too short"), ("::1%", "zone must be a non-empty string"),
+        ("1::1.2.3", "IPv4 address too short"),
+        ("::1%", "zone must be a non-empty string"),
     ],
-)  # fmt: skip
+)
 def test_invalid_addresses(address: str, expected: str) -> None:
     with pytest.raises(CelError) as failed:
         run("ip(address)", address=address)
@@ -104,14 +113,18 @@ def test_parse_errors_agree_with_ipaddress(text: str) -> None:
         ("semver('1.2.3-')", "Prerelease is empty"),
         ("semver('1.2.3-01')", 'Numeric PreRelease version must not contain leading zeroes "01"'),
         ("semver('1.2.3+a_b')", 'Invalid character(s) found in build meta data "a_b"'),
-        ("'%d'.format([dyn('a')])",
-         "error during formatting: decimal clause can only be used on integers, was given string"),
-        ("'%e'.format(['1'])",
-         "error during formatting: scientific clause can only be used on doubles, was given string"),
+        (
+            "'%d'.format([dyn('a')])",
+            "error during formatting: decimal clause can only be used on integers, was given string",
+        ),
+        (
+            "'%e'.format(['1'])",
+            "error during formatting: scientific clause can only be used on doubles, was given string",
+        ),
         ("'%d'.format(dyn([]))", "index 0 out of range"),
         ("'%s'.format([[dyn(ip('::1'))]])", "error during formatting: no formatting function for net.IP"),
     ],
-)  # fmt: skip
+)
 def test_evaluation_errors(text: str, expected: str) -> None:
     with pytest.raises(CelError) as failed:
         run(text)
@@ -121,19 +134,28 @@ def test_evaluation_errors(text: str, expected: str) -> None:
 @pytest.mark.parametrize(
     ("text", "at", "expected"),
     [
-        ("'%d'.format(['a'])", 14,
-         "error during formatting: decimal clause can only be used on integers, was given string"),
-        ("'%s %f'.format([1, 2])", 20,
-         "error during formatting: fixed-point clause can only be used on doubles, was given int"),
-        ("'%s'.format([[ip('::1')]])", 17,
-         "error during formatting: string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, "
-         "types, durations, and timestamps, was given net.IP"),
+        (
+            "'%d'.format(['a'])",
+            14,
+            "error during formatting: decimal clause can only be used on integers, was given string",
+        ),
+        (
+            "'%s %f'.format([1, 2])",
+            20,
+            "error during formatting: fixed-point clause can only be used on doubles, was given int",
+        ),
+        (
+            "'%s'.format([[ip('::1')]])",
+            17,
+            "error during formatting: string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, "
+            "types, durations, and timestamps, was given net.IP",
+        ),
         ("'%d %d'.format([1])", 15, "index 1 out of range"),
         ("'%d'.format([1, 2])", 12, "too many arguments supplied to string.format (expected 1, got 2)"),
         ("'%y'.format([1])", 12, 'could not parse formatting clause: unrecognized formatting clause "y"'),
         ("'%'.format([1])", 11, "unexpected end of string"),
     ],
-)  # fmt: skip
+)
 def test_literal_formats_are_checked_when_compiling(text: str, at: int, expected: str) -> None:
     with pytest.raises(CompileError) as failed:
         run(text)

@@ -13,11 +13,19 @@ SELF = Type(
     "object",
     name="self",
     fields={
-        "min": INT, "max": INT, "name": STRING, "ratio": DOUBLE, "flag": BOOL, "items": list_of(ITEM),
-        "map": map_of(STRING, STRING), "free": DYN, "x__dash__y": INT, "__namespace__": STRING,
+        "min": INT,
+        "max": INT,
+        "name": STRING,
+        "ratio": DOUBLE,
+        "flag": BOOL,
+        "items": list_of(ITEM),
+        "map": map_of(STRING, STRING),
+        "free": DYN,
+        "x__dash__y": INT,
+        "__namespace__": STRING,
     },
     raw={"x__dash__y": "x-y", "__namespace__": "namespace"},
-)  # fmt: skip
+)
 
 
 def run(text: str, self: Any = None) -> Any:
@@ -86,7 +94,11 @@ def run(text: str, self: Any = None) -> Any:
         ("string(timestamp('2020-01-01T00:00:00.5Z') + duration('1h'))", None, "2020-01-01T01:00:00.5Z"),
         ("duration('90m').getHours()", None, 1),
         ("string(duration('1h30m'))", None, "5400s"),
-        ("'%s is %d of %.1f, %x, %s'.format(['a', dyn(3), dyn(2.25), dyn(255), dyn([1])])", None, "a is 3 of 2.2, ff, [1]"),
+        (
+            "'%s is %d of %.1f, %x, %s'.format(['a', dyn(3), dyn(2.25), dyn(255), dyn([1])])",
+            None,
+            "a is 3 of 2.2, ff, [1]",
+        ),
         ("'a,b'.split(',').join('-')", None, "a-b"),
         ("'abcabc'.indexOf('c', 3)", None, 5),
         ("'hello'.substring(1, 3)", None, "el"),
@@ -111,7 +123,7 @@ def run(text: str, self: Any = None) -> Any:
         ("format.named('nope').hasValue()", None, False),
         ("semver('1.2.3').isLessThan(semver('1.10.0')) && isSemver('v1.2', true)", None, True),
     ],
-)  # fmt: skip
+)
 def test_value(text: str, self: Any, expected: Any) -> None:
     assert run(text, self) == expected
 
@@ -154,7 +166,8 @@ def test_evaluation_errors(text: str, self: Any, expected: str) -> None:
         ("[1, 'a']", 5, "expected type 'int' but found 'string'"),
         ("self.name.x == 1", 10, "type 'string' does not support field selection"),
         (
-            "self.min.all(x, true)", 5,
+            "self.min.all(x, true)",
+            5,
             "expression of type 'int' cannot be range of a comprehension (must be list, map, or dynamic)",
         ),
         ("self.items.all(x, x.n)", 15, "found no matching overload for '_&&_' applied to '(bool, int)'"),
@@ -165,7 +178,7 @@ def test_evaluation_errors(text: str, self: Any, expected: str) -> None:
         ("namespace == 1", 1, "reserved identifier: namespace"),
         ("self.min == 1 1", 15, "Syntax error: extraneous input '1' expecting <EOF>"),
     ],
-)  # fmt: skip
+)
 def test_compile_errors(text: str, at: int, expected: str) -> None:
     with pytest.raises(CompileError) as failed:
         compile_text(text, {"self": SELF})
@@ -176,8 +189,9 @@ def test_all_errors_are_reported_in_order() -> None:
     with pytest.raises(CompileError) as failed:
         compile_text("self.a == 1 &&\n self.b", {"self": SELF})
     assert [line for line in str(failed.value).split("\n") if line.startswith("ERROR")] == [
-        "ERROR: <input>:1:5: undefined field 'a'", "ERROR: <input>:2:6: undefined field 'b'",
-    ]  # fmt: skip
+        "ERROR: <input>:1:5: undefined field 'a'",
+        "ERROR: <input>:2:6: undefined field 'b'",
+    ]
 
 
 def test_uses() -> None:
@@ -195,5 +209,7 @@ def test_lists_that_are_sets_or_maps_compare_without_order() -> None:
     right = MapList([{"k": 2}, {"k": 1, "v": 1}], ("k",))
     assert same.run({"a": left, "b": right})
     assert joined.run({"a": left, "b": MapList([{"k": 1, "v": 9}, {"k": 3}], ("k",))}) == [
-        {"k": 1, "v": 9}, {"k": 2}, {"k": 3},
-    ]  # fmt: skip
+        {"k": 1, "v": 9},
+        {"k": 2},
+        {"k": 3},
+    ]

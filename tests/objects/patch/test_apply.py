@@ -41,10 +41,16 @@ def owned(obj: Obj) -> dict[str, Any]:
 
 def test_the_first_apply_creates_the_object() -> None:
     created = put(CONFIG_MAP, None, '{metadata: {labels: {l: "1"}}, data: {k: v}}', "one")
-    assert created["metadata"]["managedFields"] == [{
-        "manager": "one", "operation": "Apply", "apiVersion": "v1", "time": T0, "fieldsType": "FieldsV1",
-        "fieldsV1": {"f:data": {"f:k": {}}, "f:metadata": {"f:labels": {"f:l": {}}}},
-    }]  # fmt: skip
+    assert created["metadata"]["managedFields"] == [
+        {
+            "manager": "one",
+            "operation": "Apply",
+            "apiVersion": "v1",
+            "time": T0,
+            "fieldsType": "FieldsV1",
+            "fieldsV1": {"f:data": {"f:k": {}}, "f:metadata": {"f:labels": {"f:l": {}}}},
+        }
+    ]
     assert created["data"] == {"k": "v"}
 
 
@@ -59,8 +65,10 @@ def test_several_managers_of_one_object() -> None:
     assert [entry["time"] for entry in both["metadata"]["managedFields"]] == [T0, T1]
     three = track(CONFIG_MAP, both, {**both, "data": {"k": "v", "m": "changed", "o": "p"}}, "three", T1, "v1")
     assert owned(three) == {
-        "one": owned(one)["one"], "two": {"f:data": {"f:k": {}}}, "three": {"f:data": {"f:m": {}, "f:o": {}}},
-    }  # fmt: skip
+        "one": owned(one)["one"],
+        "two": {"f:data": {"f:k": {}}},
+        "three": {"f:data": {"f:m": {}, "f:o": {}}},
+    }
 
 
 @pytest.mark.parametrize(
@@ -120,22 +128,28 @@ def test_lists_by_their_keys() -> None:
     assert owned(one)["one"] == {
         "f:metadata": {"f:finalizers": {'v:"example.com/one"': {}}},
         "f:spec": {
-            "f:replicas": {}, "f:selector": {},
+            "f:replicas": {},
+            "f:selector": {},
             "f:template": {
                 "f:metadata": {"f:labels": {"f:a": {}}},
                 "f:spec": {
-                    "f:containers": {'k:{"name":"c"}': {
-                        ".": {}, "f:args": {}, "f:image": {}, "f:name": {},
-                        "f:ports": {
-                            tcp: {".": {}, "f:containerPort": {}, "f:name": {}},
-                            udp: {".": {}, "f:containerPort": {}, "f:name": {}, "f:protocol": {}},
-                        },
-                    }},
+                    "f:containers": {
+                        'k:{"name":"c"}': {
+                            ".": {},
+                            "f:args": {},
+                            "f:image": {},
+                            "f:name": {},
+                            "f:ports": {
+                                tcp: {".": {}, "f:containerPort": {}, "f:name": {}},
+                                udp: {".": {}, "f:containerPort": {}, "f:name": {}, "f:protocol": {}},
+                            },
+                        }
+                    },
                     "f:tolerations": {},
                 },
             },
         },
-    }  # fmt: skip
+    }
     two = put(DEPLOYMENT, one, MORE, "two")
     assert [c["name"] for c in spec(two)["containers"]] == ["s", "c"]
     assert [(p["containerPort"], p.get("name")) for p in spec(two)["containers"][1]["ports"]] == [
@@ -164,12 +178,16 @@ def test_conflicts_and_force() -> None:
     assert (again.causes, again.message) == (excinfo.value.causes, excinfo.value.message)
     forced = put(DEPLOYMENT, two, OTHER, "two", force=True)
     assert spec(forced) == {
-        "containers": [{
-            "name": "c", "image": "i:1", "args": ["y"],
-            "ports": [{"containerPort": 53, "protocol": "UDP", "name": "u"}, {"containerPort": 53, "name": "t"}],
-        }],
+        "containers": [
+            {
+                "name": "c",
+                "image": "i:1",
+                "args": ["y"],
+                "ports": [{"containerPort": 53, "protocol": "UDP", "name": "u"}, {"containerPort": 53, "name": "t"}],
+            }
+        ],
         "tolerations": [{"key": "u", "operator": "Exists"}],
-    }  # fmt: skip
+    }
     assert forced["metadata"]["finalizers"] == ["example.com/one"]
     assert "f:tolerations" not in owned(forced)["one"]["f:spec"]["f:template"]["f:spec"]
 
@@ -234,7 +252,7 @@ def test_applying_the_live_value_is_no_conflict() -> None:
             "  .spec.paused: expected boolean, got &{x}",
         ),
     ],
-)  # fmt: skip
+)
 def test_configurations_that_do_not_fit_the_type(config: str, message: str) -> None:
     with pytest.raises(PatchError) as excinfo:
         put(DEPLOYMENT, None, config, "three")
@@ -363,6 +381,11 @@ def test_a_status_applied_to_its_subresource() -> None:
     }
     done = apply(pan, live, config, "ctl", True, T0, "e/v1", "status", kind="Pan")
     assert done["metadata"]["managedFields"][0] == {
-        "manager": "ctl", "operation": "Apply", "apiVersion": "e/v1", "time": T0, "fieldsType": "FieldsV1",
-        "fieldsV1": {"f:status": {"f:note": {}}}, "subresource": "status",
-    }  # fmt: skip
+        "manager": "ctl",
+        "operation": "Apply",
+        "apiVersion": "e/v1",
+        "time": T0,
+        "fieldsType": "FieldsV1",
+        "fieldsV1": {"f:status": {"f:note": {}}},
+        "subresource": "status",
+    }

@@ -15,12 +15,15 @@ CONFIGS = st.fixed_dictionaries(
     {},
     optional={
         "data": st.dictionaries(st.sampled_from("abc"), st.sampled_from("12"), min_size=1, max_size=3),
-        "metadata": st.fixed_dictionaries({}, optional={
-            "labels": st.dictionaries(st.sampled_from("xyz"), st.sampled_from("12"), min_size=1, max_size=2),
-            "finalizers": st.lists(st.sampled_from(["f/1", "f/2", "f/3"]), unique=True, min_size=1),
-        }),
+        "metadata": st.fixed_dictionaries(
+            {},
+            optional={
+                "labels": st.dictionaries(st.sampled_from("xyz"), st.sampled_from("12"), min_size=1, max_size=2),
+                "finalizers": st.lists(st.sampled_from(["f/1", "f/2", "f/3"]), unique=True, min_size=1),
+            },
+        ),
     },
-)  # fmt: skip
+)
 
 
 def config_map(config: Obj) -> Obj:

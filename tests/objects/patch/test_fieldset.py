@@ -66,8 +66,16 @@ def test_no_empty_branches(a: frozenset[Path]) -> None:
 def test_order_is_that_of_kubernetes() -> None:
     keys = ["i:10", "i:2", 'v:"b"', 'v:"a"', 'k:{"port":443}', 'k:{"port":80}', "f:b", "f:a", "."]
     assert sorted(keys, key=sets.order) == [
-        ".", "f:a", "f:b", 'k:{"port":80}', 'k:{"port":443}', 'v:"a"', 'v:"b"', "i:2", "i:10",
-    ]  # fmt: skip
+        ".",
+        "f:a",
+        "f:b",
+        'k:{"port":80}',
+        'k:{"port":443}',
+        'v:"a"',
+        'v:"b"',
+        "i:2",
+        "i:10",
+    ]
 
 
 def test_path_text() -> None:

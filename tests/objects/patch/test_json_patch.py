@@ -76,8 +76,10 @@ def test_operations_that_do_not_fit(op: dict[str, Any]) -> None:
     with pytest.raises(PatchError) as excinfo:
         apply_json_patch(OBJ, [op])
     assert (excinfo.value.code, excinfo.value.reason, str(excinfo.value)) == (
-        422, "Invalid", "the server rejected our request due to an error in our request",
-    )  # fmt: skip
+        422,
+        "Invalid",
+        "the server rejected our request due to an error in our request",
+    )
 
 
 @pytest.mark.parametrize(

@@ -66,38 +66,61 @@ spec:
 status: {phase: Pending}
 """)
     created = track(POD, None, pod, "kube-controller-manager", T0, "v1")
-    assert entries(created) == [{
-        "manager": "kube-controller-manager", "operation": "Update", "apiVersion": "v1", "time": T0,
-        "fieldsType": "FieldsV1",
-        "fieldsV1": {
-            "f:metadata": {
-                "f:generateName": {}, "f:labels": {".": {}, "f:app": {}},
-                "f:ownerReferences": {".": {}, 'k:{"uid":"1"}': {}},
+    assert entries(created) == [
+        {
+            "manager": "kube-controller-manager",
+            "operation": "Update",
+            "apiVersion": "v1",
+            "time": T0,
+            "fieldsType": "FieldsV1",
+            "fieldsV1": {
+                "f:metadata": {
+                    "f:generateName": {},
+                    "f:labels": {".": {}, "f:app": {}},
+                    "f:ownerReferences": {".": {}, 'k:{"uid":"1"}': {}},
+                },
+                "f:spec": {
+                    "f:containers": {
+                        'k:{"name":"c"}': {
+                            ".": {},
+                            "f:image": {},
+                            "f:name": {},
+                            "f:ports": {
+                                ".": {},
+                                'k:{"containerPort":80,"protocol":"TCP"}': {
+                                    ".": {},
+                                    "f:containerPort": {},
+                                    "f:protocol": {},
+                                },
+                            },
+                            "f:resources": {".": {}, "f:limits": {".": {}, "f:cpu": {}}},
+                        }
+                    },
+                    "f:nodeSelector": {},
+                    "f:securityContext": {},
+                    "f:volumes": {".": {}, 'k:{"name":"v"}': {".": {}, "f:emptyDir": {}, "f:name": {}}},
+                },
             },
-            "f:spec": {
-                "f:containers": {'k:{"name":"c"}': {
-                    ".": {}, "f:image": {}, "f:name": {},
-                    "f:ports": {".": {}, 'k:{"containerPort":80,"protocol":"TCP"}': {
-                        ".": {}, "f:containerPort": {}, "f:protocol": {},
-                    }},
-                    "f:resources": {".": {}, "f:limits": {".": {}, "f:cpu": {}}},
-                }},
-                "f:nodeSelector": {}, "f:securityContext": {},
-                "f:volumes": {".": {}, 'k:{"name":"v"}': {".": {}, "f:emptyDir": {}, "f:name": {}}},
-            },
-        },
-    }]  # fmt: skip
+        }
+    ]
     assert list(entries(created)[0]["fieldsV1"]["f:metadata"]) == ["f:generateName", "f:labels", "f:ownerReferences"]
 
 
 def test_struct_values_always_exist_and_so_are_not_new() -> None:
-    created = track(DEPLOYMENT, None, obj("""
+    created = track(
+        DEPLOYMENT,
+        None,
+        obj("""
 metadata: {name: d}
 spec:
   strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}
   selector: {matchLabels: {a: b}}
   template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c}]}}
-"""), "kubectl", T0, "apps/v1")  # fmt: skip
+"""),
+        "kubectl",
+        T0,
+        "apps/v1",
+    )
     assert fields(created, "kubectl") == {
         "f:spec": {
             "f:selector": {},
@@ -120,8 +143,9 @@ def test_the_fields_of_a_custom_resource_without_a_schema() -> None:
         "e/v1",
     )
     assert fields(created, "m") == {
-        "f:metadata": {"f:labels": {".": {}, "f:a": {}}}, "f:spec": {".": {}, "f:l": {}, "f:n": {}},
-    }  # fmt: skip
+        "f:metadata": {"f:labels": {".": {}, "f:a": {}}},
+        "f:spec": {".": {}, "f:l": {}, "f:n": {}},
+    }
 
 
 def test_an_update_takes_over_what_it_changes_and_nothing_else() -> None:
@@ -165,10 +189,12 @@ def test_a_status_write() -> None:
     condition = {".": {}, "f:lastProbeTime": {}, "f:lastTransitionTime": {}, "f:status": {}, "f:type": {}}
     assert fields(first, "kubelet", subresource="status") == {
         "f:status": {
-            "f:conditions": {".": {}, 'k:{"type":"Ready"}': condition}, "f:containerStatuses": {}, "f:phase": {},
+            "f:conditions": {".": {}, 'k:{"type":"Ready"}': condition},
+            "f:containerStatuses": {},
+            "f:phase": {},
             "f:podIPs": {".": {}, 'k:{"ip":"10.0.0.1"}': {".": {}, "f:ip": {}}},
         }
-    }  # fmt: skip
+    }
     again = {**first, "status": {**status, "conditions": [{**ready, "status": "True", "lastTransitionTime": T1}]}}
     second = track(POD, first, again, "kubelet", T1, "v1", "status")
     assert fields(second, "kubelet") is fields(first, "kubelet")
@@ -197,8 +223,11 @@ reason: R
 """)
     created = track("io.k8s.api.core.v1.Event", None, event, "m", T0, "v1")
     assert fields(created, "m") == {
-        "f:involvedObject": {}, "f:reason": {}, "f:reportingComponent": {}, "f:source": {"f:component": {}},
-    }  # fmt: skip
+        "f:involvedObject": {},
+        "f:reason": {},
+        "f:reportingComponent": {},
+        "f:source": {"f:component": {}},
+    }
 
 
 def test_new_fields_of_an_entry_are_sorted() -> None:
@@ -236,9 +265,13 @@ def test_a_scale_owns_the_replicas_and_has_no_time() -> None:
     )
     assert fields(done, "m") == {"f:spec": {"f:paused": {}}}
     assert entries(done)[0] == {
-        "manager": "hpa", "operation": "Update", "apiVersion": "apps/v1", "fieldsType": "FieldsV1",
-        "fieldsV1": {"f:spec": {"f:replicas": {}}}, "subresource": "scale",
-    }  # fmt: skip
+        "manager": "hpa",
+        "operation": "Update",
+        "apiVersion": "apps/v1",
+        "fieldsType": "FieldsV1",
+        "fieldsV1": {"f:spec": {"f:replicas": {}}},
+        "subresource": "scale",
+    }
 
 
 @pytest.mark.parametrize("reset", [[], [{}]])

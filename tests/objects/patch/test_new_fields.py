@@ -27,9 +27,12 @@ def struct(**fields: st.SearchStrategy[Any]) -> st.SearchStrategy[Any]:
 CONTAINERS = st.lists(struct(name=VALUES, args=VALUES, resources=VALUES), max_size=2)
 OBJECTS = struct(
     metadata=struct(name=VALUES, labels=VALUES, finalizers=VALUES, creationTimestamp=VALUES),
-    spec=struct(containers=CONTAINERS, nodeSelector=VALUES, serviceName=VALUES, scaleTargetRef=struct(name=VALUES)) | VALUES,
-    status=VALUES, value=VALUES, reportingInstance=VALUES,
-)  # fmt: skip
+    spec=struct(containers=CONTAINERS, nodeSelector=VALUES, serviceName=VALUES, scaleTargetRef=struct(name=VALUES))
+    | VALUES,
+    status=VALUES,
+    value=VALUES,
+    reportingInstance=VALUES,
+)
 TYPES = [
     POD,
     "io.k8s.api.apps.v1.StatefulSet",

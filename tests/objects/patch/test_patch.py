@@ -31,5 +31,8 @@ def test_errors_can_be_pickled() -> None:
         apply_plain_patch({}, [{}], "json")
     again = pickle.loads(pickle.dumps(excinfo.value))
     assert (again.message, again.code, again.reason, again.details) == (
-        "the server rejected our request due to an error in our request", 422, "Invalid", {},
-    )  # fmt: skip
+        "the server rejected our request due to an error in our request",
+        422,
+        "Invalid",
+        {},
+    )

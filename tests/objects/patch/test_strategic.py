@@ -68,8 +68,9 @@ def test_lists_in_an_item() -> None:
     assert item["args"] == ["z"]
     assert item["env"] == [{"name": "A", "value": "1"}, {"name": "B", "value": "3"}, {"name": "C", "value": "4"}]
     assert item["ports"] == [
-        {"containerPort": 80, "protocol": "TCP"}, {"containerPort": 81, "protocol": "TCP", "name": "web"},
-    ]  # fmt: skip
+        {"containerPort": 80, "protocol": "TCP"},
+        {"containerPort": 81, "protocol": "TCP", "name": "web"},
+    ]
 
 
 def test_remove_by_key() -> None:
@@ -120,8 +121,10 @@ def test_retain_keys_removes_the_others() -> None:
 
 def test_without_retain_keys_both_stay() -> None:
     assert pod("{volumes: [{name: w, hostPath: {path: /x}}]}")["volumes"][1] == {
-        "name": "w", "emptyDir": {}, "hostPath": {"path": "/x"},
-    }  # fmt: skip
+        "name": "w",
+        "emptyDir": {},
+        "hostPath": {"path": "/x"},
+    }
 
 
 def test_a_list_without_a_merge_key_is_replaced() -> None:
@@ -132,8 +135,9 @@ def test_null_removes() -> None:
     live = {"spec": {"selector": {"a": "b"}, "ports": [{"name": "web", "port": 80}, {"name": "alt", "port": 81}]}}
     done = patch("{spec: {selector: {a: null, c: d}, ports: [{port: 80, targetPort: 8080}]}}", live, SERVICE)
     assert done["spec"] == {
-        "selector": {"c": "d"}, "ports": [{"name": "web", "port": 80, "targetPort": 8080}, {"name": "alt", "port": 81}],
-    }  # fmt: skip
+        "selector": {"c": "d"},
+        "ports": [{"name": "web", "port": 80, "targetPort": 8080}, {"name": "alt", "port": 81}],
+    }
 
 
 def test_new_values_have_neither_nulls_nor_directives() -> None:
@@ -149,13 +153,15 @@ def test_new_values_have_neither_nulls_nor_directives() -> None:
     ("body", "code", "message"),
     [
         (
-            '{spec: {template: {spec: {containers: [{image: "x:1"}]}}}}', 500,
+            '{spec: {template: {spec: {containers: [{image: "x:1"}]}}}}',
+            500,
             "map: map[image:x:1] does not contain declared merge key: name",
         ),
         ('{metadata: {labels: {$patch: burn, q: "1"}}}', 500, "unknown patch type: burn in map: map[$patch:burn q:1]"),
         (
             "{spec: {template: {spec: {$setElementOrder/containers: [{name: a}], "
-            'containers: [{name: b, image: "b:2"}]}}}}', 500,
+            'containers: [{name: b, image: "b:2"}]}}}}',
+            500,
             "The order in patch list:\n[map[image:b:2 name:b]]\n doesn't match $setElementOrder list:\n[map[name:a]]\n",
         ),
         ("{spec: {strategy: {$retainKeys: type, type: Recreate}}}", 400, "invalid patch format of retainKeys"),
@@ -164,21 +170,24 @@ def test_new_values_have_neither_nulls_nor_directives() -> None:
         ("{metadata: {$setElementOrderx: [a]}}", 400, "invalid patch format of setElementOrder list"),
         ("{metadata: {$setElementOrder/finalizers: a}}", 500, "expected a []interface {}, but received a string"),
         (
-            "{metadata: {$setElementOrder/nothing: [a]}}", 500,
+            "{metadata: {$setElementOrder/nothing: [a]}}",
+            500,
             'unable to find api field in struct ObjectMeta for the json field "nothing"',
         ),
         ("{metadata: {finalizers: [[a]]}}", 422, "lists of lists are not supported"),
         (
-            "{metadata: {finalizers: [a, 1]}}", 500,
+            "{metadata: {finalizers: [a, 1]}}",
+            500,
             "list element types are not identical: [[example.com/one example.com/two] [a 1]]",
         ),
         (
-            "{spec: {template: {spec: {containers: [{name: c, $patch: merge}]}}}}", 500,
+            "{spec: {template: {spec: {containers: [{name: c, $patch: merge}]}}}}",
+            500,
             "merging lists cannot yet be specified in the patch",
         ),
         ("[1]", 400, "json: cannot unmarshal array into Go value of type map[string]interface {}"),
     ],
-)  # fmt: skip
+)
 def test_refusals(body: str, code: int, message: str) -> None:
     with pytest.raises(PatchError) as excinfo:
         patch(body)

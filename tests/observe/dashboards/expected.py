@@ -36,20 +36,32 @@ IN_THE_WORLD: dict[tuple[str, str], dict[int, Series]] = {
     ("executive", "Fastest burn, 1h"): {DRAINED: {"": 0}, END: {"": BURN}},
     ("executive", "Fastest burn, 6h"): {END: {"": SLOW_BURN}},
     ("executive", "Sets without quorum"): {DRAINED: {"": 0}, END: {"": 1}},
-    ("executive", "Open incidents"): {DRAINED: {"": 0}, END: {"": 2}},  # the other set has a member on the lost node, too
+    ("executive", "Open incidents"): {
+        DRAINED: {"": 0},
+        END: {"": 2},
+    },  # the other set has a member on the lost node, too
     ("executive", "Worst five sets"): {END: {"default etcd": SHARE, "other etcd": 1}},
-    ("executive", "Alerts that fire"): {DRAINED: {}, END: {
-        **{f"{alert} critical default etcd": minutes(8) for alert in PAGES},
-        "QuorateMemberOnLostNode critical other etcd": minutes(8),
-    }},
-    ("executive", "Objectives"): {END: {
-        f"{namespace} etcd {column}": value
-        for namespace, values in (("default", (0.999, SHARE, LEFT, BURN, SLOW_BURN)), ("other", (0.999, 1, 1, 0, 0)))
-        for column, value in zip(("Target", "Reached", "Budget left", "Burn, 1h", "Burn, 6h"), values, strict=True)
-    }},
-    ("executive", "Recent incidents"): {DRAINED: {}, END: {
-        **{f"default etcd {alert}": "firing" for alert in PAGES}, "other etcd QuorateMemberOnLostNode": "firing",
-    }},
+    ("executive", "Alerts that fire"): {
+        DRAINED: {},
+        END: {
+            **{f"{alert} critical default etcd": minutes(8) for alert in PAGES},
+            "QuorateMemberOnLostNode critical other etcd": minutes(8),
+        },
+    },
+    ("executive", "Objectives"): {
+        END: {
+            f"{namespace} etcd {column}": value
+            for namespace, values in (
+                ("default", (0.999, SHARE, LEFT, BURN, SLOW_BURN)),
+                ("other", (0.999, 1, 1, 0, 0)),
+            )
+            for column, value in zip(("Target", "Reached", "Budget left", "Burn, 1h", "Burn, 6h"), values, strict=True)
+        }
+    },
+    ("executive", "Recent incidents"): {
+        DRAINED: {},
+        END: {**{f"default etcd {alert}": "firing" for alert in PAGES}, "other etcd QuorateMemberOnLostNode": "firing"},
+    },
     ("executive", "Least error budget left over time"): {END: {"budget left": LEFT}},
     ("executive", "Fastest burn over time"): {END: {"1h": BURN, "6h": SLOW_BURN}},
     ("on-call", "Members ready"): {HEALTHY: {"": 3}, END: {"": 1}},
@@ -57,16 +69,22 @@ IN_THE_WORLD: dict[tuple[str, str], dict[int, Series]] = {
     ("on-call", "Ready beyond a majority"): {HEALTHY: {"": 1}, DRAINED: {"": 0}, END: {"": -1}},
     ("on-call", "Error budget left"): {END: {"": LEFT}},
     ("on-call", "Burn, 1h"): {END: {"": BURN}},
-    ("on-call", "Alerts that fire"): {DRAINED: {}, END: {
-        "QuorateErrorBudgetBurn critical": minutes(8), "QuorateMemberOnLostNode critical etcd-0": minutes(8),
-        "QuorateQuorumLost critical": minutes(8),
-    }},
+    ("on-call", "Alerts that fire"): {
+        DRAINED: {},
+        END: {
+            "QuorateErrorBudgetBurn critical": minutes(8),
+            "QuorateMemberOnLostNode critical etcd-0": minutes(8),
+            "QuorateQuorumLost critical": minutes(8),
+        },
+    },
     ("on-call", "Members by ordinal"): {
-        HEALTHY: members("ready", "ready", "ready"), DRAINED: members("ready", "pending", "ready"),
+        HEALTHY: members("ready", "ready", "ready"),
+        DRAINED: members("ready", "pending", "ready"),
         END: members("terminating", "ready", "not ready"),
     },
     ("on-call", "Revision by ordinal"): {
-        HEALTHY: members("newest", "newest", "newest"), HELD: members("old, below the partition", "newest", "newest"),
+        HEALTHY: members("newest", "newest", "newest"),
+        HELD: members("old, below the partition", "newest", "newest"),
         END: members("newest", "newest", "newest"),
     },
     ("on-call", "Members and partition"): {
@@ -88,14 +106,19 @@ IN_THE_WORLD: dict[tuple[str, str], dict[int, Series]] = {
     },
     ("debug", "Generations not observed"): {END: {"generations": 0}},
     ("debug", "Node conditions"): {
-        DRAINED: members("ready", "cordoned", "ready", name=NODES), END: members("no answer", "ready", "ready", name=NODES),
+        DRAINED: members("ready", "cordoned", "ready", name=NODES),
+        END: members("no answer", "ready", "ready", name=NODES),
     },
-    ("debug", "Exporters"): {END: {
-        **dict.fromkeys(("kube-state-metrics", "quorate metrics", "quorate watch rules"), "there"),
-        **dict.fromkeys(("kubelet volume stats", "kube-controller-manager", "kube-scheduler", "CSI sidecars"), "missing"),
-        "node-exporter": "missing",
-    }},
-}  # fmt: skip
+    ("debug", "Exporters"): {
+        END: {
+            **dict.fromkeys(("kube-state-metrics", "quorate metrics", "quorate watch rules"), "there"),
+            **dict.fromkeys(
+                ("kubelet volume stats", "kube-controller-manager", "kube-scheduler", "CSI sidecars"), "missing"
+            ),
+            "node-exporter": "missing",
+        }
+    },
+}
 """By minute of the incident."""
 
 NEED_AN_EXPORTER: dict[tuple[str, str], Series] = {

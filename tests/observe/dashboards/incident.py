@@ -121,10 +121,12 @@ _STORAGE, _CSI = "storage_operation_duration_seconds", "csi_sidecar_operations_s
 MADE_UP = {
     f"kubelet_volume_stats_available_bytes{{{_CLAIM}}}": _level(15),
     f"kubelet_volume_stats_capacity_bytes{{{_CLAIM}}}": _level(100),
-    f"kubelet_volume_stats_inodes_free{{{_CLAIM}}}": _level(9), f"kubelet_volume_stats_inodes{{{_CLAIM}}}": _level(10),
+    f"kubelet_volume_stats_inodes_free{{{_CLAIM}}}": _level(9),
+    f"kubelet_volume_stats_inodes{{{_CLAIM}}}": _level(10),
     'kubelet_volume_stats_available_bytes{namespace="default",persistentvolumeclaim="of-another"}': _level(1),
     'kubelet_volume_stats_capacity_bytes{namespace="default",persistentvolumeclaim="of-another"}': _level(100),
-    f"quorate:replication_lag:seconds{{{_POD}}}": _level(3), f"pg_replication_lag_seconds{{{_POD}}}": _level(4),
+    f"quorate:replication_lag:seconds{{{_POD}}}": _level(3),
+    f"pg_replication_lag_seconds{{{_POD}}}": _level(4),
     'pg_replication_lag_seconds{namespace="default",pod="etcd-backup-0"}': _level(99),
     f"etcd_server_is_leader{{{_POD}}}": _level(1),
     'etcd_server_is_leader{namespace="default",pod="etcd-10"}': _level(0),
@@ -139,7 +141,8 @@ MADE_UP = {
     **_histogram(_CSI, 'driver_name="ebs",method_name="Publish",grpc_status_code="Internal"', 10),
     **_histogram("scheduler_pod_scheduling_sli_duration_seconds", 'attempts="1"', 5),
     'scheduler_pending_pods{queue="active"}': _level(0),
-    'workqueue_retries_total{name="statefulset"}': _growing(2), 'workqueue_retries_total{name="job"}': _growing(7),
+    'workqueue_retries_total{name="statefulset"}': _growing(2),
+    'workqueue_retries_total{name="job"}': _growing(7),
     'rest_client_requests_total{job="kube-controller-manager",code="<error>"}': _growing(3),
     'rest_client_requests_total{job="kube-controller-manager",code="409"}': _growing(5),
     'rest_client_requests_total{job="kubelet",code="500"}': _growing(5),
@@ -150,8 +153,13 @@ MADE_UP = {
     'node_disk_reads_completed_total{instance="10.0.0.1:9100",device="sdb"}': _growing(100),
     'node_disk_reads_completed_total{instance="10.0.0.9:9100",device="sdb"}': _growing(100),
     'node_disk_writes_completed_total{instance="node-2",device="sdb"}': _growing(200),
-    **{f'node_pressure_{what}_waiting_seconds_total{{instance="node-2"}}': _growing(0.5) for what in ("cpu", "memory", "io")},
-    **_stuck_member(7, attached=0, node="node-0"), **_stuck_member(8, attached=1, node="node-2"), **_stuck_member(9, bound=0),
+    **{
+        f'node_pressure_{what}_waiting_seconds_total{{instance="node-2"}}': _growing(0.5)
+        for what in ("cpu", "memory", "io")
+    },
+    **_stuck_member(7, attached=0, node="node-0"),
+    **_stuck_member(8, attached=1, node="node-2"),
+    **_stuck_member(9, bound=0),
     # What `quorate metrics` counts while it watches, and what only other commands cause.
     f'quorate_rollout_total{{{_SET},result="completed"}}': "0x60 3x40",
     f'quorate_rollout_total{{{_SET},result="reverted"}}': "0x60 1x40",
@@ -161,4 +169,4 @@ MADE_UP = {
     f'quorate_restore_drill_seconds{{{_SET},until="ready"}}': _level(300),
     f"quorate_restore_drill_running{{{_SET}}}": "_x90 1x10",
     f'quorate_restore_drill_verdict{{{_SET},verdict="failed"}}': f"0x{2 * STUCK - 1} 1 0x{SCRAPES}",
-}  # fmt: skip
+}

@@ -94,11 +94,15 @@ def test_a_dashboard_fits_the_models_of_the_sdk(name: str, schema: str) -> None:
 @pytest.mark.parametrize(
     ("schema", "good", "bad"),
     [
-        ("classic", '"gridPos"', '"gridPosition"'), ("classic", '"mergeValues"', '"merge"'), ("classic", '"expr"', '"query"'),
-        ("classic", '"stepAfter"', '"steps"'), ("classic", '"w": 12', '"w": "12"'), ("v2", '"width"', '"w"'),
+        ("classic", '"gridPos"', '"gridPosition"'),
+        ("classic", '"mergeValues"', '"merge"'),
+        ("classic", '"expr"', '"query"'),
+        ("classic", '"stepAfter"', '"steps"'),
+        ("classic", '"w": 12', '"w": "12"'),
+        ("v2", '"width"', '"w"'),
         ("v2", '"onTimeRangeChanged"', "2"),
     ],
-)  # fmt: skip
+)
 def test_the_models_find_a_planted_mistake(schema: str, good: str, bad: str) -> None:
     assert violations(json.loads(json.dumps(dashboard("on-call", schema)).replace(good, bad)))
 

@@ -22,13 +22,22 @@ def outages(**values: str) -> dict[str, str]:
 
 def test_two_samples_page_and_one_does_not_however_young_the_series() -> None:
     series = outages(
-        one="0x129 1 0x9", two="0x129 1 1 0x8", young="_x128 0 0 0 1 0x8", young_two="_x130 1 1 0x8",
+        one="0x129 1 0x9",
+        two="0x129 1 1 0x8",
+        young="_x128 0 0 0 1 0x8",
+        young_two="_x130 1 1 0x8",
         gap="_x20 0x3 _x102 0x3 1 0x9",
-    )  # fmt: skip
+    )
     paged, tickets, ratio, burn, left = evaluate(
-        slo_groups([]), series, 65.5, PAGED, TICKETS, "quorate:slo_error:ratio_1h", "quorate:slo_burn:rate_1h",
+        slo_groups([]),
+        series,
+        65.5,
+        PAGED,
+        TICKETS,
+        "quorate:slo_error:ratio_1h",
+        "quorate:slo_burn:rate_1h",
         "quorate:slo_budget_left:ratio",
-    )  # fmt: skip
+    )
     assert paged == {"two": 1, "young_two": 1} and not tickets
     assert (ratio["young"], ratio["gap"]) == approx((0.25, 0.1)), "of what was observed"
     assert burn["one"] == burn["young"] == burn["gap"] == approx(30 / 3600 / 0.001)
@@ -50,9 +59,12 @@ def test_a_slow_burn_is_a_ticket_unless_it_has_just_paged() -> None:
             f'quorate:slo_{name}{{slo="db", statefulset="{workload}"}}': values
             for workload, hour in (("slow", "8x730"), ("paged", "15 8x729"))
             for name, values in (
-                ("burn:rate_1h", hour), ("burn:rate_3d", "2x730"), ("error:ratio_6h", "0.002x730"), ("error:ratio_5m", "0x730"),
+                ("burn:rate_1h", hour),
+                ("burn:rate_3d", "2x730"),
+                ("error:ratio_6h", "0.002x730"),
+                ("error:ratio_5m", "0x730"),
             )
-        }  # fmt: skip
+        }
         return evaluate([{"rules": alerts}], series, 365, TICKETS)[0]
 
     objective = Objective("db", availability=Availability("prod", "db"))
@@ -93,10 +105,14 @@ def test_each_set_is_paged_by_one_objective_and_for_what_it_needs() -> None:
     for name, number in ready.items():
         series |= members(name, "3x80", f"3x39 {number}x40")
     paged, lost, at_risk, targets = evaluate(
-        all_groups(objectives, alerts=select_rules(only=["QuorateQuorum*"])), series, 35,
-        fired(BURN_ALERT, "namespace, slo, statefulset"), fired("QuorateQuorumLost", "namespace, statefulset"),
-        fired("QuorateQuorumAtRisk", severity="warning"), "sum by (namespace, statefulset) (quorate:slo_objective:ratio)",
-    )  # fmt: skip
+        all_groups(objectives, alerts=select_rules(only=["QuorateQuorum*"])),
+        series,
+        35,
+        fired(BURN_ALERT, "namespace, slo, statefulset"),
+        fired("QuorateQuorumLost", "namespace, statefulset"),
+        fired("QuorateQuorumAtRisk", severity="warning"),
+        "sum by (namespace, statefulset) (quorate:slo_objective:ratio)",
+    )
     assert set(paged) == {"prod/etcd/etcd.a", "prod/etcd-a", "prod/pg-down/pg-down", "test/pg"}
     assert set(lost) == {"prod/etcd.a", "prod/etcd-a", "prod/muted", "prod/pg-down", "test/pg"}
     assert set(at_risk) == {"bare"}
@@ -118,11 +134,14 @@ def test_an_objective_without_series_opens_a_ticket() -> None:
 
 def test_ratios_of_events() -> None:
     counters = {  # requests, errors
-        "clean": ("0+100x130", ""), "idle": ("0x130", "0x130"), "failing": ("0+100x130", "0+2x130"),
+        "clean": ("0+100x130", ""),
+        "idle": ("0x130", "0x130"),
+        "failing": ("0+100x130", "0+2x130"),
         # Every request fails in a quiet hour, after a busy one without errors.
         "uneven": ("0+100000x60 6000001+1x70", "0x60 1+1x70"),
-        "young": ("_x126 0+100x4", "_x126 0 0 100 100 100"), "young-down": ("_x124 0+100x6", "_x124 0+100x6"),
-    }  # fmt: skip
+        "young": ("_x126 0+100x4", "_x126 0 0 100 100 100"),
+        "young-down": ("_x124 0+100x6", "_x124 0+100x6"),
+    }
     series = {
         f'{metric}{{app="{app}"}}': values
         for app, pair in counters.items()
@@ -130,10 +149,15 @@ def test_ratios_of_events() -> None:
         if values
     }
     hour, period, burn, left, paged = evaluate(
-        slo_groups([Objective("web", indicator=REQUESTS)], default=None), series, 65,
-        *(f"max by (app) (quorate:slo_{n})" for n in ("error:ratio_1h", "error:ratio_period", "burn:rate_1h", "budget_left:ratio")),
+        slo_groups([Objective("web", indicator=REQUESTS)], default=None),
+        series,
+        65,
+        *(
+            f"max by (app) (quorate:slo_{n})"
+            for n in ("error:ratio_1h", "error:ratio_period", "burn:rate_1h", "budget_left:ratio")
+        ),
         fired(BURN_ALERT, "app"),
-    )  # fmt: skip
+    )
     assert hour["clean"] == 0 and "idle" not in hour and hour["young"] == approx(0.25)
     assert period["uneven"] == approx(70 / 6000070), "an average of ratios would be a half"
     assert burn["failing"] == approx(20) and burn["young"] < 14.4

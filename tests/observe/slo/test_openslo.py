@@ -24,10 +24,17 @@ def document(kind: str, name: str, spec: dict[str, Any], **metadata: Any) -> dic
 
 
 def slo(name: str, sli: dict[str, Any], method: str = "Occurrences", **objective: Any) -> dict[str, Any]:
-    return document("SLO", name, {
-        "service": "shop", "indicator": {"metadata": {"name": name}, "spec": sli}, "budgetingMethod": method,
-        "timeWindow": [{"duration": "4w", "isRolling": True}], "objectives": [{"target": 0.99, **objective}],
-    })  # fmt: skip
+    return document(
+        "SLO",
+        name,
+        {
+            "service": "shop",
+            "indicator": {"metadata": {"name": name}, "spec": sli},
+            "budgetingMethod": method,
+            "timeWindow": [{"duration": "4w", "isRolling": True}],
+            "objectives": [{"target": 0.99, **objective}],
+        },
+    )
 
 
 GOOD = ratio(good='sum(requests_total{code="200"})', total="requests_total")
@@ -37,13 +44,19 @@ GOOD = ratio(good='sum(requests_total{code="200"})', total="requests_total")
 def test_what_each_kind_of_indicator_measures() -> None:
     # For five of ten minutes a fifth of the requests fail. One process restarts meanwhile.
     series = {
-        'requests_total{code="200", pod="a"}': "0+50x10 540+40x9", 'requests_total{code="500", pod="a"}': "0x10 20+20x9",
-        'requests_total{code="200", pod="b"}': "1000+50x10 40+40x9", "latency": "0.1x9 NaN 0.5x9",
-        "healthy": "4x10 2x9", "members": "4x20", "success": "1x9 NaN 0.8x9",
-    }  # fmt: skip
+        'requests_total{code="200", pod="a"}': "0+50x10 540+40x9",
+        'requests_total{code="500", pod="a"}': "0x10 20+20x9",
+        'requests_total{code="200", pod="b"}': "1000+50x10 40+40x9",
+        "latency": "0.1x9 NaN 0.5x9",
+        "healthy": "4x10 2x9",
+        "members": "4x20",
+        "success": "1x9 NaN 0.8x9",
+    }
     rate = 'sum(rate(requests_total{code="%s"}[{{.window}}]))'
-    alpha = {key: {"source": "prometheus", "queryType": "promql", "query": query} for key, query in
-             (("good", rate % "200"), ("total", "sum(rate(requests_total[{{.window}}]))"))}  # fmt: skip
+    alpha = {
+        key: {"source": "prometheus", "queryType": "promql", "query": query}
+        for key, query in (("good", rate % "200"), ("total", "sum(rate(requests_total[{{.window}}]))"))
+    }
     expected = [
         (slo("good", GOOD), 0.1),
         (slo("bad", ratio(bad='requests_total{code="500"}', total="sum(requests_total)")), 0.1),
@@ -55,14 +68,31 @@ def test_what_each_kind_of_indicator_measures() -> None:
         (slo("gt", {"thresholdMetric": source("healthy")}, op="gt", value=2), 10 / 21),
         (slo("slices", GOOD, "Timeslices", timeSliceTarget=0.85, timeSliceWindow="1m"), 9 / 20),
         (slo("just-met", GOOD, "Timeslices", timeSliceTarget=0.8, timeSliceWindow=1), 0),
-        (slo("gauge-slices", ratio(False, good="healthy", total="members"), "Timeslices", timeSliceTarget=1, timeSliceWindow=1),
-         10 / 21),
+        (
+            slo(
+                "gauge-slices",
+                ratio(False, good="healthy", total="members"),
+                "Timeslices",
+                timeSliceTarget=1,
+                timeSliceWindow=1,
+            ),
+            10 / 21,
+        ),
         (slo("slice-ratios", GOOD, "RatioTimeslices", timeSliceWindow="1m"), (9 * 0.2 + 0.1) / 20),
-        (document("SLO", "alpha", {
-            "budgetingMethod": "Occurrences", "timeWindows": [{"count": 30, "unit": "Day"}],
-            "objectives": [{"target": 0.99, "ratioMetrics": alpha}],
-        }) | {"apiVersion": "openslo/v1alpha"}, 0.1),
-    ]  # fmt: skip
+        (
+            document(
+                "SLO",
+                "alpha",
+                {
+                    "budgetingMethod": "Occurrences",
+                    "timeWindows": [{"count": 30, "unit": "Day"}],
+                    "objectives": [{"target": 0.99, "ratioMetrics": alpha}],
+                },
+            )
+            | {"apiVersion": "openslo/v1alpha"},
+            0.1,
+        ),
+    ]
     groups = slo_groups(read(json.dumps([slo for slo, _ in expected])), default=None)
     measured, burn, _ = evaluate(
         groups, series, 10, "quorate:slo_error:ratio_1h", "quorate:slo_burn:rate_1h", "quorate:slo_budget_left:ratio"
@@ -74,15 +104,22 @@ def test_what_each_kind_of_indicator_measures() -> None:
 def test_references_several_objectives_labels_and_disabled_alerts() -> None:
     referring = {"metricSource": {"metricSourceRef": "main", "spec": {"query": "success"}}}
     spec = {
-        "indicatorRef": "sli", "budgetingMethod": "Occurrences", "objectives": [{"target": 0.9}, {"targetPercent": 99.9}],
+        "indicatorRef": "sli",
+        "budgetingMethod": "Occurrences",
+        "objectives": [{"target": 0.9}, {"targetPercent": 99.9}],
         "alertPolicies": [{"alertPolicyRef": "night"}],
-    }  # fmt: skip
+    }
     labels = {"cost-centre": ["x"], "team": ["a", "b"]}
-    low, high = read(json.dumps([
-        document("SLO", "web", spec, labels=labels, annotations={"watch.quorate.dev/page": "false"}),
-        document("SLI", "sli", {"ratioMetric": {"raw": referring, "rawType": "failure"}}),
-        document("DataSource", "main", {"type": "Prometheus"}), document("Service", "shop", {}),
-    ]))  # fmt: skip
+    low, high = read(
+        json.dumps(
+            [
+                document("SLO", "web", spec, labels=labels, annotations={"watch.quorate.dev/page": "false"}),
+                document("SLI", "sli", {"ratioMetric": {"raw": referring, "rawType": "failure"}}),
+                document("DataSource", "main", {"type": "Prometheus"}),
+                document("Service", "shop", {}),
+            ]
+        )
+    )
     assert [(o.name, o.target, o.period) for o in (low, high)] == [("web-0", 90, 30 * DAY), ("web-1", 99.9, 30 * DAY)]
     assert (low.pages, low.tickets, low.labels) == (False, True, (("cost_centre", "x"),))
     assert [warning.split()[1] for warning in low.warnings] == ["label", "alertPolicies", "raw"]

@@ -13,9 +13,13 @@ EXPORTER = [{"rules": exporter_alerts("kube-state-metrics", "")}]
 
 def test_a_start_and_a_growth_count_only_after_a_quarter_of_an_hour() -> None:
     series = {
-        **members("lost", "3x80", "3x39 1x40"), **members("asleep", "0x80", "0x80"), **members("wakes", "0x39 3x40", "0x80"),
-        **members("new", "_x40 3x40", "_x40 0x40"), **members("grows", "3x39 7x40", "3x80"), **members("pair", "2x80", "1x80"),
-    }  # fmt: skip
+        **members("lost", "3x80", "3x39 1x40"),
+        **members("asleep", "0x80", "0x80"),
+        **members("wakes", "0x39 3x40", "0x80"),
+        **members("new", "_x40 3x40", "_x40 0x40"),
+        **members("grows", "3x39 7x40", "3x80"),
+        **members("pair", "2x80", "1x80"),
+    }
     early, late, empty = evaluate(
         recording_groups(), series, 39, f"{WITHOUT_QUORUM} offset 14m", WITHOUT_QUORUM, f"{WITHOUT_MEMBER} == 1"
     )
@@ -29,15 +33,21 @@ def test_two_exporters_two_clusters_and_a_gap() -> None:
     series = {
         **members("moved", "3x39 stale", "3x39 stale", ', instance="old"'),
         **members("moved", "_x38 3x60", "_x38 3x2 1x60", ', instance="new"'),
-        **members("db", "3x99", "3x99", ', cluster="east"'), **members("db", "3x99", "1x99", ', cluster="west"'),
+        **members("db", "3x99", "3x99", ', cluster="east"'),
+        **members("db", "3x99", "1x99", ', cluster="west"'),
         **members("gap", "3x39 stale _x19 3x60", "3x39 stale _x19 1x60"),
-        owner % ("StatefulSet", "db", "old"): "1x99", owner % ("StatefulSet", "db", "new"): "1x99",
+        owner % ("StatefulSet", "db", "old"): "1x99",
+        owner % ("StatefulSet", "db", "new"): "1x99",
         owner % ("Job", "backup", "new"): "1x99",
-    }  # fmt: skip
+    }
     now, after_gap, joined = evaluate(
-        recording_groups(), series, 45, WITHOUT_QUORUM, f'sum_over_time({WITHOUT_QUORUM}{{statefulset="gap"}}[1h])',
+        recording_groups(),
+        series,
+        45,
+        WITHOUT_QUORUM,
+        f'sum_over_time({WITHOUT_QUORUM}{{statefulset="gap"}}[1h])',
         "max by (namespace, pod) (kube_pod_owner) * on (cluster, namespace, pod) group_left (statefulset) quorate:pod_owner:info",
-    )  # fmt: skip
+    )
     assert now == {"prod/moved": 1, "east/prod/db": 0, "west/prod/db": 1, "prod/gap": 1}
     assert after_gap == {"prod/gap": 31}, "from the first sample after the gap"
     assert joined == {"prod/db-0/db": 1}

@@ -25,14 +25,14 @@ def test_our_rules_can_be_judged_unless_they_need_other_exporters() -> None:
     ("expr", "why"),
     [
         ("etcd_server_has_leader == 0", "the simulated cluster has no etcd_server_has_leader"),
-        ("absent(up{job=\"kube-scheduler\"})", 'the simulated cluster has no up{job="kube-scheduler"}'),
+        ('absent(up{job="kube-scheduler"})', 'the simulated cluster has no up{job="kube-scheduler"}'),
         ("avg_over_time(up[3d]) < 1", "it looks back 72 hours"),
         ("lost > 0", "the simulated cluster has no redis_up"),
         ('ALERTS{alertstate="firing"}', "the simulated cluster has no ALERTS"),
         ("absent(up)", ""),
         ("ready < 2", ""),
     ],
-)  # fmt: skip
+)
 def test_why_a_rule_cannot_be_judged(expr: str, why: str) -> None:
     sorted_ = sort_rules([group(expr, lost="redis_up == 0", ready="kube_statefulset_status_replicas_ready")])
     assert sorted_.unjudged == ({"A0": why} if why else {})

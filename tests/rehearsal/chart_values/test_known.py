@@ -28,8 +28,11 @@ def manifests(labels: dict[str, str], image: str = "bitnami/etcd:3.6") -> tuple[
 
 @pytest.mark.parametrize(
     ("template", "values"),
-    [("", {"pdb": {"create": True, "maxUnavailable": 1}}), (TEMPLATE, {"store": {"pdb": {"create": True, "maxUnavailable": 1}}})],
-)  # fmt: skip
+    [
+        ("", {"pdb": {"create": True, "maxUnavailable": 1}}),
+        (TEMPLATE, {"store": {"pdb": {"create": True, "maxUnavailable": 1}}}),
+    ],
+)
 def test_the_fix_of_a_known_chart_has_its_keys(template: str, values: dict) -> None:
     given = manifests(LABELS)
     position = next(i for i, m in enumerate(given) if m.obj["kind"] == "StatefulSet")
@@ -65,8 +68,10 @@ def test_every_known_chart_has_values_for_budgets_or_placement() -> None:
 def test_the_keys_of_the_component_come_first() -> None:
     chart = {"primary": {"affinity": {}}, "replica": {"affinity": {}, "podAntiAffinityPreset": "soft"}, "affinity": {}}
     assert candidates("affinity", {"a": 1}, chart, {"replica"})[:3] == [
-        {"replica": {"podAntiAffinityPreset": "hard"}}, {"replica": {"affinity": {"a": 1}}}, {"replica": {"affinity": "a: 1\n"}},
-    ]  # fmt: skip
+        {"replica": {"podAntiAffinityPreset": "hard"}},
+        {"replica": {"affinity": {"a": 1}}},
+        {"replica": {"affinity": "a: 1\n"}},
+    ]
 
 
 def test_a_key_can_be_the_name_of_the_component() -> None:

@@ -76,16 +76,21 @@ def rabbitmq(etcd) -> None:
 
 
 SPOILT = {
-    "recreate": deployed, "host-name": rabbitmq,
+    "recreate": deployed,
+    "host-name": rabbitmq,
     "handover": sentinel,
-    "budget": lambda e: e.without_budget(), "spread": lambda e: e.without_spread(), "readiness": lambda e: e.without_probe(),
-    "zones": lambda e: e.pod.update(nodeSelector={"topology.kubernetes.io/zone": "a"}), "replicas": one,
-    "parallel": lambda e: e.spec.pop("podManagementPolicy"), "storage": lambda e: e.without_claims(),
+    "budget": lambda e: e.without_budget(),
+    "spread": lambda e: e.without_spread(),
+    "readiness": lambda e: e.without_probe(),
+    "zones": lambda e: e.pod.update(nodeSelector={"topology.kubernetes.io/zone": "a"}),
+    "replicas": one,
+    "parallel": lambda e: e.spec.pop("podManagementPolicy"),
+    "storage": lambda e: e.without_claims(),
     "partition": lambda e: e.spec.update(updateStrategy={"rollingUpdate": {"partition": 2}}),
     "image-pull": lambda e: e.container.update(imagePullPolicy="Always"),
     "startup": lambda e: e.container["livenessProbe"].update(failureThreshold=3),
     "publish": lambda e: e.service["spec"].pop("publishNotReadyAddresses"),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("id", [id for id, _ in proposers()])
@@ -116,11 +121,14 @@ def test_the_patch_of_a_fix_makes_the_same_change(etcd, id: str) -> None:
 @pytest.mark.parametrize(
     "container",
     [
-        {"env": [{"name": "REDIS_TLS_ENABLED", "value": "yes"}]}, {"args": ["--port", "7000"]},
-        {"args": ["\nrequirepass secret\n"]}, {"args": ["redis-cli -h sentinel -p 5000 ping"]},
-        {"lifecycle": {"preStop": {"exec": {"command": ["sleep", "5"]}}}}, {"image": "quay.io/coreos/etcd:v3.6.8"},
+        {"env": [{"name": "REDIS_TLS_ENABLED", "value": "yes"}]},
+        {"args": ["--port", "7000"]},
+        {"args": ["\nrequirepass secret\n"]},
+        {"args": ["redis-cli -h sentinel -p 5000 ping"]},
+        {"lifecycle": {"preStop": {"exec": {"command": ["sleep", "5"]}}}},
+        {"image": "quay.io/coreos/etcd:v3.6.8"},
     ],
-)  # fmt: skip
+)
 def test_no_hook_where_it_would_not_work(etcd, container) -> None:
     sentinel(etcd, **container)
     assert proposed(etcd, "handover") is None
@@ -131,9 +139,9 @@ def test_the_hook_has_time_to_end(etcd) -> None:
     etcd.pod["terminationGracePeriodSeconds"] = 10
     (change,) = proposed(etcd, "handover").changes
     assert change.snippet["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] == 30
-    assert change.snippet["spec"]["template"]["spec"]["containers"][0]["lifecycle"]["preStop"]["exec"]["command"][:2] == [
-        "timeout", "20",
-    ]  # fmt: skip
+    assert change.snippet["spec"]["template"]["spec"]["containers"][0]["lifecycle"]["preStop"]["exec"]["command"][
+        :2
+    ] == ["timeout", "20"]
 
 
 def test_a_planned_stop_costs_no_takeover_with_the_hook(etcd, rehearse) -> None:
@@ -181,11 +189,18 @@ def test_a_budget_of_an_old_version_is_updated_where_it_stands(etcd) -> None:
 @pytest.mark.parametrize(
     ("spec", "replicas", "allowed"),
     [
-        ({"maxUnavailable": 1}, 3, 1), ({"maxUnavailable": 5}, 3, 3), ({"maxUnavailable": 0}, 3, 0), ({"minAvailable": 2}, 3, 1),
-        ({"minAvailable": "50%"}, 3, 1), ({"minAvailable": "100%"}, 3, 0), ({"maxUnavailable": "34%"}, 3, 2),
-        ({"maxUnavailable": "33%"}, 3, 1), ({"minAvailable": 4}, 3, -1), ({}, 3, 3),
+        ({"maxUnavailable": 1}, 3, 1),
+        ({"maxUnavailable": 5}, 3, 3),
+        ({"maxUnavailable": 0}, 3, 0),
+        ({"minAvailable": 2}, 3, 1),
+        ({"minAvailable": "50%"}, 3, 1),
+        ({"minAvailable": "100%"}, 3, 0),
+        ({"maxUnavailable": "34%"}, 3, 2),
+        ({"maxUnavailable": "33%"}, 3, 1),
+        ({"minAvailable": 4}, 3, -1),
+        ({}, 3, 3),
     ],
-)  # fmt: skip
+)
 def test_allowed_disruptions(spec, replicas: int, allowed: int) -> None:
     assert allowed_disruptions(spec, replicas) == allowed
 
@@ -193,13 +208,15 @@ def test_allowed_disruptions(spec, replicas: int, allowed: int) -> None:
 @pytest.mark.parametrize(
     ("spec", "title"),
     [
-        ({"maxUnavailable": 1}, None), ({"minAvailable": 2}, None), ({"minAvailable": "51%"}, None),
+        ({"maxUnavailable": 1}, None),
+        ({"minAvailable": 2}, None),
+        ({"minAvailable": "51%"}, None),
         ({"maxUnavailable": 0}, "Let PodDisruptionBudget etcd allow one eviction at a time"),
         ({"minAvailable": 3}, "Let PodDisruptionBudget etcd allow one eviction at a time"),
         ({"maxUnavailable": 2}, "Limit PodDisruptionBudget etcd to one eviction at a time"),
         ({"minAvailable": 1}, "Limit PodDisruptionBudget etcd to one eviction at a time"),
     ],
-)  # fmt: skip
+)
 def test_only_a_wrong_budget_is_changed(etcd, spec, title) -> None:
     etcd.budget["spec"] = {**spec, "unhealthyPodEvictionPolicy": "AlwaysAllow", "selector": etcd.spec["selector"]}
     fix = proposed(etcd, "budget")
@@ -295,10 +312,13 @@ def zone_terms(*zones: list[str]):
 @pytest.mark.parametrize(
     ("node_affinity", "pinned"),
     [
-        (zone_terms(["a"]), True), (zone_terms(["a"], ["a"]), True), (zone_terms(["a", "b"]), False),
-        (zone_terms(["a"], ["b"]), False), ({}, False),
+        (zone_terms(["a"]), True),
+        (zone_terms(["a"], ["a"]), True),
+        (zone_terms(["a", "b"]), False),
+        (zone_terms(["a"], ["b"]), False),
+        ({}, False),
     ],
-)  # fmt: skip
+)
 def test_one_zone_by_affinity(etcd, node_affinity, pinned: bool) -> None:
     etcd.pod["affinity"]["nodeAffinity"] = node_affinity
     fix = proposed(etcd, "zones")
@@ -319,7 +339,11 @@ def test_the_rest_of_a_node_selector_is_kept(etcd) -> None:
 @pytest.mark.parametrize(
     ("image", "ports", "expected"),
     [
-        ("registry.k8s.io/etcd:3.6", [{"name": "metrics", "containerPort": 2381}], {"path": "/readyz", "port": "metrics"}),
+        (
+            "registry.k8s.io/etcd:3.6",
+            [{"name": "metrics", "containerPort": 2381}],
+            {"path": "/readyz", "port": "metrics"},
+        ),
         ("quay.io/coreos/etcd:v3.5.12", [], {"path": "/readyz", "port": 2379}),
         ("quay.io/coreos/etcd:v3.5.1", [], {"path": "/health", "port": 2379}),
         ("quay.io/coreos/etcd", [], {"path": "/readyz", "port": 2379}),
@@ -330,9 +354,10 @@ def test_the_rest_of_a_node_selector_is_kept(etcd) -> None:
         ("rabbitmq:4", [{"containerPort": 5672}], {"port": 5672}),
         ("apache/kafka:4.0.0", [{"containerPort": 9094}], {"port": 9094}),
         ("example.org/rabbit:1", [{"containerPort": 4369}, {"containerPort": 5672}], {"port": 5672}),
-        ("mine:1", [{"containerPort": 7}], {"port": 7}), ("mine:1", [{"name": "x", "containerPort": 7}], {"port": "x"}),
+        ("mine:1", [{"containerPort": 7}], {"port": 7}),
+        ("mine:1", [{"name": "x", "containerPort": 7}], {"port": "x"}),
     ],
-)  # fmt: skip
+)
 def test_the_probe_asks_the_server_s_own_question(etcd, image: str, ports, expected) -> None:
     etcd.without_probe().container.update(image=image, ports=ports)
     probe = (
@@ -355,7 +380,7 @@ def test_under_ordered_ready_a_probe_needs_no_quorum(etcd) -> None:
         ([], {"tcpSocket": {"port": 2379}}),
         ([{"name": "metrics", "containerPort": 2381}], {"httpGet": {"path": "/readyz", "port": "metrics"}}),
     ],
-)  # fmt: skip
+)
 def test_no_plain_request_to_a_port_with_tls(etcd, ports, expected) -> None:
     etcd.without_probe().container.update(args=["--listen-client-urls=https://0.0.0.0:2379"], ports=ports)
     containers = proposed(etcd, "readiness").changes[0].snippet["spec"]["template"]["spec"]["containers"]
@@ -375,11 +400,14 @@ def test_the_container_with_the_data_is_the_one_to_ask(etcd) -> None:
 @pytest.mark.parametrize(
     "container",
     [
-        {"image": "cassandra:5"}, {"image": "scylladb/scylla:6"}, {"image": "bitnami/mariadb-galera:11"},
-        {"image": "redis:8", "args": ["--sentinel"]}, {"image": "mysql:8", "args": ["--server-id=1", "--log-bin"]},
+        {"image": "cassandra:5"},
+        {"image": "scylladb/scylla:6"},
+        {"image": "bitnami/mariadb-galera:11"},
+        {"image": "redis:8", "args": ["--sentinel"]},
+        {"image": "mysql:8", "args": ["--server-id=1", "--log-bin"]},
         {"image": "example.org/own:1", "ports": [], "env": []},
     ],
-)  # fmt: skip
+)
 def test_members_that_need_an_order_do_not_start_together(etcd, container) -> None:
     etcd.spec["podManagementPolicy"] = "OrderedReady"
     etcd.container.update({"command": [], "args": [], **container})
@@ -438,9 +466,13 @@ def test_a_claim_is_mounted_where_the_image_keeps_its_data(etcd, image: str, dir
 
 
 @pytest.mark.parametrize(
-    ("image", "volume"), [("memcached:1", {"emptyDir": {}}), ("example.org/own:1", {"emptyDir": {}}),
-                          ("postgres:17", {"persistentVolumeClaim": {"claimName": "own"}})]
-)  # fmt: skip
+    ("image", "volume"),
+    [
+        ("memcached:1", {"emptyDir": {}}),
+        ("example.org/own:1", {"emptyDir": {}}),
+        ("postgres:17", {"persistentVolumeClaim": {"claimName": "own"}}),
+    ],
+)
 def test_no_claims_without_need(etcd, image: str, volume) -> None:
     etcd.without_claims()
     etcd.container.update({"image": image, "command": [], "args": [], "ports": [], "env": []})
@@ -451,10 +483,12 @@ def test_no_claims_without_need(etcd, image: str, volume) -> None:
 @pytest.mark.parametrize(
     ("command", "is_cache"),
     [
-        ('redis-server --save "" --appendonly no', True), ("redis-server --maxmemory-policy allkeys-lfu", True),
-        ('redis-server --save "" --appendonly yes', False), ("redis-server --maxmemory-policy volatile-lru", False),
+        ('redis-server --save "" --appendonly no', True),
+        ("redis-server --maxmemory-policy allkeys-lfu", True),
+        ('redis-server --save "" --appendonly yes', False),
+        ("redis-server --maxmemory-policy volatile-lru", False),
     ],
-)  # fmt: skip
+)
 def test_a_cache_needs_no_claims(etcd, command: str, is_cache: bool) -> None:
     etcd.without_claims()
     etcd.container.update({"image": "redis:7", "command": ["sh", "-c", command], "args": [], "ports": [], "env": []})

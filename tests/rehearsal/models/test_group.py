@@ -561,11 +561,12 @@ STEPS = st.lists(
         st.integers(1, 40_000),
         st.lists(
             st.tuples(st.booleans(), st.sampled_from(["", "", "island"]), st.integers(0, 9), st.sampled_from(LOSSES)),
-            min_size=5, max_size=5,
+            min_size=5,
+            max_size=5,
         ),
     ),
     max_size=12,
-)  # fmt: skip
+)
 
 
 def played(

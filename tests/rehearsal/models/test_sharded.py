@@ -11,9 +11,19 @@ from quorate.rehearsal.models.rules import GroupRules
 from quorate.rehearsal.models.sharded import ShardedGroup, shards_of
 
 RULES = GroupRules(
-    "shared", quorum=5, votes=4, copies=2, risk_level=5, synchronous=False, shards=3, stops_without_votes=15 * SECOND,
-    takeover={"killed": (17 * SECOND, 21 * SECOND)}, form=(2 * SECOND, 2 * SECOND), resumes=True, fences=False,
-)  # fmt: skip
+    "shared",
+    quorum=5,
+    votes=4,
+    copies=2,
+    risk_level=5,
+    synchronous=False,
+    shards=3,
+    stops_without_votes=15 * SECOND,
+    takeover={"killed": (17 * SECOND, 21 * SECOND)},
+    form=(2 * SECOND, 2 * SECOND),
+    resumes=True,
+    fences=False,
+)
 UP = 10 * MINUTE
 
 
@@ -35,10 +45,12 @@ def formed(rules: GroupRules = RULES) -> ShardedGroup:
 @pytest.mark.parametrize(
     ("members", "shards", "expected"),
     [
-        (6, 3, ((0, 4), (1, 5), (2, 3))), (3, 3, ((0,), (1,), (2,))), (4, 3, ((0, 3), (1,), (2,))),
+        (6, 3, ((0, 4), (1, 5), (2, 3))),
+        (3, 3, ((0,), (1,), (2,))),
+        (4, 3, ((0, 3), (1,), (2,))),
         (9, 3, ((0, 4, 7), (1, 5, 8), (2, 6, 3))),
     ],
-)  # fmt: skip
+)
 def test_who_copies_whom(members: int, shards: int, expected: tuple[tuple[int, ...], ...]) -> None:
     assert shards_of(members, shards) == expected
 

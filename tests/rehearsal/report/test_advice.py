@@ -16,12 +16,14 @@ def report(image: str, command: str = "", claims: bool = True, replicas: int = 3
     """A report in which pod-delete fails for the members of a StatefulSet db."""
     container = {"name": "db", "image": image, "command": command.split()}
     stateful_set = {
-        "kind": "StatefulSet", "metadata": {"name": "db"},
+        "kind": "StatefulSet",
+        "metadata": {"name": "db"},
         "spec": {
-            "replicas": replicas, "template": {"spec": {"containers": [container]}},
+            "replicas": replicas,
+            "template": {"spec": {"containers": [container]}},
             "volumeClaimTemplates": [{"metadata": {"name": "data"}}] if claims else [],
         },
-    }  # fmt: skip
+    }
     specs = application_specs([stateful_set], [stateful_set], NO_JUDGEMENT)
     outcome = Outcome("db", "pod-delete", "fail", 1.0, 0, 0, 0, 0, "")
     return Report(0, tuple(specs), (), (outcome,), ("db.yaml:1",))
@@ -31,17 +33,26 @@ def report(image: str, command: str = "", claims: bool = True, replicas: int = 3
     ("given", "sentence", "is_there"),
     [
         (report("etcd", claims=False), "db keeps its data in its pods", True),
-        (report("etcd"), "in its pods", False), (report("memcached", claims=False), "in its pods", False),
+        (report("etcd"), "in its pods", False),
+        (report("memcached", claims=False), "in its pods", False),
         (report("mysql", "sh -c super-read-only"), "Nobody takes over for db-0", True),
         (report("zookeeper", replicas=1), "three members that form a group, as the manual of ZooKeeper says.", True),
         (report("zookeeper"), "form a group", False),
-        (report("redis", "redis-server --sentinel down-after-milliseconds main 60000"), "try --set down-after=30s,", True),
+        (
+            report("redis", "redis-server --sentinel down-after-milliseconds main 60000"),
+            "try --set down-after=30s,",
+            True,
+        ),
         (report("redis", "redis-server --sentinel down-after-milliseconds main 40000"), "down after", False),
         (report("redis", "redis-server --sentinel"), "down after", False),
         (report("redis", "redis-server --sentinel"), "preStop hook", False),
-        (report("redis", "redis-server --sentinel --port 7000"), "does not work with the command of container db.", True),
+        (
+            report("redis", "redis-server --sentinel --port 7000"),
+            "does not work with the command of container db.",
+            True,
+        ),
     ],
-)  # fmt: skip
+)
 def test_what_no_fix_changes(given: Report, sentence: str, is_there: bool) -> None:
     assert (sentence in what_to_do(given)) == is_there
 

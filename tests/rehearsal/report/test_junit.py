@@ -11,8 +11,12 @@ def test_a_suite_for_each_application_and_a_case_for_each_drill(recorded: Report
     suites = ElementTree.fromstring(junit(recorded, ("fail",)))
     (suite,) = suites
     assert {k: suite.get(k) for k in ("name", "tests", "failures", "errors", "skipped")} == {
-        "name": "etcd", "tests": "2", "failures": "1", "errors": "0", "skipped": "0",
-    }  # fmt: skip
+        "name": "etcd",
+        "tests": "2",
+        "failures": "1",
+        "errors": "0",
+        "skipped": "0",
+    }
     failed, passed = suite.findall("testcase")
     (failure,) = failed
     assert (failed.get("name"), failure.tag, failure.get("message")) == (

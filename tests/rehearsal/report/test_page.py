@@ -50,11 +50,15 @@ def test_text_from_manifests_is_no_markup(recorded: Report) -> None:
     sources = (evil,) * len(recorded.sources)
     text = html(
         replace(
-            recorded, outcomes=tuple(replace(o, workload=evil) for o in outcomes), workloads=workloads, timelines=timelines,
-            sources=sources, warnings=(evil,),
+            recorded,
+            outcomes=tuple(replace(o, workload=evil) for o in outcomes),
+            workloads=workloads,
+            timelines=timelines,
+            sources=sources,
+            warnings=(evil,),
         ),
         {(evil, "node-crash"): ((0, evil),)},
-    )  # fmt: skip
+    )
     assert "<img" not in text and text.count("&lt;img src=x onerror=alert(1)&gt;&quot;&#x27;&amp;") > 20
 
 

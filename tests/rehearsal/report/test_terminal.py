@@ -107,9 +107,15 @@ def test_skipped_drills_have_no_figures(etcd, rehearse) -> None:
 @pytest.mark.parametrize(
     ("span", "text"),
     [
-        (0, "-"), (1, "100ms"), (1427 * MILLISECOND, "1.4s"), (59 * SECOND, "59s"), (MINUTE, "1m"),
-        (15 * MINUTE + 38 * SECOND + 400 * MILLISECOND, "15m38s"), (20 * MINUTE, "20m"), (90 * MINUTE, "1h30m"),
+        (0, "-"),
+        (1, "100ms"),
+        (1427 * MILLISECOND, "1.4s"),
+        (59 * SECOND, "59s"),
+        (MINUTE, "1m"),
+        (15 * MINUTE + 38 * SECOND + 400 * MILLISECOND, "15m38s"),
+        (20 * MINUTE, "20m"),
+        (90 * MINUTE, "1h30m"),
     ],
-)  # fmt: skip
+)
 def test_spans(span: int, text: str) -> None:
     assert _duration(span) == text

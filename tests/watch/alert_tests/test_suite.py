@@ -31,9 +31,19 @@ def alert(name: str, expr: str, hold: str = "0s", severity: str = "warning", **a
 
 
 RULES = [
-    {"record": "kafka:ready", "expr": f'max without (job) ({READY}{{namespace="prod", statefulset=~"kafka.*", job="ksm"}})'},
-    alert("Lost", "kafka:ready < 2", "3m", "critical", quorate_drill="quorum-loss", quorate_within="5m",
-          summary='"{{ $labels.statefulset }}" has\n{{ $value }} 🔥'),
+    {
+        "record": "kafka:ready",
+        "expr": f'max without (job) ({READY}{{namespace="prod", statefulset=~"kafka.*", job="ksm"}})',
+    },
+    alert(
+        "Lost",
+        "kafka:ready < 2",
+        "3m",
+        "critical",
+        quorate_drill="quorum-loss",
+        quorate_within="5m",
+        summary='"{{ $labels.statefulset }}" has\n{{ $value }} 🔥',
+    ),
     alert("Late", f"{READY} < 2", "10m", quorate_drill="quorum-loss", quorate_within="5m"),
     alert("Noisy", f"{READY} < 3"),
     alert("Always", f"{READY} > 0"),
@@ -45,7 +55,7 @@ RULES = [
     alert("OtherExporter", "pg_up == 0"),
     alert("OtherJob", 'absent(up{job="api"})'),
     alert("Ambiguous", f"{READY} * on (namespace) kube_pod_info"),
-]  # fmt: skip
+]
 
 
 @pytest.fixture(scope="module")

@@ -96,64 +96,188 @@ OF_CLAIM, OF_POD = "ns/db (data-db-0)", "ns/db (db-0)"
 
 # (indicator, trap, seconds between two scrapes, scrapes, series, subject -> value)
 CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
-    ("M1", "a slow first start is no outage; 3 of 30 minutes later are", MINUTE, 45,
-     members("3+0x44", "0+0x9 3+0x19 1+0x2 3+0x11"), {"ns/db": 0.9}),
+    (
+        "M1",
+        "a slow first start is no outage; 3 of 30 minutes later are",
+        MINUTE,
+        45,
+        members("3+0x44", "0+0x9 3+0x19 1+0x2 3+0x11"),
+        {"ns/db": 0.9},
+    ),
     ("M1", "a set that wants no members is not down", MINUTE, 20, members("0+0x19", "0+0x19"), {}),
-    ("M2", "a status that is born with its only failure", HOUR, 31,
-     attempts("success", "0+0x20 9+0x9") | attempts("fail-unknown", "_x25 1+0x5"), {"volume_plugin=csi": 0.9}),
+    (
+        "M2",
+        "a status that is born with its only failure",
+        HOUR,
+        31,
+        attempts("success", "0+0x20 9+0x9") | attempts("fail-unknown", "_x25 1+0x5"),
+        {"volume_plugin=csi": 0.9},
+    ),
     ("M2", "no failure ever, so no series of them", HOUR, 31, attempts("success", "0+1x30"), {"volume_plugin=csi": 1}),
     ("M2", "no attempt is not 0 %", HOUR, 31, attempts("success", "5+0x30"), {}),
-    ("M4", "one slow member among fast ones, and an idle one", MINUTE, 10,
-     owned() | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.1": 0, "0.2": 100, "+Inf": 100}, POD)
-     | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 9000, "+Inf": 9000}, {**POD, "pod": "x"})
-     | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 0, "+Inf": 0}, {**POD, "pod": "idle"}),
-     {OF_POD: 0.199, "ns/x": 0.0099}),
-    ("M5", "a schedule that never succeeded has no time", HOUR, 3,
-     series("velero_backup_last_successful_timestamp", HOUR, schedule="good")
-     | series("velero_backup_failure_total", 1, schedule="good")
-     | series("velero_backup_failure_total", 2, schedule="bad"), {"schedule=bad": math.inf, "schedule=good": HOUR}),
-    ("M5", "a failed VolumeSnapshot does not make the backup younger", HOUR, 1,
-     SNAPSHOTTED | twice("quorate_volumesnapshot_ready", 0, CLAIM)
-     | twice("quorate_claim_last_volumesnapshot_time_seconds", 7 * DAY, CLAIM), {OF_CLAIM: 2 * DAY}),
-    ("M5", "only failed ones", HOUR, 1, SNAPSHOTTED | twice("quorate_volumesnapshot_ready", 0, CLAIM), {OF_CLAIM: math.inf}),
-    ("M6", "the first revert counts, across a restart of the exporter", DAY, 6,
-     rollouts(completed="0 1 2 0 1 1", reverted="0 0 1 0 0 0", superseded="0 5 5 0 0 0"), {"ns/db": 0.75}),
+    (
+        "M4",
+        "one slow member among fast ones, and an idle one",
+        MINUTE,
+        10,
+        owned()
+        | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.1": 0, "0.2": 100, "+Inf": 100}, POD)
+        | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 9000, "+Inf": 9000}, {**POD, "pod": "x"})
+        | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 0, "+Inf": 0}, {**POD, "pod": "idle"}),
+        {OF_POD: 0.199, "ns/x": 0.0099},
+    ),
+    (
+        "M5",
+        "a schedule that never succeeded has no time",
+        HOUR,
+        3,
+        series("velero_backup_last_successful_timestamp", HOUR, schedule="good")
+        | series("velero_backup_failure_total", 1, schedule="good")
+        | series("velero_backup_failure_total", 2, schedule="bad"),
+        {"schedule=bad": math.inf, "schedule=good": HOUR},
+    ),
+    (
+        "M5",
+        "a failed VolumeSnapshot does not make the backup younger",
+        HOUR,
+        1,
+        SNAPSHOTTED
+        | twice("quorate_volumesnapshot_ready", 0, CLAIM)
+        | twice("quorate_claim_last_volumesnapshot_time_seconds", 7 * DAY, CLAIM),
+        {OF_CLAIM: 2 * DAY},
+    ),
+    (
+        "M5",
+        "only failed ones",
+        HOUR,
+        1,
+        SNAPSHOTTED | twice("quorate_volumesnapshot_ready", 0, CLAIM),
+        {OF_CLAIM: math.inf},
+    ),
+    (
+        "M6",
+        "the first revert counts, across a restart of the exporter",
+        DAY,
+        6,
+        rollouts(completed="0 1 2 0 1 1", reverted="0 0 1 0 0 0", superseded="0 5 5 0 0 0"),
+        {"ns/db": 0.75},
+    ),
     ("M6", "no rollout is not 0 %", DAY, 6, rollouts(completed="0+0x5", reverted="0+0x5"), {}),
-    ("M7", "two exporters see one deletion; series that vanish are none, nor are the claims of drills", DAY, 31,
-     twice("quorate_claims_deleted_total", "0+0x9 _x3 0 1+0x16", namespace="ns")
-     | series("quorate_claims_deleted_total", "0+1x30", namespace="restore-drill-db-1"), {"ns": 1}),
-    ("M8", "reads and writes", MINUTE, 10,
-     series("node_disk_reads_completed_total", "0+60x9", instance="n", device="sda")
-     | series("node_disk_writes_completed_total", "0+120x9", instance="n", device="sda"), {"device=sda, instance=n": 3}),
-    ("M9", "failed attempts end quickly, and must not improve it", MINUTE, 10,
-     buckets("storage_operation_duration_seconds", {"25": 0, "45": 1, "+Inf": 1}, ATTACH, {"status": "success"})
-     | buckets("storage_operation_duration_seconds", {"25": 99, "45": 99, "+Inf": 99}, ATTACH, {"status": "fail-unknown"})
-     | MOUNTED | twice("quorate_volume_attach_seconds", 7, CLAIM), {"volume_plugin=csi": 44, OF_CLAIM: 7}),
+    (
+        "M7",
+        "two exporters see one deletion; series that vanish are none, nor are the claims of drills",
+        DAY,
+        31,
+        twice("quorate_claims_deleted_total", "0+0x9 _x3 0 1+0x16", namespace="ns")
+        | series("quorate_claims_deleted_total", "0+1x30", namespace="restore-drill-db-1"),
+        {"ns": 1},
+    ),
+    (
+        "M8",
+        "reads and writes",
+        MINUTE,
+        10,
+        series("node_disk_reads_completed_total", "0+60x9", instance="n", device="sda")
+        | series("node_disk_writes_completed_total", "0+120x9", instance="n", device="sda"),
+        {"device=sda, instance=n": 3},
+    ),
+    (
+        "M9",
+        "failed attempts end quickly, and must not improve it",
+        MINUTE,
+        10,
+        buckets("storage_operation_duration_seconds", {"25": 0, "45": 1, "+Inf": 1}, ATTACH, {"status": "success"})
+        | buckets(
+            "storage_operation_duration_seconds", {"25": 99, "45": 99, "+Inf": 99}, ATTACH, {"status": "fail-unknown"}
+        )
+        | MOUNTED
+        | twice("quorate_volume_attach_seconds", 7, CLAIM),
+        {"volume_plugin=csi": 44, OF_CLAIM: 7},
+    ),
     ("M10", "three members count the same two elections", DAY, 8, elections("1 1 2 2 3 3 3 3") | owned(), {"ns/db": 2}),
-    ("M10", "the first leader after a restart is no election", DAY, 8, elections("4 4 4 1 1 1 1 1") | owned(), {"ns/db": 0}),
-    ("M10", "nor is that of a replaced pod", DAY, 8,
-     elections("1 1 1 2 2 2 2 2") | owned(0, "old", "1 1 1 stale") | owned(0, "new", "_x3 1+0x4"), {"ns/db": 0}),
+    (
+        "M10",
+        "the first leader after a restart is no election",
+        DAY,
+        8,
+        elections("4 4 4 1 1 1 1 1") | owned(),
+        {"ns/db": 0},
+    ),
+    (
+        "M10",
+        "nor is that of a replaced pod",
+        DAY,
+        8,
+        elections("1 1 1 2 2 2 2 2") | owned(0, "old", "1 1 1 stale") | owned(0, "new", "_x3 1+0x4"),
+        {"ns/db": 0},
+    ),
     ("M10", "sets without etcd have no value", DAY, 8, owned(), {}),
-    ("M11", "a pod that still waits", MINUTE, 11,
-     owned() | twice("kube_pod_created", 60, POD, uid="1") | twice("kube_pod_status_scheduled", 1, POD, uid="1", condition="false")
-     | owned(1) | twice("kube_pod_created", 60, {**POD, "pod": "db-1"}, uid="1")
-     | twice("kube_pod_status_scheduled_time", 65, {**POD, "pod": "db-1"}, uid="1"), {OF_POD: 540, "ns/db (db-1)": 5}),
-    ("M12", "no response counts, also the first time; a conflict does not", DAY, 10,
-     requests("200", "0+99x9") | requests("409", "0+9x9") | requests("<error>", "_x6 1+0x3"), {"the cluster": 1}),
+    (
+        "M11",
+        "a pod that still waits",
+        MINUTE,
+        11,
+        owned()
+        | twice("kube_pod_created", 60, POD, uid="1")
+        | twice("kube_pod_status_scheduled", 1, POD, uid="1", condition="false")
+        | owned(1)
+        | twice("kube_pod_created", 60, {**POD, "pod": "db-1"}, uid="1")
+        | twice("kube_pod_status_scheduled_time", 65, {**POD, "pod": "db-1"}, uid="1"),
+        {OF_POD: 540, "ns/db (db-1)": 5},
+    ),
+    (
+        "M12",
+        "no response counts, also the first time; a conflict does not",
+        DAY,
+        10,
+        requests("200", "0+99x9") | requests("409", "0+9x9") | requests("<error>", "_x6 1+0x3"),
+        {"the cluster": 1},
+    ),
     ("M12", "requests, and no error", DAY, 10, requests("200", "0+99x9"), {"the cluster": 0}),
-    ("M13", "few bytes, many inodes", MINUTE, 1,
-     MOUNTED | disk(available_bytes=90, capacity_bytes=100, inodes_used=85, inodes=100), {OF_CLAIM: 0.85}),
-    ("M13", "no limit of inodes, and no set", MINUTE, 1,
-     disk(available_bytes=25, capacity_bytes=100, inodes_used=9, inodes=0), {"ns/data-db-0": 0.75}),
-    ("M14", "verified counts, not ready", MINUTE, 1,
-     twice("quorate_restore_drill_seconds", 60, DB, until="ready")
-     | twice("quorate_restore_drill_seconds", 90, DB, until="verified")
-     | twice("quorate_restore_drill_verdict", 0, DB, verdict="failed"), {"ns/db": 90}),
-    ("M14", "a member that was ready quickly, with wrong data", MINUTE, 1,
-     twice("quorate_restore_drill_seconds", 60, DB, until="ready")
-     | twice("quorate_restore_drill_verdict", 1, DB, verdict="failed"), {"ns/db": math.inf}),
-    ("M15", "three minutes of an hour without a majority", MINUTE, 80, members("3+0x79", "3+0x59 1+0x2 3+0x16"), {"ns/db": 50}),
-]  # fmt: skip
+    (
+        "M13",
+        "few bytes, many inodes",
+        MINUTE,
+        1,
+        MOUNTED | disk(available_bytes=90, capacity_bytes=100, inodes_used=85, inodes=100),
+        {OF_CLAIM: 0.85},
+    ),
+    (
+        "M13",
+        "no limit of inodes, and no set",
+        MINUTE,
+        1,
+        disk(available_bytes=25, capacity_bytes=100, inodes_used=9, inodes=0),
+        {"ns/data-db-0": 0.75},
+    ),
+    (
+        "M14",
+        "verified counts, not ready",
+        MINUTE,
+        1,
+        twice("quorate_restore_drill_seconds", 60, DB, until="ready")
+        | twice("quorate_restore_drill_seconds", 90, DB, until="verified")
+        | twice("quorate_restore_drill_verdict", 0, DB, verdict="failed"),
+        {"ns/db": 90},
+    ),
+    (
+        "M14",
+        "a member that was ready quickly, with wrong data",
+        MINUTE,
+        1,
+        twice("quorate_restore_drill_seconds", 60, DB, until="ready")
+        | twice("quorate_restore_drill_verdict", 1, DB, verdict="failed"),
+        {"ns/db": math.inf},
+    ),
+    (
+        "M15",
+        "three minutes of an hour without a majority",
+        MINUTE,
+        80,
+        members("3+0x79", "3+0x59 1+0x2 3+0x16"),
+        {"ns/db": 50},
+    ),
+]
 
 
 @pytest.fixture(scope="module")
@@ -173,10 +297,12 @@ def results() -> list[EngineResult]:
         EngineTask(
             ({"name": "g", "rules": rules},) if id in ("M1", "M15") else (),
             {name: values if isinstance(values, str) else f"{values}+0x{scrapes}" for name, values in given.items()},
-            scrapes, interval, (BY_ID[id].expr,),
+            scrapes,
+            interval,
+            (BY_ID[id].expr,),
         )
         for id, _, interval, scrapes, given, _ in CASES
-    ]  # fmt: skip
+    ]
     return Promtool()([*tasks, EngineTask((), {}, 1, MINUTE, tuple(i.expr for i in INDICATORS if i.expr))])
 
 
@@ -214,8 +340,9 @@ def test_a_namespace_keeps_what_concerns_the_whole_cluster() -> None:
     ]
     data = measurements_data(measure_series(lambda _: answer, "b", {}), "")["indicators"][4]
     assert json.loads(json.dumps(data, allow_nan=False))["values"] == [
-        {"subject": "eu: b", "value": None, "met": False}, {"subject": "the cluster", "value": 0, "met": True},
-    ]  # fmt: skip
+        {"subject": "eu: b", "value": None, "met": False},
+        {"subject": "the cluster", "value": 0, "met": True},
+    ]
 
 
 def test_one_slow_expression_does_not_stop_the_others() -> None:

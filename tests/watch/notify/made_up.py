@@ -34,10 +34,21 @@ def workload(ready: int = 3, words: str = "", since: Instant = EPOCH, name: str 
     cause = next((word.removeprefix("because:") for word in words.split() if word not in named), "")
     members = tuple(Member(f"{name}-{i}", i, "ready", volumes=(Volume(f"data-{name}-{i}", "Bound"),)) for i in range(3))
     return Workload(
-        f"prod/{name}", "StatefulSet", "prod", name, ("down", "down", "degraded", "healthy")[ready], 3, ready, 2, since=since,
-        members=members, budget=DisruptionBudget(f"{name}-budget", 1), problem=problem(cause) if cause else None, alerts=alerts,
+        f"prod/{name}",
+        "StatefulSet",
+        "prod",
+        name,
+        ("down", "down", "degraded", "healthy")[ready],
+        3,
+        ready,
+        2,
+        since=since,
+        members=members,
+        budget=DisruptionBudget(f"{name}-budget", 1),
+        problem=problem(cause) if cause else None,
+        alerts=alerts,
         error_budget=ErrorBudget(f"{name}-available", 99.9, 1, 0, 1, 1),
-    )  # fmt: skip
+    )
 
 
 def posted(

@@ -57,16 +57,21 @@ PAGED = "1 page, 6 page update, 11 page update"
 STORIES: dict[str, tuple[Story, str]] = {
     "a loss without an alert": ({0: (1, ""), 1: WELL}, ""),
     "an outage, and the burn that trails it": ({**OUTAGE, 40: (3, "slow"), 370: WELL}, f"{PAGED}, 45 page resolved"),
-    "a burn that outlasts the trail": ({**OUTAGE, 40: (3, "slow"), 450: (3, "slow")}, f"{PAGED}, 45 page resolved, 467 ticket"),
+    "a burn that outlasts the trail": (
+        {**OUTAGE, 40: (3, "slow"), 450: (3, "slow")},
+        f"{PAGED}, 45 page resolved, 467 ticket",
+    ),
     "a new loss while the burn lingers": (
         {**OUTAGE, 20: (1, "burn"), 22: (3, "burn"), 50: WELL},
         f"{PAGED}, 21 page resolved, 21 page, 23 page update, 60 page resolved",
     ),
     "a new loss just after the burn": (
-        {**OUTAGE, 40: WELL, 42: (1, ""), 43: (1, "burn")}, f"{PAGED}, 43 page resolved, 43 page",
+        {**OUTAGE, 40: WELL, 42: (1, ""), 43: (1, "burn")},
+        f"{PAGED}, 43 page resolved, 43 page",
     ),
     "a new loss while a node is still lost": (
-        {0: (1, "node quorum"), 5: (2, "node"), 30: (1, "node")}, "0 page, 6 page update, 31 page resolved, 31 page",
+        {0: (1, "node quorum"), 5: (2, "node"), 30: (1, "node")},
+        "0 page, 6 page update, 31 page resolved, 31 page",
     ),
     "a lost node while the burn lingers": ({**OUTAGE, 20: (2, "burn node")}, f"{PAGED}, 20 page resolved, 20 page"),
     "a restart while the burn lingers": ({**OUTAGE, 20: (1, "burn"), 21: (3, "burn")}, PAGED),
@@ -75,14 +80,17 @@ STORIES: dict[str, tuple[Story, str]] = {
     "a member comes back": ({0: (0, "quorum"), 1: (1, "quorum")}, "0 page, 5 page update"),
     "the cause is found late": ({0: (1, "quorum"), 1: (1, "quorum because:oom")}, "0 page, 1 page update"),
     "two causes take turns": (
-        {m: (1, f"quorum because:{'ab'[m % 20 // 10]}") for m in range(0, 100, 10)}, "0 page, 10 page update",
+        {m: (1, f"quorum because:{'ab'[m % 20 // 10]}") for m in range(0, 100, 10)},
+        "0 page, 10 page update",
     ),
     "an alert that flaps": ({m: (2, "node" * (m % 4 == 0)) for m in range(0, 40, 2)}, "0 page, 43 page resolved"),
     "an alert that flaps slowly": (
-        {m: (2, "node" * (m % 16 == 0)) for m in range(0, 96, 8)}, "0 page, 13 page resolved, 16 page, 98 page resolved",
+        {m: (2, "node" * (m % 16 == 0)) for m in range(0, 96, 8)},
+        "0 page, 13 page resolved, 16 page, 98 page resolved",
     ),
     "service that flaps": (
-        {m: (1 if m % 4 == 0 else 3, "burn") for m in range(0, 60, 2)}, "0 page, 3 page update, 4 page update, 66 page update",
+        {m: (1 if m % 4 == 0 else 3, "burn") for m in range(0, 60, 2)},
+        "0 page, 3 page update, 4 page update, 66 page update",
     ),
     "down after its alerts have ended": ({0: (1, "quorum"), 5: (1, "")}, "0 page"),
     "a ticket": ({0: (2, "missing"), 30: WELL}, "2 ticket, 45 ticket resolved"),
@@ -97,8 +105,11 @@ STORIES: dict[str, tuple[Story, str]] = {
     "a warning outlasts a page": ({0: (2, "node missing"), 10: (2, "missing")}, "0 page, 15 page resolved, 17 ticket"),
     "silenced": ({0: (1, "~burn ~slow ~missing"), 30: WELL}, ""),
     "a silence ends": ({0: (1, "~burn"), 30: (1, "burn")}, "30 page"),
-    "a silence begins": ({0: (2, "node"), 1: (1, "~node because:a"), 30: (1, "node because:a")}, "0 page, 30 page update"),
-}  # fmt: skip
+    "a silence begins": (
+        {0: (2, "node"), 1: (1, "~node because:a"), 30: (1, "node because:a")},
+        "0 page, 30 page update",
+    ),
+}
 
 
 @pytest.mark.parametrize("name", STORIES)

@@ -18,22 +18,44 @@ def workload(name: str, ready: int = 3, **fields: Any) -> Workload:
     """Return prod/NAME with three members. With fewer of them ready it has a problem."""
     members = tuple(
         Member(
-            f"{name}-{i}", i, "ready" if i < ready else "not-ready", "" if i < ready else "CrashLoopBackOff",
-            node.name, node.zone, f"{name}-7d9f", volumes=(Volume(f"data-{name}-{i}", "Bound", "10Gi"),),
+            f"{name}-{i}",
+            i,
+            "ready" if i < ready else "not-ready",
+            "" if i < ready else "CrashLoopBackOff",
+            node.name,
+            node.zone,
+            f"{name}-7d9f",
+            volumes=(Volume(f"data-{name}-{i}", "Bound", "10Gi"),),
         )
         for i, node in enumerate(NODES)
-    )  # fmt: skip
+    )
     problem = Problem(
-        NOW - 4 * MINUTE, f"{name}-2 crashes at its start.", "crash-loop", "A container crashes", ("exit code 1",),
-        "Go back to the last revision.", (f"kubectl rollout undo statefulset/{name} -n prod",), "The pods restart.",
+        NOW - 4 * MINUTE,
+        f"{name}-2 crashes at its start.",
+        "crash-loop",
+        "A container crashes",
+        ("exit code 1",),
+        "Go back to the last revision.",
+        (f"kubectl rollout undo statefulset/{name} -n prod",),
+        "The pods restart.",
         diagnose=f"quorate diagnose statefulset/{name} -n prod",
-    )  # fmt: skip
+    )
     made = Workload(
-        f"prod/{name}", "StatefulSet", "prod", name, ("down", "down", "problem", "healthy")[ready], 3, ready, 2,
-        since=NOW - 4 * MINUTE, members=members, revisions=Revisions(f"{name}-7d9f", f"{name}-7d9f"),
-        budget=DisruptionBudget(name, max(ready - 2, 0)), problem=problem if ready < 3 else None,
+        f"prod/{name}",
+        "StatefulSet",
+        "prod",
+        name,
+        ("down", "down", "problem", "healthy")[ready],
+        3,
+        ready,
+        2,
+        since=NOW - 4 * MINUTE,
+        members=members,
+        revisions=Revisions(f"{name}-7d9f", f"{name}-7d9f"),
+        budget=DisruptionBudget(name, max(ready - 2, 0)),
+        problem=problem if ready < 3 else None,
         error_budget=ErrorBudget("", 99.9, 30 * DAY, 0, 43 * MINUTE, 1.0),
-    )  # fmt: skip
+    )
     return replace(made, **fields)
 
 

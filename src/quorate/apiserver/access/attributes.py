@@ -7,7 +7,7 @@ They come from the path alone, not from the served resources, so a 403 does not 
 from quorate.apiserver.http import HttpRequest
 from quorate.contract import errors
 from quorate.contract.errors import StatusError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 _VERBS = {"POST": "create", "GET": "get", "HEAD": "get", "PUT": "update", "PATCH": "patch", "DELETE": "delete"}
 _HTML_ESCAPES = str.maketrans({"&": "&amp;", "<": "&lt;", ">": "&gt;"})

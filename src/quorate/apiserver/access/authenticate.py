@@ -18,7 +18,7 @@ from quorate.apiserver.access.user import (
 )
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.loop import SimulationLoop
 
 ISSUER = "https://kubernetes.default.svc.cluster.local"

@@ -15,7 +15,7 @@ from quorate.apiserver.access.rbac import RbacAuthorizer
 from quorate.apiserver.access.user import MASTERS, User
 from quorate.apiserver.http import HttpRequest
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 AuthorizationMode = Literal["always", "rbac"]
 """always: authenticated users can do everything (AlwaysAllow)."""

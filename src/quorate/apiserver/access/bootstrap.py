@@ -53,6 +53,7 @@ def _binding(row: Obj) -> Obj:
 
 def _meta(name: str) -> Obj:
     return {
-        "name": name, "annotations": {"rbac.authorization.kubernetes.io/autoupdate": "true"},
+        "name": name,
+        "annotations": {"rbac.authorization.kubernetes.io/autoupdate": "true"},
         "labels": {"kubernetes.io/bootstrapping": "rbac-defaults"},
-    }  # fmt: skip
+    }

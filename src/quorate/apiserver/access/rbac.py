@@ -10,7 +10,7 @@ from quorate.apiserver.access.rules import rule_allows
 from quorate.apiserver.access.user import User, split_service_account
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 GROUP = "rbac.authorization.k8s.io"
 ROLES, CLUSTER_ROLES = f"roles.{GROUP}", f"clusterroles.{GROUP}"

@@ -15,9 +15,12 @@ FULL_AUTHORITY: list[Obj] = [
     {"verbs": ["*"], "nonResourceURLs": ["*"]},
 ]
 _PARTS = (
-    ("APIGroups", "apiGroups"), ("Resources", "resources"), ("NonResourceURLs", "nonResourceURLs"),
-    ("ResourceNames", "resourceNames"), ("Verbs", "verbs"),
-)  # fmt: skip
+    ("APIGroups", "apiGroups"),
+    ("Resources", "resources"),
+    ("NonResourceURLs", "nonResourceURLs"),
+    ("ResourceNames", "resourceNames"),
+    ("Verbs", "verbs"),
+)
 
 
 def rule_allows(rule: Obj, attributes: Attributes) -> bool:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 MASTERS = "system:masters"
 """Members can do everything, without any rule."""

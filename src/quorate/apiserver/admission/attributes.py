@@ -32,16 +32,45 @@ class AdmissionAttributes:
     """
 
     __slots__ = (
-        "authorizer", "dry_run", "group_resource", "name", "namespace", "now", "obj", "object_kind", "old", "operation",
-        "options", "request_kind", "resource", "rng", "strategy", "subresource", "user", "warnings",
-    )  # fmt: skip
+        "authorizer",
+        "dry_run",
+        "group_resource",
+        "name",
+        "namespace",
+        "now",
+        "obj",
+        "object_kind",
+        "old",
+        "operation",
+        "options",
+        "request_kind",
+        "resource",
+        "rng",
+        "strategy",
+        "subresource",
+        "user",
+        "warnings",
+    )
 
     def __init__(
-        self, operation: Literal["CREATE", "UPDATE", "DELETE"], resource: APIResource, namespace: str, name: str,
-        subresource: str, obj: Obj | None, old: Obj | None, user: User, now: Instant, rng: RandomStreams,
-        dry_run: bool = False, request_kind: APIResource | None = None, options: Options | None = None,
-        warnings: tuple[str, ...] = (), object_kind: APIResource | None = None, authorizer: "Authorizer | None" = None,
-    ) -> None:  # fmt: skip
+        self,
+        operation: Literal["CREATE", "UPDATE", "DELETE"],
+        resource: APIResource,
+        namespace: str,
+        name: str,
+        subresource: str,
+        obj: Obj | None,
+        old: Obj | None,
+        user: User,
+        now: Instant,
+        rng: RandomStreams,
+        dry_run: bool = False,
+        request_kind: APIResource | None = None,
+        options: Options | None = None,
+        warnings: tuple[str, ...] = (),
+        object_kind: APIResource | None = None,
+        authorizer: "Authorizer | None" = None,
+    ) -> None:
         self.operation, self.resource, self.subresource = operation, resource, subresource
         self.group_resource = resource.group_resource
         self.strategy: Strategy = strategy_of(resource)
@@ -64,6 +93,20 @@ class AdmissionAttributes:
         self, obj: Obj | None, warnings: tuple[str, ...], authorizer: "Authorizer | None"
     ) -> "AdmissionAttributes":
         return AdmissionAttributes(
-            self.operation, self.resource, self.namespace, self.name, self.subresource, obj, self.old, self.user, self.now,
-            self.rng, self.dry_run, self.request_kind, self.options, warnings, self.object_kind, authorizer,
-        )  # fmt: skip
+            self.operation,
+            self.resource,
+            self.namespace,
+            self.name,
+            self.subresource,
+            obj,
+            self.old,
+            self.user,
+            self.now,
+            self.rng,
+            self.dry_run,
+            self.request_kind,
+            self.options,
+            warnings,
+            self.object_kind,
+            authorizer,
+        )

@@ -29,8 +29,10 @@ def _terminating(attributes: AdmissionAttributes) -> StatusError:
     message = f"unable to create new content in namespace {name} because it is being terminated"
     forbidden = new_forbidden_early(attributes, message)
     cause = {
-        "reason": "NamespaceTerminating", "message": f"namespace {name} is being terminated", "field": "metadata.namespace",
-    }  # fmt: skip
+        "reason": "NamespaceTerminating",
+        "message": f"namespace {name} is being terminated",
+        "field": "metadata.namespace",
+    }
     return StatusError(forbidden.reason, forbidden.message, {**(forbidden.details or {}), "causes": [cause]})
 
 

@@ -16,17 +16,34 @@ from quorate.objects.certificate_request import request_of
 
 NODES, USER_PREFIX, LEASE_NAMESPACE = "system:nodes", "system:node:", "kube-node-lease"
 CSRS, SLICES = "certificatesigningrequests.certificates.k8s.io", "resourceslices.resource.k8s.io"
-RESOURCES = frozenset({
-    "pods", "nodes", "persistentvolumeclaims", "serviceaccounts", "leases.coordination.k8s.io", "csinodes.storage.k8s.io", CSRS,
-    SLICES,
-})  # fmt: skip
+RESOURCES = frozenset(
+    {
+        "pods",
+        "nodes",
+        "persistentvolumeclaims",
+        "serviceaccounts",
+        "leases.coordination.k8s.io",
+        "csinodes.storage.k8s.io",
+        CSRS,
+        SLICES,
+    }
+)
 NODE_SIGNERS = ("kubernetes.io/kubelet-serving", "kubernetes.io/kube-apiserver-client-kubelet")
-KUBELET_LABELS = frozenset({
-    "kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch", "node.kubernetes.io/instance-type",
-    "topology.kubernetes.io/zone", "topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/zone",
-    "failure-domain.beta.kubernetes.io/region", "beta.kubernetes.io/instance-type", "beta.kubernetes.io/os",
-    "beta.kubernetes.io/arch",
-})  # fmt: skip
+KUBELET_LABELS = frozenset(
+    {
+        "kubernetes.io/hostname",
+        "kubernetes.io/os",
+        "kubernetes.io/arch",
+        "node.kubernetes.io/instance-type",
+        "topology.kubernetes.io/zone",
+        "topology.kubernetes.io/region",
+        "failure-domain.beta.kubernetes.io/zone",
+        "failure-domain.beta.kubernetes.io/region",
+        "beta.kubernetes.io/instance-type",
+        "beta.kubernetes.io/os",
+        "beta.kubernetes.io/arch",
+    }
+)
 """Labels in Kubernetes' own domains that a kubelet may set on its node, besides those of _KUBELET_DOMAINS."""
 _KUBELET_DOMAINS = ("kubelet.kubernetes.io", "node.kubernetes.io")
 _SECRET_FIELDS = frozenset({"secret", "secretRef", "secretName", "secretKeyRef", "nodePublishSecretRef"})
@@ -179,9 +196,10 @@ def _node(attributes: AdmissionAttributes, node: str) -> str:
         return f'node "{node}" is not allowed to modify taints'
     labels, old_labels = new["metadata"].get("labels") or {}, old["metadata"].get("labels") or {}
     forbidden = sorted(
-        label for label in labels.keys() | old_labels.keys()
+        label
+        for label in labels.keys() | old_labels.keys()
         if labels.get(label) != old_labels.get(label) and not _may_change_label(label)
-    )  # fmt: skip
+    )
     if not forbidden:
         return ""
     if attributes.old is None:

@@ -9,9 +9,10 @@ from quorate.contract.ports import Reader
 from quorate.objects.claims import CLAIM_PROTECTION, VOLUME_PROTECTION
 
 FINALIZERS = {
-    "persistentvolumeclaims": CLAIM_PROTECTION, "persistentvolumes": VOLUME_PROTECTION,
+    "persistentvolumeclaims": CLAIM_PROTECTION,
+    "persistentvolumes": VOLUME_PROTECTION,
     "volumeattributesclasses.storage.k8s.io": "kubernetes.io/vac-protection",
-}  # fmt: skip
+}
 
 
 def admit(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:

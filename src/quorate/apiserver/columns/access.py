@@ -1,17 +1,6 @@
 """Role bindings, certificates, admission, API priority and fairness, API services, device claims."""
 
-from quorate.apiserver.columns.printer import (
-    AGE,
-    NAME,
-    Cells,
-    Column,
-    Printer,
-    age,
-    name,
-    selector_text,
-    spec,
-    status,
-)  # fmt: skip
+from quorate.apiserver.columns.printer import AGE, NAME, Cells, Column, Printer, age, name, selector_text, spec, status
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Instant
 from quorate.objects.ages import human_duration
@@ -28,9 +17,13 @@ def _signing_request(obj: Obj, now: Instant) -> Cells:
     request = spec(obj)
     seconds = request.get("expirationSeconds")
     return [
-        name(obj), age(obj, now), request.get("signerName") or "<none>", request.get("username", ""),
-        "<none>" if seconds is None else human_duration(seconds * SECOND), _request_state(obj),
-    ]  # fmt: skip
+        name(obj),
+        age(obj, now),
+        request.get("signerName") or "<none>",
+        request.get("username", ""),
+        "<none>" if seconds is None else human_duration(seconds * SECOND),
+        _request_state(obj),
+    ]
 
 
 def _request_state(obj: Obj) -> str:
@@ -70,9 +63,13 @@ def _flow_schema(obj: Obj, now: Instant) -> Cells:
     schema = spec(obj)
     dangling = next((c["status"] for c in status(obj).get("conditions") or () if c.get("type") == "Dangling"), "?")
     return [
-        name(obj), (schema.get("priorityLevelConfiguration") or {}).get("name", ""), schema.get("matchingPrecedence") or 0,
-        (schema.get("distinguisherMethod") or {}).get("type") or "<none>", age(obj, now), dangling,
-    ]  # fmt: skip
+        name(obj),
+        (schema.get("priorityLevelConfiguration") or {}).get("name", ""),
+        schema.get("matchingPrecedence") or 0,
+        (schema.get("distinguisherMethod") or {}).get("type") or "<none>",
+        age(obj, now),
+        dangling,
+    ]
 
 
 def _priority_level(obj: Obj, now: Instant) -> Cells:
@@ -110,9 +107,12 @@ def _named(obj: Obj, now: Instant) -> Cells:
 def _resource_slice(obj: Obj, now: Instant) -> Cells:
     slice_spec = spec(obj)
     return [
-        name(obj), slice_spec.get("nodeName") or "", slice_spec.get("driver", ""), (slice_spec.get("pool") or {}).get("name", ""),
+        name(obj),
+        slice_spec.get("nodeName") or "",
+        slice_spec.get("driver", ""),
+        (slice_spec.get("pool") or {}).get("name", ""),
         age(obj, now),
-    ]  # fmt: skip
+    ]
 
 
 def _subjects(kind: str) -> tuple[Column, ...]:

@@ -1,17 +1,6 @@
 """Nodes, namespaces, events, leases, quotas, Secrets, ConfigMaps and other core kinds."""
 
-from quorate.apiserver.columns.printer import (
-    AGE,
-    NAME,
-    Cells,
-    Column,
-    Printer,
-    age,
-    name,
-    since,
-    spec,
-    status,
-)  # fmt: skip
+from quorate.apiserver.columns.printer import AGE, NAME, Cells, Column, Printer, age, name, since, spec, status
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 from quorate.objects.pod import condition
@@ -26,10 +15,17 @@ def _node(obj: Obj, now: Instant) -> Cells:
         state += ",SchedulingDisabled"
     info = status(obj).get("nodeInfo") or {}
     return [
-        name(obj), state, ",".join(_roles(obj)) or "<none>", age(obj, now), info.get("kubeletVersion", ""),
-        _address(obj, "InternalIP"), _address(obj, "ExternalIP"), info.get("osImage") or "<unknown>",
-        info.get("kernelVersion") or "<unknown>", info.get("containerRuntimeVersion") or "<unknown>",
-    ]  # fmt: skip
+        name(obj),
+        state,
+        ",".join(_roles(obj)) or "<none>",
+        age(obj, now),
+        info.get("kubeletVersion", ""),
+        _address(obj, "InternalIP"),
+        _address(obj, "ExternalIP"),
+        info.get("osImage") or "<unknown>",
+        info.get("kernelVersion") or "<unknown>",
+        info.get("containerRuntimeVersion") or "<unknown>",
+    ]
 
 
 def _roles(obj: Obj) -> list[str]:
@@ -63,10 +59,17 @@ def _event(obj: Obj, now: Instant) -> Cells:
     component = source.get("component") or obj.get("reportingComponent") or obj.get("reportingController") or ""
     host = source.get("host") or obj.get("reportingInstance") or ""
     return [
-        last, obj.get("type", ""), obj.get("reason", ""), f"{kind}/{regarding['name']}" if regarding.get("name") else kind,
-        regarding.get("fieldPath", ""), f"{component}, {host}" if host else component,
-        str(obj.get("message") or obj.get("note") or "").strip(), first, times, name(obj),
-    ]  # fmt: skip
+        last,
+        obj.get("type", ""),
+        obj.get("reason", ""),
+        f"{kind}/{regarding['name']}" if regarding.get("name") else kind,
+        regarding.get("fieldPath", ""),
+        f"{component}, {host}" if host else component,
+        str(obj.get("message") or obj.get("note") or "").strip(),
+        first,
+        times,
+        name(obj),
+    ]
 
 
 def _secret(obj: Obj, now: Instant) -> Cells:
@@ -157,8 +160,7 @@ PRINTERS = {
         (
             NAME,
             Column(
-                "Request",
-                description="Request represents a minimum amount of cpu/memory that a container may consume.",
+                "Request", description="Request represents a minimum amount of cpu/memory that a container may consume."
             ),
             Column(
                 "Limit",

@@ -16,7 +16,7 @@ from quorate.apiserver.columns.printer import (
     since,
     spec,
     status,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 from quorate.objects.ages import human_duration
@@ -25,9 +25,14 @@ from quorate.objects.times import parse_time
 
 def _job(obj: Obj, now: Instant) -> Cells:
     return [
-        name(obj), _status(obj), _completions(obj), _duration(obj, now), age(obj, now),
-        *containers(spec(obj).get("template")), selector_text(spec(obj).get("selector")),
-    ]  # fmt: skip
+        name(obj),
+        _status(obj),
+        _completions(obj),
+        _duration(obj, now),
+        age(obj, now),
+        *containers(spec(obj).get("template")),
+        selector_text(spec(obj).get("selector")),
+    ]
 
 
 def _status(obj: Obj) -> str:
@@ -62,11 +67,16 @@ def _cron_job(obj: Obj, now: Instant) -> Cells:
     suspend, last = spec(obj).get("suspend"), status(obj).get("lastScheduleTime")
     job = spec(spec(obj).get("jobTemplate") or {})
     return [
-        name(obj), spec(obj).get("schedule", ""), spec(obj).get("timeZone") or "<none>",
-        "<unset>" if suspend is None else str(suspend), len(status(obj).get("active") or ()),
-        since(last, now) if last else "<none>", age(obj, now), *containers(job.get("template")),
+        name(obj),
+        spec(obj).get("schedule", ""),
+        spec(obj).get("timeZone") or "<none>",
+        "<unset>" if suspend is None else str(suspend),
+        len(status(obj).get("active") or ()),
+        since(last, now) if last else "<none>",
+        age(obj, now),
+        *containers(job.get("template")),
         selector_text(job.get("selector")),
-    ]  # fmt: skip
+    ]
 
 
 _SELECTOR = Column("Selector", description="@JobSpec.selector", wide=True)

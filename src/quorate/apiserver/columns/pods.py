@@ -15,7 +15,7 @@ from quorate.apiserver.columns.printer import (
     since,
     spec,
     status,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 from quorate.objects.times import parse_time
@@ -26,12 +26,16 @@ def _pod(pod: Obj, now: Instant) -> Cells:
     summary = _Summary(pod)
     ips, gates = pod_status.get("podIPs") or (), spec(pod).get("readinessGates") or ()
     return [
-        name(pod), f"{summary.ready}/{summary.containers}", summary.reason, summary.restarts_text(now), age(pod, now),
+        name(pod),
+        f"{summary.ready}/{summary.containers}",
+        summary.reason,
+        summary.restarts_text(now),
+        age(pod, now),
         (ips[0].get("ip") if ips else "") or "<none>",
         spec(pod).get("nodeName") or "<none>",
         pod_status.get("nominatedNodeName") or "<none>",
         f"{_count_ready_gates(gates, pod_status)}/{len(gates)}" if gates else "<none>",
-    ]  # fmt: skip
+    ]
 
 
 def _count_ready_gates(gates: list[Obj], pod_status: Obj) -> int:

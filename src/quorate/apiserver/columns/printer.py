@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import selectors
 from quorate.objects.ages import human_duration
 from quorate.objects.times import parse_time

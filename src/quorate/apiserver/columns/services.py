@@ -13,7 +13,7 @@ from quorate.apiserver.columns.printer import (
     selector_text,
     spec,
     status,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 
@@ -23,9 +23,14 @@ def _service(obj: Obj, now: Instant) -> Cells:
     addresses = service.get("clusterIPs") or ([service["clusterIP"]] if service.get("clusterIP") else [])
     ports = ",".join(_port(port) for port in service.get("ports") or ())
     return [
-        name(obj), service.get("type", ""), addresses[0] if addresses else "<none>", _external(obj), ports or "<none>",
-        age(obj, now), labels_text(service.get("selector")),
-    ]  # fmt: skip
+        name(obj),
+        service.get("type", ""),
+        addresses[0] if addresses else "<none>",
+        _external(obj),
+        ports or "<none>",
+        age(obj, now),
+        labels_text(service.get("selector")),
+    ]
 
 
 def _port(port: Obj) -> str:
@@ -89,9 +94,13 @@ def _ingress(obj: Obj, now: Instant) -> Cells:
     more = f" + {len(rules) - 3} more..." if len(rules) > 3 and hosts != "*" else ""
     ports = "80, 443" if spec(obj).get("tls") else "80"
     return [
-        name(obj), spec(obj).get("ingressClassName") or "<none>", hosts + more, ",".join(_balancer(obj)), ports,
+        name(obj),
+        spec(obj).get("ingressClassName") or "<none>",
+        hosts + more,
+        ",".join(_balancer(obj)),
+        ports,
         age(obj, now),
-    ]  # fmt: skip
+    ]
 
 
 def _ingress_class(obj: Obj, now: Instant) -> Cells:

@@ -1,17 +1,6 @@
 """PersistentVolumes, claims, storage classes and CSI kinds."""
 
-from quorate.apiserver.columns.printer import (
-    AGE,
-    NAME,
-    Cells,
-    Column,
-    Printer,
-    age,
-    is_terminating,
-    name,
-    spec,
-    status,
-)  # fmt: skip
+from quorate.apiserver.columns.printer import AGE, NAME, Cells, Column, Printer, age, is_terminating, name, spec, status
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 
@@ -25,22 +14,33 @@ def _claim(obj: Obj, now: Instant) -> Cells:
     claim = spec(obj)
     bound = bool(claim.get("volumeName"))
     return [
-        name(obj), _phase(obj), claim.get("volumeName", ""),
+        name(obj),
+        _phase(obj),
+        claim.get("volumeName", ""),
         (status(obj).get("capacity") or {}).get("storage", "0") if bound else "",
         _modes(status(obj).get("accessModes")) if bound else "",
-        _class(obj), _or_unset(claim.get("volumeAttributesClassName")), age(obj, now), _or_unset(claim.get("volumeMode")),
-    ]  # fmt: skip
+        _class(obj),
+        _or_unset(claim.get("volumeAttributesClassName")),
+        age(obj, now),
+        _or_unset(claim.get("volumeMode")),
+    ]
 
 
 def _volume(obj: Obj, now: Instant) -> Cells:
     volume, claim = spec(obj), spec(obj).get("claimRef")
     return [
-        name(obj), (volume.get("capacity") or {}).get("storage", "0"), _modes(volume.get("accessModes")),
-        volume.get("persistentVolumeReclaimPolicy", ""), _phase(obj),
+        name(obj),
+        (volume.get("capacity") or {}).get("storage", "0"),
+        _modes(volume.get("accessModes")),
+        volume.get("persistentVolumeReclaimPolicy", ""),
+        _phase(obj),
         f"{claim.get('namespace', '')}/{claim.get('name', '')}" if claim else "",
-        _class(obj), _or_unset(volume.get("volumeAttributesClassName")), status(obj).get("reason", ""), age(obj, now),
+        _class(obj),
+        _or_unset(volume.get("volumeAttributesClassName")),
+        status(obj).get("reason", ""),
+        age(obj, now),
         _or_unset(volume.get("volumeMode")),
-    ]  # fmt: skip
+    ]
 
 
 def _phase(obj: Obj) -> str:
@@ -68,9 +68,13 @@ def _name_with_default(obj: Obj, annotations: tuple[str, ...]) -> str:
 
 def _storage_class(obj: Obj, now: Instant) -> Cells:
     return [
-        _name_with_default(obj, _DEFAULT_CLASS), obj.get("provisioner", ""), obj.get("reclaimPolicy") or "Delete",
-        obj.get("volumeBindingMode") or "Immediate", bool(obj.get("allowVolumeExpansion")), age(obj, now),
-    ]  # fmt: skip
+        _name_with_default(obj, _DEFAULT_CLASS),
+        obj.get("provisioner", ""),
+        obj.get("reclaimPolicy") or "Delete",
+        obj.get("volumeBindingMode") or "Immediate",
+        bool(obj.get("allowVolumeExpansion")),
+        age(obj, now),
+    ]
 
 
 def _attributes_class(obj: Obj, now: Instant) -> Cells:
@@ -88,11 +92,15 @@ def _driver(obj: Obj, now: Instant) -> Cells:
     driver = spec(obj)
     attach, tokens = driver.get("attachRequired"), driver.get("tokenRequests")
     return [
-        name(obj), True if attach is None else attach, bool(driver.get("podInfoOnMount")),
+        name(obj),
+        True if attach is None else attach,
+        bool(driver.get("podInfoOnMount")),
         bool(driver.get("storageCapacity")),
         "<unset>" if tokens is None else ",".join(token.get("audience", "") for token in tokens),
-        bool(driver.get("requiresRepublish")), ",".join(driver.get("volumeLifecycleModes") or ()) or "<none>", age(obj, now),
-    ]  # fmt: skip
+        bool(driver.get("requiresRepublish")),
+        ",".join(driver.get("volumeLifecycleModes") or ()) or "<none>",
+        age(obj, now),
+    ]
 
 
 def _node_drivers(obj: Obj, now: Instant) -> Cells:
@@ -173,11 +181,7 @@ PRINTERS = {
         _driver,
     ),
     "csinodes.storage.k8s.io": Printer(
-        (
-            NAME,
-            Column("Drivers", "integer", "Drivers indicates the number of CSI drivers registered on the node"),
-            AGE,
-        ),
+        (NAME, Column("Drivers", "integer", "Drivers indicates the number of CSI drivers registered on the node"), AGE),
         _node_drivers,
     ),
     "csistoragecapacities.storage.k8s.io": Printer(

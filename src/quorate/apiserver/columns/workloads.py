@@ -15,7 +15,7 @@ from quorate.apiserver.columns.printer import (
     selector_text,
     spec,
     status,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Instant
 from quorate.objects import selectors
@@ -33,10 +33,14 @@ def _stateful_set(obj: Obj, now: Instant) -> Cells:
 
 def _deployment(obj: Obj, now: Instant) -> Cells:
     return [
-        name(obj), f"{count(obj, 'readyReplicas')}/{_replicas(obj)}", count(obj, "updatedReplicas"),
-        count(obj, "availableReplicas"), age(obj, now), *containers(spec(obj).get("template")),
+        name(obj),
+        f"{count(obj, 'readyReplicas')}/{_replicas(obj)}",
+        count(obj, "updatedReplicas"),
+        count(obj, "availableReplicas"),
+        age(obj, now),
+        *containers(spec(obj).get("template")),
         selectors.text(spec(obj).get("selector")),
-    ]  # fmt: skip
+    ]
 
 
 def _replica_set(obj: Obj, now: Instant) -> Cells:
@@ -54,11 +58,17 @@ def _counts(obj: Obj, now: Instant) -> Cells:
 def _daemon_set(obj: Obj, now: Instant) -> Cells:
     template = spec(obj).get("template") or {}
     return [
-        name(obj), count(obj, "desiredNumberScheduled"), count(obj, "currentNumberScheduled"),
-        count(obj, "numberReady"), count(obj, "updatedNumberScheduled"), count(obj, "numberAvailable"),
-        labels_text(spec(template).get("nodeSelector")), age(obj, now), *containers(template),
+        name(obj),
+        count(obj, "desiredNumberScheduled"),
+        count(obj, "currentNumberScheduled"),
+        count(obj, "numberReady"),
+        count(obj, "updatedNumberScheduled"),
+        count(obj, "numberAvailable"),
+        labels_text(spec(template).get("nodeSelector")),
+        age(obj, now),
+        *containers(template),
         selector_text(spec(obj).get("selector")),
-    ]  # fmt: skip
+    ]
 
 
 def _scale(obj: Obj, now: Instant) -> Cells:
@@ -88,10 +98,14 @@ def _disruption_budget(obj: Obj, now: Instant) -> Cells:
 def _scaler(obj: Obj, now: Instant) -> Cells:
     target, minimum = spec(obj).get("scaleTargetRef") or {}, spec(obj).get("minReplicas")
     return [
-        name(obj), f"{target.get('kind', '')}/{target.get('name', '')}", _metrics(obj),
-        "<unset>" if minimum is None else str(minimum), spec(obj).get("maxReplicas") or 0, count(obj, "currentReplicas"),
+        name(obj),
+        f"{target.get('kind', '')}/{target.get('name', '')}",
+        _metrics(obj),
+        "<unset>" if minimum is None else str(minimum),
+        spec(obj).get("maxReplicas") or 0,
+        count(obj, "currentReplicas"),
         age(obj, now),
-    ]  # fmt: skip
+    ]
 
 
 def _metrics(obj: Obj) -> str:
@@ -111,9 +125,12 @@ def _metrics(obj: Obj) -> str:
 
 
 _SOURCES = {
-    "External": "external", "Pods": "pods", "Object": "object", "Resource": "resource",
+    "External": "external",
+    "Pods": "pods",
+    "Object": "object",
+    "Resource": "resource",
     "ContainerResource": "containerResource",
-}  # fmt: skip
+}
 
 
 def _metric(spec_metric: Obj, status_metric: Obj) -> str:

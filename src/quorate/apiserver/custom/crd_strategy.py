@@ -54,9 +54,13 @@ class CustomResourceDefinitionStrategy(Strategy):
         if CLEANUP_FINALIZER not in finalizers:
             finalizers.append(CLEANUP_FINALIZER)
         conditions = set_condition(
-            status.get("conditions") or (), "Terminating", "True", now, reason="InstanceDeletionPending",
+            status.get("conditions") or (),
+            "Terminating",
+            "True",
+            now,
+            reason="InstanceDeletionPending",
             message="CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon",
-        )  # fmt: skip
+        )
         return {
             **obj,
             "metadata": {**meta, "deletionTimestamp": time_text(now), "finalizers": finalizers},

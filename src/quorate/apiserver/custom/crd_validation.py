@@ -23,7 +23,7 @@ from quorate.apiserver.validation.errors import (
     one_of,
     required,
     too_many,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1035_label_errors, dns1123_subdomain_errors
 
@@ -31,10 +31,29 @@ APPROVED_ANNOTATION = "api-approved.kubernetes.io"
 MAX_SELECTABLE_FIELDS = 8
 _TOP_LEVEL_FIELDS = ("subresources", "schema", "additionalPrinterColumns", "selectableFields")
 _ROOT_FIELDS = (
-    "Description", "Type", "Format", "Title", "Maximum", "ExclusiveMaximum", "Minimum", "ExclusiveMinimum", "MaxLength",
-    "MinLength", "Pattern", "MaxItems", "MinItems", "UniqueItems", "MultipleOf", "Required", "Items", "Properties",
-    "ExternalDocs", "Example", "XPreserveUnknownFields", "XValidations",
-)  # fmt: skip
+    "Description",
+    "Type",
+    "Format",
+    "Title",
+    "Maximum",
+    "ExclusiveMaximum",
+    "Minimum",
+    "ExclusiveMinimum",
+    "MaxLength",
+    "MinLength",
+    "Pattern",
+    "MaxItems",
+    "MinItems",
+    "UniqueItems",
+    "MultipleOf",
+    "Required",
+    "Items",
+    "Properties",
+    "ExternalDocs",
+    "Example",
+    "XPreserveUnknownFields",
+    "XValidations",
+)
 _COLUMN_TYPES = ("boolean", "date", "integer", "number", "string")
 _COLUMN_FORMATS = ("byte", "date", "date-time", "double", "float", "int32", "int64", "password")
 

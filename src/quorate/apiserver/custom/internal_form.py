@@ -5,23 +5,51 @@ from typing import Any
 from quorate.contract.plan import Obj
 
 _SCHEMA: tuple[tuple[str, str, Any], ...] = (
-    ("ID", "id", ""), ("Schema", "$schema", ""), ("Ref", "$ref", None), ("Description", "description", ""),
-    ("Type", "type", ""), ("Nullable", "nullable", False), ("Format", "format", ""), ("Title", "title", ""),
-    ("Default", "default", None), ("Maximum", "maximum", None), ("ExclusiveMaximum", "exclusiveMaximum", False),
-    ("Minimum", "minimum", None), ("ExclusiveMinimum", "exclusiveMinimum", False), ("MaxLength", "maxLength", None),
-    ("MinLength", "minLength", None), ("Pattern", "pattern", ""), ("MaxItems", "maxItems", None),
-    ("MinItems", "minItems", None), ("UniqueItems", "uniqueItems", False), ("MultipleOf", "multipleOf", None),
-    ("Enum", "enum", None), ("MaxProperties", "maxProperties", None), ("MinProperties", "minProperties", None),
-    ("Required", "required", None), ("Items", "items", None), ("AllOf", "allOf", None), ("OneOf", "oneOf", None),
-    ("AnyOf", "anyOf", None), ("Not", "not", None), ("Properties", "properties", None),
-    ("AdditionalProperties", "additionalProperties", None), ("PatternProperties", "patternProperties", None),
-    ("Dependencies", "dependencies", None), ("AdditionalItems", "additionalItems", None),
-    ("Definitions", "definitions", None), ("ExternalDocs", "externalDocs", None), ("Example", "example", None),
+    ("ID", "id", ""),
+    ("Schema", "$schema", ""),
+    ("Ref", "$ref", None),
+    ("Description", "description", ""),
+    ("Type", "type", ""),
+    ("Nullable", "nullable", False),
+    ("Format", "format", ""),
+    ("Title", "title", ""),
+    ("Default", "default", None),
+    ("Maximum", "maximum", None),
+    ("ExclusiveMaximum", "exclusiveMaximum", False),
+    ("Minimum", "minimum", None),
+    ("ExclusiveMinimum", "exclusiveMinimum", False),
+    ("MaxLength", "maxLength", None),
+    ("MinLength", "minLength", None),
+    ("Pattern", "pattern", ""),
+    ("MaxItems", "maxItems", None),
+    ("MinItems", "minItems", None),
+    ("UniqueItems", "uniqueItems", False),
+    ("MultipleOf", "multipleOf", None),
+    ("Enum", "enum", None),
+    ("MaxProperties", "maxProperties", None),
+    ("MinProperties", "minProperties", None),
+    ("Required", "required", None),
+    ("Items", "items", None),
+    ("AllOf", "allOf", None),
+    ("OneOf", "oneOf", None),
+    ("AnyOf", "anyOf", None),
+    ("Not", "not", None),
+    ("Properties", "properties", None),
+    ("AdditionalProperties", "additionalProperties", None),
+    ("PatternProperties", "patternProperties", None),
+    ("Dependencies", "dependencies", None),
+    ("AdditionalItems", "additionalItems", None),
+    ("Definitions", "definitions", None),
+    ("ExternalDocs", "externalDocs", None),
+    ("Example", "example", None),
     ("XPreserveUnknownFields", "x-kubernetes-preserve-unknown-fields", None),
-    ("XEmbeddedResource", "x-kubernetes-embedded-resource", False), ("XIntOrString", "x-kubernetes-int-or-string", False),
-    ("XListMapKeys", "x-kubernetes-list-map-keys", None), ("XListType", "x-kubernetes-list-type", None),
-    ("XMapType", "x-kubernetes-map-type", None), ("XValidations", "x-kubernetes-validations", None),
-)  # fmt: skip
+    ("XEmbeddedResource", "x-kubernetes-embedded-resource", False),
+    ("XIntOrString", "x-kubernetes-int-or-string", False),
+    ("XListMapKeys", "x-kubernetes-list-map-keys", None),
+    ("XListType", "x-kubernetes-list-type", None),
+    ("XMapType", "x-kubernetes-map-type", None),
+    ("XValidations", "x-kubernetes-validations", None),
+)
 """(field of the struct, JSON field, zero value), in the struct's order."""
 
 
@@ -59,22 +87,32 @@ def _part(key: str, value: Any) -> Any:
 
 def internal_rule(rule: Obj) -> Obj:
     return {
-        "Rule": rule.get("rule") or "", "Message": rule.get("message") or "",
-        "MessageExpression": rule.get("messageExpression") or "", "Reason": rule.get("reason"),
-        "FieldPath": rule.get("fieldPath") or "", "OptionalOldSelf": rule.get("optionalOldSelf"),
-    }  # fmt: skip
+        "Rule": rule.get("rule") or "",
+        "Message": rule.get("message") or "",
+        "MessageExpression": rule.get("messageExpression") or "",
+        "Reason": rule.get("reason"),
+        "FieldPath": rule.get("fieldPath") or "",
+        "OptionalOldSelf": rule.get("optionalOldSelf"),
+    }
 
 
 def internal_version(version: Obj) -> Obj:
     schema, sub = version.get("schema"), version.get("subresources")
     scale = (sub or {}).get("scale")
     return {
-        "Name": version.get("name") or "", "Served": bool(version.get("served")), "Storage": bool(version.get("storage")),
-        "Deprecated": bool(version.get("deprecated")), "DeprecationWarning": version.get("deprecationWarning"),
+        "Name": version.get("name") or "",
+        "Served": bool(version.get("served")),
+        "Storage": bool(version.get("storage")),
+        "Deprecated": bool(version.get("deprecated")),
+        "DeprecationWarning": version.get("deprecationWarning"),
         "Schema": None if schema is None else {"OpenAPIV3Schema": internal_schema(schema.get("openAPIV3Schema"))},
-        "Subresources": None if sub is None else {
+        "Subresources": None
+        if sub is None
+        else {
             "Status": sub.get("status"),
-            "Scale": None if scale is None else {
+            "Scale": None
+            if scale is None
+            else {
                 "SpecReplicasPath": scale.get("specReplicasPath") or "",
                 "StatusReplicasPath": scale.get("statusReplicasPath") or "",
                 "LabelSelectorPath": scale.get("labelSelectorPath"),
@@ -82,13 +120,18 @@ def internal_version(version: Obj) -> Obj:
         },
         "AdditionalPrinterColumns": [
             {
-                "Name": c.get("name") or "", "Type": c.get("type") or "", "Format": c.get("format") or "",
-                "Description": c.get("description") or "", "Priority": c.get("priority") or 0,
+                "Name": c.get("name") or "",
+                "Type": c.get("type") or "",
+                "Format": c.get("format") or "",
+                "Description": c.get("description") or "",
+                "Priority": c.get("priority") or 0,
                 "JSONPath": c.get("jsonPath") or "",
             }
             for c in version["additionalPrinterColumns"]
-        ] if version.get("additionalPrinterColumns") else None,
-        "SelectableFields": [
-            {"JSONPath": f.get("jsonPath") or ""} for f in version["selectableFields"]
-        ] if version.get("selectableFields") else None,
-    }  # fmt: skip
+        ]
+        if version.get("additionalPrinterColumns")
+        else None,
+        "SelectableFields": [{"JSONPath": f.get("jsonPath") or ""} for f in version["selectableFields"]]
+        if version.get("selectableFields")
+        else None,
+    }

@@ -9,9 +9,9 @@ from quorate.contract.plan import Obj
 from quorate.objects.api_resources import APIResource
 
 MAX_REPLICAS = 2**31 - 1
-BLOCKING_CAUSES = frozenset({
-    "FieldValueNotSupported", "FieldValueRequired", "FieldValueTooLong", "FieldValueTooMany", "FieldValueTypeInvalid",
-})  # fmt: skip
+BLOCKING_CAUSES = frozenset(
+    {"FieldValueNotSupported", "FieldValueRequired", "FieldValueTooLong", "FieldValueTooMany", "FieldValueTypeInvalid"}
+)
 """Errors after which CEL rules do not run: a value might not have the type that they expect."""
 RULES_NOT_CHECKED = (
     "some validation rules were not checked because the object was invalid; correct the existing errors to complete "

@@ -8,22 +8,10 @@ import orjson
 
 from quorate.apiserver.custom.rule_sizes import max_items, max_length, max_properties
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.cel.selection import escaped
 from quorate.objects.cel.times import parse_duration, parse_timestamp
-from quorate.objects.cel.types import (
-    BOOL,
-    BYTES,
-    DOUBLE,
-    DURATION,
-    DYN,
-    INT,
-    STRING,
-    TIMESTAMP,
-    Type,
-    list_of,
-    map_of,
-)  # fmt: skip
+from quorate.objects.cel.types import BOOL, BYTES, DOUBLE, DURATION, DYN, INT, STRING, TIMESTAMP, Type, list_of, map_of
 from quorate.objects.cel.values import Duration, MapList, SetList, Timestamp
 from quorate.objects.string_formats import is_base64
 

@@ -10,7 +10,7 @@ from quorate.apiserver.custom.rule_types import Convert, converter, type_of
 from quorate.apiserver.custom.value_validation import ABSENT, NIL_PATH, ItemCorrelation, json_equal
 from quorate.apiserver.validation.errors import Cause, FieldError, invalid
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.cel.program import CelError, CompileError, Program, compile_text
 from quorate.objects.cel.types import BOOL, STRING, Type, optional_of
 from quorate.objects.cel.values import NONE, Optional

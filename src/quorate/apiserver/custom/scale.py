@@ -29,10 +29,12 @@ def scale_of(resource: APIResource, obj: Obj) -> Obj:
     except ValueError as error:
         raise StatusError("", str(error), code=500) from None
     scale: Obj = {
-        "kind": "Scale", "apiVersion": "autoscaling/v1", "metadata": {k: meta[k] for k in _SCALE_METADATA if k in meta},
+        "kind": "Scale",
+        "apiVersion": "autoscaling/v1",
+        "metadata": {k: meta[k] for k in _SCALE_METADATA if k in meta},
         "spec": {"replicas": UNSET if replicas is None else replicas} if replicas != 0 else {},
         "status": {"replicas": current},
-    }  # fmt: skip
+    }
     if selector:
         scale["status"]["selector"] = selector
     return scale

@@ -18,15 +18,9 @@ from quorate.apiserver.custom.rule_costs import (
     schema_cost_errors,
     total_cost,
 )
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    forbidden,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, forbidden, invalid, not_supported, required
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 
 TYPES = ("array", "boolean", "integer", "number", "object", "string")
 REASONS = ("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired")

@@ -17,8 +17,10 @@ _EMPTY_TYPE = {
     "field": "must not be empty for specified object fields",
 }
 _NESTED: tuple[tuple[str, str], ...] = (
-    ("default", "must be undefined to be structural"), ("title", "must be empty to be structural"),
-    ("description", "must be empty to be structural"), ("nullable", "must be false to be structural"),
+    ("default", "must be undefined to be structural"),
+    ("title", "must be empty to be structural"),
+    ("description", "must be empty to be structural"),
+    ("nullable", "must be false to be structural"),
     ("externalDocs", "must be undefined to be structural"),
     ("x-kubernetes-preserve-unknown-fields", "must be false to be structural"),
     ("x-kubernetes-embedded-resource", "must be false to be structural"),
@@ -27,7 +29,7 @@ _NESTED: tuple[tuple[str, str], ...] = (
     ("x-kubernetes-list-type", "must be undefined to be structural"),
     ("x-kubernetes-map-type", "must be undefined to be structural"),
     ("x-kubernetes-validations", "must be empty to be structural"),
-)  # fmt: skip
+)
 """(field, error) for fields that a schema below anyOf, allOf, oneOf or not may not set."""
 _UNSUPPORTED = ("id", "$schema", "$ref", "patternProperties", "dependencies", "additionalItems", "definitions")
 

@@ -9,7 +9,7 @@ import orjson
 
 from quorate.apiserver.validation.errors import FieldError, invalid, not_supported, required, too_long, too_many
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects import string_formats
 from quorate.objects.go_regexp import compile_regexp
 
@@ -180,8 +180,9 @@ class _Validator:
         elif extra is False:
             out.errors += [
                 invalid(self._field(path), name, f"{path}.{name} in body is a forbidden property")
-                for name in value if name not in properties
-            ]  # fmt: skip
+                for name in value
+                if name not in properties
+            ]
         for name, inner in properties.items():
             if name in value:
                 at = f"{path}.{name}" if path else name

@@ -5,7 +5,7 @@ from typing import Any
 import orjson
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.objects.api_resources import APIResource
 from quorate.objects.pod import condition
 
@@ -84,20 +84,37 @@ def _resource(definition: Obj, spec: Obj, names: Obj, version: Obj) -> APIResour
     sub: Obj = version.get("subresources") or {}
     status, scale = sub.get("status") is not None, sub.get("scale")
     resource = APIResource(
-        spec["group"], version["name"], names["kind"], names["plural"], names.get("singular") or names["kind"].lower(),
-        spec["scope"] == "Namespaced", "", tuple(names.get("shortNames") or ()), tuple(names.get("categories") or ()),
-        (*(("status",) if status else ()), *(("scale",) if scale else ())), VERBS, names.get("listKind") or "",
-    )  # fmt: skip
+        spec["group"],
+        version["name"],
+        names["kind"],
+        names["plural"],
+        names.get("singular") or names["kind"].lower(),
+        spec["scope"] == "Namespaced",
+        "",
+        tuple(names.get("shortNames") or ()),
+        tuple(names.get("categories") or ()),
+        (*(("status",) if status else ()), *(("scale",) if scale else ())),
+        VERBS,
+        names.get("listKind") or "",
+    )
     schema: Any = (version.get("schema") or {}).get("openAPIV3Schema") or {
-        "type": "object", "x-kubernetes-preserve-unknown-fields": True,
-    }  # fmt: skip
+        "type": "object",
+        "x-kubernetes-preserve-unknown-fields": True,
+    }
     warning = ""
     if version.get("deprecated"):
         warning = version.get("deprecationWarning") or f"{resource.api_version} {resource.kind} is deprecated"
     custom = CustomResourceVersion(
-        schema, orjson.dumps(schema), status, scale, tuple(version.get("additionalPrinterColumns") or ()),
-        tuple(f["jsonPath"].removeprefix(".") for f in version.get("selectableFields") or ()), storage_version(spec),
-        warning, bool(spec.get("preserveUnknownFields")), is_true(definition, "Terminating"),
+        schema,
+        orjson.dumps(schema),
+        status,
+        scale,
+        tuple(version.get("additionalPrinterColumns") or ()),
+        tuple(f["jsonPath"].removeprefix(".") for f in version.get("selectableFields") or ()),
+        storage_version(spec),
+        warning,
+        bool(spec.get("preserveUnknownFields")),
+        is_true(definition, "Terminating"),
         (spec.get("conversion") or {}).get("strategy") == "Webhook",
-    )  # fmt: skip
+    )
     return replace(resource, custom=custom)

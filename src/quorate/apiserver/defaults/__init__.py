@@ -23,15 +23,22 @@ _default_policy = defaulter(
 )
 _default_policy_binding = defaulter({}, {"spec.matchResources": _default_match})
 _WEBHOOK = {
-    "webhooks[].failurePolicy": "Fail", **{f"webhooks[].{field}": value for field, value in _MATCH.items()},
-    "webhooks[].timeoutSeconds": 10, "webhooks[].rules[].scope": "*", "webhooks[].clientConfig.service.port": 443,
-}  # fmt: skip
+    "webhooks[].failurePolicy": "Fail",
+    **{f"webhooks[].{field}": value for field, value in _MATCH.items()},
+    "webhooks[].timeoutSeconds": 10,
+    "webhooks[].rules[].scope": "*",
+    "webhooks[].clientConfig.service.port": 443,
+}
 _default_binding = defaulter(
     {"roleRef": {}, "roleRef.apiGroup": core.RBAC_GROUP}, {"subjects[]": core.default_subject_group}
 )
-_default_claim = defaulter({}, {
-    "devices.requests[].exactly": core.default_device_request, "devices.requests[].firstAvailable[]": core.default_device_request,
-})  # fmt: skip
+_default_claim = defaulter(
+    {},
+    {
+        "devices.requests[].exactly": core.default_device_request,
+        "devices.requests[].firstAvailable[]": core.default_device_request,
+    },
+)
 
 DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
     "endpoints": (defaulter({"subsets[].ports[].protocol": "TCP"}),),
@@ -40,10 +47,15 @@ DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
     "nodes": (core.default_node,),
     "persistentvolumeclaims": (core.default_claim,),
     "persistentvolumes": (
-        defaulter({
-            "spec": {}, "spec.persistentVolumeReclaimPolicy": "Retain", "spec.volumeMode": "Filesystem", "spec.hostPath.type": "",
-            "spec.iscsi.iscsiInterface": "default",
-        }),
+        defaulter(
+            {
+                "spec": {},
+                "spec.persistentVolumeReclaimPolicy": "Retain",
+                "spec.volumeMode": "Filesystem",
+                "spec.hostPath.type": "",
+                "spec.iscsi.iscsiInterface": "default",
+            }
+        ),
         core.default_volume_phase,
     ),
     "pods": (pod.default,),
@@ -64,54 +76,95 @@ DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
     "daemonsets.apps": (
         defaulter(
             {"spec": {}, "spec.revisionHistoryLimit": 10, "spec.template": {}, "spec.updateStrategy": {}},
-            {"spec.template": default_template,
-             "spec.updateStrategy": partial(workloads.default_strategy, {"maxUnavailable": 1, "maxSurge": 0})},
+            {
+                "spec.template": default_template,
+                "spec.updateStrategy": partial(workloads.default_strategy, {"maxUnavailable": 1, "maxSurge": 0}),
+            },
         ),
     ),
     "deployments.apps": (
         defaulter(
-            {"spec": {}, "spec.replicas": 1, "spec.revisionHistoryLimit": 10, "spec.progressDeadlineSeconds": 600,
-             "spec.template": {}, "spec.strategy": {}},
-            {"spec.template": default_template,
-             "spec.strategy": partial(workloads.default_strategy, {"maxUnavailable": "25%", "maxSurge": "25%"})},
+            {
+                "spec": {},
+                "spec.replicas": 1,
+                "spec.revisionHistoryLimit": 10,
+                "spec.progressDeadlineSeconds": 600,
+                "spec.template": {},
+                "spec.strategy": {},
+            },
+            {
+                "spec.template": default_template,
+                "spec.strategy": partial(workloads.default_strategy, {"maxUnavailable": "25%", "maxSurge": "25%"}),
+            },
         ),
     ),
-    "replicasets.apps": (defaulter({"spec": {}, "spec.replicas": 1, "spec.template": {}}, {"spec.template": default_template}),),
+    "replicasets.apps": (
+        defaulter({"spec": {}, "spec.replicas": 1, "spec.template": {}}, {"spec.template": default_template}),
+    ),
     "statefulsets.apps": (
         defaulter(
-            {"spec": {}, "spec.replicas": 1, "spec.revisionHistoryLimit": 10, "spec.podManagementPolicy": "OrderedReady",
-             "spec.serviceName": "", "spec.template": {}, "spec.updateStrategy": {},
-             "spec.persistentVolumeClaimRetentionPolicy": {},
-             "spec.persistentVolumeClaimRetentionPolicy.whenDeleted": "Retain",
-             "spec.persistentVolumeClaimRetentionPolicy.whenScaled": "Retain",
-             "spec.volumeClaimTemplates[].apiVersion": "v1", "spec.volumeClaimTemplates[].kind": "PersistentVolumeClaim",
-             "spec.volumeClaimTemplates[].metadata": {}, "spec.volumeClaimTemplates[].spec": {},
-             "spec.volumeClaimTemplates[].status": {}, "spec.volumeClaimTemplates[].status.phase": "Pending"},
-            {"spec.template": default_template, "spec.updateStrategy": workloads.default_stateful_set_strategy,
-             "spec.volumeClaimTemplates[].spec": default_claim_spec},
+            {
+                "spec": {},
+                "spec.replicas": 1,
+                "spec.revisionHistoryLimit": 10,
+                "spec.podManagementPolicy": "OrderedReady",
+                "spec.serviceName": "",
+                "spec.template": {},
+                "spec.updateStrategy": {},
+                "spec.persistentVolumeClaimRetentionPolicy": {},
+                "spec.persistentVolumeClaimRetentionPolicy.whenDeleted": "Retain",
+                "spec.persistentVolumeClaimRetentionPolicy.whenScaled": "Retain",
+                "spec.volumeClaimTemplates[].apiVersion": "v1",
+                "spec.volumeClaimTemplates[].kind": "PersistentVolumeClaim",
+                "spec.volumeClaimTemplates[].metadata": {},
+                "spec.volumeClaimTemplates[].spec": {},
+                "spec.volumeClaimTemplates[].status": {},
+                "spec.volumeClaimTemplates[].status.phase": "Pending",
+            },
+            {
+                "spec.template": default_template,
+                "spec.updateStrategy": workloads.default_stateful_set_strategy,
+                "spec.volumeClaimTemplates[].spec": default_claim_spec,
+            },
         ),
     ),
     "horizontalpodautoscalers.autoscaling": (
-        defaulter({
-            "spec": {}, "spec.minReplicas": 1, "spec.behavior.scaleUp": {}, "spec.behavior.scaleDown": {},
-            "spec.behavior.scaleUp.stabilizationWindowSeconds": 0, "spec.behavior.scaleUp.selectPolicy": "Max",
-            "spec.behavior.scaleUp.policies": [_FOUR_PODS, _DOUBLE], "spec.behavior.scaleDown.selectPolicy": "Max",
-            "spec.behavior.scaleDown.policies": [_DOUBLE],
-        }),
+        defaulter(
+            {
+                "spec": {},
+                "spec.minReplicas": 1,
+                "spec.behavior.scaleUp": {},
+                "spec.behavior.scaleDown": {},
+                "spec.behavior.scaleUp.stabilizationWindowSeconds": 0,
+                "spec.behavior.scaleUp.selectPolicy": "Max",
+                "spec.behavior.scaleUp.policies": [_FOUR_PODS, _DOUBLE],
+                "spec.behavior.scaleDown.selectPolicy": "Max",
+                "spec.behavior.scaleDown.policies": [_DOUBLE],
+            }
+        ),
         defaulter({"spec.metrics": [_CPU]}, unset=ZERO),
     ),
     "cronjobs.batch": (
         # The Job's own fields get their defaults when a Job is created from the template.
         defaulter(
-            {"spec": {}, "spec.concurrencyPolicy": "Allow", "spec.suspend": False, "spec.successfulJobsHistoryLimit": 3,
-             "spec.failedJobsHistoryLimit": 1, "spec.jobTemplate": {}, "spec.jobTemplate.metadata": {},
-             "spec.jobTemplate.spec": {}, "spec.jobTemplate.spec.template": {},
-             "spec.jobTemplate.spec.podFailurePolicy.rules[].onPodConditions[].status": "True"},
+            {
+                "spec": {},
+                "spec.concurrencyPolicy": "Allow",
+                "spec.suspend": False,
+                "spec.successfulJobsHistoryLimit": 3,
+                "spec.failedJobsHistoryLimit": 1,
+                "spec.jobTemplate": {},
+                "spec.jobTemplate.metadata": {},
+                "spec.jobTemplate.spec": {},
+                "spec.jobTemplate.spec.template": {},
+                "spec.jobTemplate.spec.podFailurePolicy.rules[].onPodConditions[].status": "True",
+            },
             {"spec.jobTemplate.spec.template": default_template},
         ),
     ),
     "jobs.batch": (
-        workloads.default_job, defaulter({"spec.podFailurePolicy.rules[].onPodConditions[].status": "True"}),
+        workloads.default_job,
+        defaulter({"spec.podFailurePolicy.rules[].onPodConditions[].status": "True"}),
     ),
     "endpointslices.discovery.k8s.io": (core.default_endpoint_slice,),
     "flowschemas.flowcontrol.apiserver.k8s.io": (defaulter({"spec": {}, "spec.matchingPrecedence": 1000}, unset=ZERO),),
@@ -127,14 +180,21 @@ DEFAULTS: dict[str, tuple[Callable[[Obj], Obj], ...]] = {
     "resourceclaimtemplates.resource.k8s.io": (defaulter({}, {"spec.spec": _default_claim}),),
     "priorityclasses.scheduling.k8s.io": (defaulter({"preemptionPolicy": "PreemptLowerPriority"}),),
     "csidrivers.storage.k8s.io": (
-        defaulter({
-            "spec": {}, "spec.attachRequired": True, "spec.podInfoOnMount": False, "spec.storageCapacity": False,
-            "spec.requiresRepublish": False, "spec.seLinuxMount": False, "spec.fsGroupPolicy": "ReadWriteOnceWithFSType",
-        }),
+        defaulter(
+            {
+                "spec": {},
+                "spec.attachRequired": True,
+                "spec.podInfoOnMount": False,
+                "spec.storageCapacity": False,
+                "spec.requiresRepublish": False,
+                "spec.seLinuxMount": False,
+                "spec.fsGroupPolicy": "ReadWriteOnceWithFSType",
+            }
+        ),
         defaulter({"spec.volumeLifecycleModes": ["Persistent"]}, unset=ZERO),
     ),
     "storageclasses.storage.k8s.io": (defaulter({"reclaimPolicy": "Delete", "volumeBindingMode": "Immediate"}),),
-}  # fmt: skip
+}
 """The steps that set the defaults of a resource, by resource."""
 
 

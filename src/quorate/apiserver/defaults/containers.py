@@ -8,16 +8,28 @@ from quorate.contract.plan import Obj
 from quorate.objects.contents import skipping_unchanged
 
 _HANDLER = {"httpGet.path": "/", "httpGet.scheme": "HTTP", "grpc.service": ""}
-_default_probe = defaulter({
-    "timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3, **_HANDLER,
-}, unset=ZERO)  # fmt: skip
-_set_defaults = defaulter({
-    "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File", "resources": {},
-    "ports[].protocol": "TCP", "env[].valueFrom.fieldRef.apiVersion": "v1", "env[].valueFrom.fileKeyRef.optional": False,
-    **{f"lifecycle.{hook}.{field}": value for hook in ("postStart", "preStop") for field, value in _HANDLER.items()},
-}, {
-    "resources": round_resources, "livenessProbe": _default_probe, "readinessProbe": _default_probe, "startupProbe": _default_probe,
-})  # fmt: skip
+_default_probe = defaulter(
+    {"timeoutSeconds": 1, "periodSeconds": 10, "successThreshold": 1, "failureThreshold": 3, **_HANDLER}, unset=ZERO
+)
+_set_defaults = defaulter(
+    {
+        "terminationMessagePath": "/dev/termination-log",
+        "terminationMessagePolicy": "File",
+        "resources": {},
+        "ports[].protocol": "TCP",
+        "env[].valueFrom.fieldRef.apiVersion": "v1",
+        "env[].valueFrom.fileKeyRef.optional": False,
+        **{
+            f"lifecycle.{hook}.{field}": value for hook in ("postStart", "preStop") for field, value in _HANDLER.items()
+        },
+    },
+    {
+        "resources": round_resources,
+        "livenessProbe": _default_probe,
+        "readinessProbe": _default_probe,
+        "startupProbe": _default_probe,
+    },
+)
 
 
 def default_container(container: Obj) -> Obj:

@@ -121,10 +121,14 @@ def default_device_request(request: Obj) -> Obj:
 _default_toleration = defaulter({"operator": "Equal"})
 _default_exempt = defaulter({"exempt": {}, "exempt.nominalConcurrencyShares": 0, "exempt.lendablePercent": 0})
 _default_limited = defaulter({"limited.nominalConcurrencyShares": 30, "limited.lendablePercent": 0})
-_default_queuing = defaulter({
-    "limited.limitResponse.queuing.handSize": 8, "limited.limitResponse.queuing.queues": 64,
-    "limited.limitResponse.queuing.queueLengthLimit": 50,
-}, unset=ZERO)  # fmt: skip
+_default_queuing = defaulter(
+    {
+        "limited.limitResponse.queuing.handSize": 8,
+        "limited.limitResponse.queuing.queues": 64,
+        "limited.limitResponse.queuing.queueLengthLimit": 50,
+    },
+    unset=ZERO,
+)
 
 
 def default_priority_level(spec: Obj) -> Obj:

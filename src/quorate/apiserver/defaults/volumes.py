@@ -26,10 +26,13 @@ SOURCES: dict[str, Callable[[Obj], Obj]] = {
     "configMap": defaulter({"defaultMode": FILE_MODE}),
     "secret": defaulter({"defaultMode": FILE_MODE}),
     "downwardAPI": defaulter({"defaultMode": FILE_MODE, "items[].fieldRef.apiVersion": "v1"}),
-    "projected": defaulter({
-        "defaultMode": FILE_MODE, "sources[].serviceAccountToken.expirationSeconds": TOKEN_SECONDS,
-        "sources[].downwardAPI.items[].fieldRef.apiVersion": "v1",
-    }),
+    "projected": defaulter(
+        {
+            "defaultMode": FILE_MODE,
+            "sources[].serviceAccountToken.expirationSeconds": TOKEN_SECONDS,
+            "sources[].downwardAPI.items[].fieldRef.apiVersion": "v1",
+        }
+    ),
     "hostPath": defaulter({"type": ""}),
     "iscsi": defaulter({"iscsiInterface": "default"}),
     "rbd": defaulter({"pool": "rbd", "user": "admin", "keyring": "/etc/ceph/keyring"}),
@@ -37,7 +40,7 @@ SOURCES: dict[str, Callable[[Obj], Obj]] = {
     "scaleIO": defaulter({"storageMode": "ThinProvisioned", "fsType": "xfs"}),
     "ephemeral": defaulter({"volumeClaimTemplate.metadata": {}}, {"volumeClaimTemplate.spec": default_claim_spec}),
     "image": _image,
-}  # fmt: skip
+}
 
 
 def default_volume(volume: Obj) -> Obj:

@@ -41,15 +41,18 @@ def default_job(obj: Obj) -> Obj:
     if spec.get("completions") is None and spec.get("parallelism") is None:
         # One pod, once. A Job that sets only parallelism is a work queue; one that sets only completions runs them one by one.
         spec = {**spec, "completions": 1, "parallelism": 1}
-    spec = with_defaults(spec, {
-        "parallelism": 1,
-        "backoffLimit": 6 if spec.get("backoffLimitPerIndex") is None else UNLIMITED,
-        "completionMode": "NonIndexed",
-        "suspend": False,
-        "podReplacementPolicy": "TerminatingOrFailed" if spec.get("podFailurePolicy") is None else "Failed",
-        "manualSelector": False,
-        "template": {},
-    })  # fmt: skip
+    spec = with_defaults(
+        spec,
+        {
+            "parallelism": 1,
+            "backoffLimit": 6 if spec.get("backoffLimitPerIndex") is None else UNLIMITED,
+            "completionMode": "NonIndexed",
+            "suspend": False,
+            "podReplacementPolicy": "TerminatingOrFailed" if spec.get("podFailurePolicy") is None else "Failed",
+            "manualSelector": False,
+            "template": {},
+        },
+    )
     spec = map_field(spec, "template", default_template)
     labels = spec["template"]["metadata"].get("labels")
     if labels:

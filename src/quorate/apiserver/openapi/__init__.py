@@ -93,12 +93,14 @@ def _built_in_version_3(resources: tuple[APIResource, ...]) -> bytes:
 
 def _document_3(resources: tuple[APIResource, ...], schema_of: SchemaOf | None) -> bytes:
     document = {
-        "openapi": "3.0.0", "info": _info(), "paths": paths_of(resources),
+        "openapi": "3.0.0",
+        "info": _info(),
+        "paths": paths_of(resources),
         "components": {
             "schemas": schemas_of(resources, "#/components/schemas/", schema_of),
             "securitySchemes": {"BearerToken": _TOKEN},
         },
-    }  # fmt: skip
+    }
     return orjson.dumps(document)
 
 
@@ -117,10 +119,14 @@ def _built_in_version_2() -> bytes:
 def _document_2(resources: tuple[APIResource, ...], schema_of: SchemaOf | None) -> bytes:
     paths, parameters = swagger_paths_of(resources)
     document = {
-        "swagger": "2.0", "info": _info(), "paths": paths, "parameters": parameters,
+        "swagger": "2.0",
+        "info": _info(),
+        "paths": paths,
+        "parameters": parameters,
         "definitions": schemas_of(resources, "#/definitions/", schema_of),
-        "securityDefinitions": {"BearerToken": _TOKEN}, "security": [{"BearerToken": []}],
-    }  # fmt: skip
+        "securityDefinitions": {"BearerToken": _TOKEN},
+        "security": [{"BearerToken": []}],
+    }
     return orjson.dumps(document)
 
 

@@ -22,31 +22,58 @@ from quorate.objects.schema import parameter_descriptions
 _TEXT, _FLAG, _NUMBER = "string", "boolean", "integer"
 _WRITE = {"dryRun": _TEXT, "fieldManager": _TEXT, "fieldValidation": _TEXT}
 _SELECT = {
-    "continue": _TEXT, "fieldSelector": _TEXT, "labelSelector": _TEXT, "limit": _NUMBER, "resourceVersion": _TEXT,
-    "resourceVersionMatch": _TEXT, "sendInitialEvents": _FLAG, "timeoutSeconds": _NUMBER,
-}  # fmt: skip
+    "continue": _TEXT,
+    "fieldSelector": _TEXT,
+    "labelSelector": _TEXT,
+    "limit": _NUMBER,
+    "resourceVersion": _TEXT,
+    "resourceVersionMatch": _TEXT,
+    "sendInitialEvents": _FLAG,
+    "timeoutSeconds": _NUMBER,
+}
 _DELETE = {
-    "dryRun": _TEXT, "gracePeriodSeconds": _NUMBER, "ignoreStoreReadErrorWithClusterBreakingPotential": _FLAG,
-    "orphanDependents": _FLAG, "propagationPolicy": _TEXT,
-}  # fmt: skip
+    "dryRun": _TEXT,
+    "gracePeriodSeconds": _NUMBER,
+    "ignoreStoreReadErrorWithClusterBreakingPotential": _FLAG,
+    "orphanDependents": _FLAG,
+    "propagationPolicy": _TEXT,
+}
 _QUERY: dict[str, dict[str, str]] = {
-    "list": {"allowWatchBookmarks": _FLAG, **_SELECT, "watch": _FLAG}, "create": _WRITE, "deletecollection": _SELECT | _DELETE,
-    "get": {}, "update": _WRITE, "patch": {**_WRITE, "force": _FLAG}, "delete": _DELETE,
-}  # fmt: skip
+    "list": {"allowWatchBookmarks": _FLAG, **_SELECT, "watch": _FLAG},
+    "create": _WRITE,
+    "deletecollection": _SELECT | _DELETE,
+    "get": {},
+    "update": _WRITE,
+    "patch": {**_WRITE, "force": _FLAG},
+    "delete": _DELETE,
+}
 _STREAMS = {"stderr": _FLAG, "stdin": _FLAG, "stdout": _FLAG, "tty": _FLAG}
 _CONNECT: dict[str, dict[str, str]] = {
-    "attach": {"container": _TEXT, **_STREAMS}, "exec": {"command": _TEXT, "container": _TEXT, **_STREAMS},
-    "portforward": {"ports": _NUMBER}, "proxy": {"path": _TEXT},
-}  # fmt: skip
+    "attach": {"container": _TEXT, **_STREAMS},
+    "exec": {"command": _TEXT, "container": _TEXT, **_STREAMS},
+    "portforward": {"ports": _NUMBER},
+    "proxy": {"path": _TEXT},
+}
 """Query parameters of the subresources that connect to a process instead of returning an object."""
 _LOG = {
-    "container": _TEXT, "follow": _FLAG, "insecureSkipTLSVerifyBackend": _FLAG, "limitBytes": _NUMBER, "previous": _FLAG,
-    "sinceSeconds": _NUMBER, "tailLines": _NUMBER, "timestamps": _FLAG,
-}  # fmt: skip
+    "container": _TEXT,
+    "follow": _FLAG,
+    "insecureSkipTLSVerifyBackend": _FLAG,
+    "limitBytes": _NUMBER,
+    "previous": _FLAG,
+    "sinceSeconds": _NUMBER,
+    "tailLines": _NUMBER,
+    "timestamps": _FLAG,
+}
 _METHODS = {
-    "list": "get", "create": "post", "deletecollection": "delete", "get": "get", "update": "put", "patch": "patch",
+    "list": "get",
+    "create": "post",
+    "deletecollection": "delete",
+    "get": "get",
+    "update": "put",
+    "patch": "patch",
     "delete": "delete",
-}  # fmt: skip
+}
 _ACTIONS = {"create": "post", "update": "put"}
 _CODES = {"create": (200, 201, 202), "update": (200, 201), "patch": (200, 201), "delete": (200, 202)}
 _DESCRIPTIONS = {200: "OK", 201: "Created", 202: "Accepted"}
@@ -113,7 +140,7 @@ class _Paths:
         operation: Obj = {
             "x-kubernetes-action": "connect" if connects else _ACTIONS.get(verb, verb),
             "x-kubernetes-group-version-kind": dict(zip(("group", "version", "kind"), gvk, strict=True)),
-        }  # fmt: skip
+        }
         if connects or subresource == "log":
             return operation | self._responses({"type": _TEXT}, ("*/*",) if connects else ("text/plain",), (200,))
         body = SUBRESOURCE_TYPES.get(subresource, type_name(resource))

@@ -19,22 +19,23 @@ SUBRESOURCE_TYPES = {
 }
 """Types of the subresources whose objects differ from those of their resource."""
 _NAMED: dict[str, tuple[str, Obj]] = {
-    "quantity": (
-        "io.k8s.apimachinery.pkg.api.resource.Quantity", {"oneOf": [{"type": "string"}, {"type": "number"}]},
-    ),
+    "quantity": ("io.k8s.apimachinery.pkg.api.resource.Quantity", {"oneOf": [{"type": "string"}, {"type": "number"}]}),
     "int-or-string": (
         "io.k8s.apimachinery.pkg.util.intstr.IntOrString",
         {"format": "int-or-string", "oneOf": [{"type": "integer"}, {"type": "string"}]},
     ),
     "time": (_META + "Time", {"type": "string", "format": "date-time"}),
     "microtime": (_META + "MicroTime", {"type": "string", "format": "date-time"}),
-}  # fmt: skip
+}
 """Scalars with a named type: (name, schema)."""
 _PLAIN: dict[str, Obj] = {
-    "string": {"type": "string"}, "int32": {"type": "integer", "format": "int32"},
-    "int64": {"type": "integer", "format": "int64"}, "bool": {"type": "boolean"},
-    "double": {"type": "number", "format": "double"}, "bytes": {"type": "string", "format": "byte"},
-}  # fmt: skip
+    "string": {"type": "string"},
+    "int32": {"type": "integer", "format": "int32"},
+    "int64": {"type": "integer", "format": "int64"},
+    "bool": {"type": "boolean"},
+    "double": {"type": "number", "format": "double"},
+    "bytes": {"type": "string", "format": "byte"},
+}
 
 
 def type_name(resource: APIResource) -> str:

@@ -40,9 +40,10 @@ class NamespaceStrategy(Strategy):
     def mark_terminating(self, obj: Obj, now: Instant) -> Obj:
         """Return the terminating namespace. Its controller deletes the contents and then removes the finalizer in its spec."""
         return {
-            **obj, "metadata": {**obj["metadata"], "deletionTimestamp": time_text(now)},
+            **obj,
+            "metadata": {**obj["metadata"], "deletionTimestamp": time_text(now)},
             "status": {**obj.get("status", {}), "phase": "Terminating"},
-        }  # fmt: skip
+        }
 
     def is_finalized(self, obj: Obj) -> bool:
         return super().is_finalized(obj) and not (obj.get("spec") or {}).get("finalizers")

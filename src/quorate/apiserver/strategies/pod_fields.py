@@ -46,10 +46,13 @@ def scheduling_gated_status(pod: Obj) -> Obj:
     if not (pod.get("spec") or {}).get("schedulingGates"):
         return {}
     condition = {
-        "type": "PodScheduled", "status": "False", "lastProbeTime": None,
-        "lastTransitionTime": pod["metadata"]["creationTimestamp"], "reason": "SchedulingGated",
+        "type": "PodScheduled",
+        "status": "False",
+        "lastProbeTime": None,
+        "lastTransitionTime": pod["metadata"]["creationTimestamp"],
+        "reason": "SchedulingGated",
         "message": "Scheduling is blocked due to non-empty scheduling gates",
-    }  # fmt: skip
+    }
     return {"conditions": [condition]}
 
 

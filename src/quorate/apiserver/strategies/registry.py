@@ -15,7 +15,7 @@ from quorate.apiserver.strategies.workloads import (
     StatefulSetStrategy,
     WorkloadStrategy,
 )
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.api_resources import APIResource
 
 ALL_METADATA = ("labels", "annotations", "finalizers", "ownerReferences")
@@ -33,7 +33,10 @@ STRATEGIES: dict[str, Strategy] = {
     "persistentvolumeclaims": Strategy(initial_status=_PENDING, return_deleted_object=True, warn=kind_warnings.claim),
     "persistentvolumes": Strategy(initial_status=_PENDING, return_deleted_object=True, warn=kind_warnings.volume),
     "pods": PodStrategy(
-        initial_status=_PENDING, has_generation=True, metadata_kept_by_status=("ownerReferences",), return_deleted_object=True
+        initial_status=_PENDING,
+        has_generation=True,
+        metadata_kept_by_status=("ownerReferences",),
+        return_deleted_object=True,
     ),
     "podtemplates": Strategy(return_deleted_object=True, pod_template=("template",)),
     "replicationcontrollers": WorkloadStrategy(
@@ -43,23 +46,33 @@ STRATEGIES: dict[str, Strategy] = {
     "secrets": Strategy(warn=kind_warnings.secret),
     "serviceaccounts": Strategy(return_deleted_object=True, warn=kind_warnings.service_account),
     "services": ServiceStrategy(
-        initial_status={"loadBalancer": {}}, allow_create_on_update=True, return_deleted_object=True, warn=kind_warnings.service,
+        initial_status={"loadBalancer": {}},
+        allow_create_on_update=True,
+        return_deleted_object=True,
+        warn=kind_warnings.service,
         etcd_prefix="services/specs",
     ),
     "mutatingadmissionpolicies.admissionregistration.k8s.io": _ADMISSION,
     "mutatingadmissionpolicybindings.admissionregistration.k8s.io": _ADMISSION,
     "mutatingwebhookconfigurations.admissionregistration.k8s.io": _ADMISSION,
-    "validatingadmissionpolicies.admissionregistration.k8s.io": replace(_ADMISSION, metadata_kept_by_status=ALL_METADATA),
+    "validatingadmissionpolicies.admissionregistration.k8s.io": replace(
+        _ADMISSION, metadata_kept_by_status=ALL_METADATA
+    ),
     "validatingadmissionpolicybindings.admissionregistration.k8s.io": _ADMISSION,
     "validatingwebhookconfigurations.admissionregistration.k8s.io": _ADMISSION,
     "customresourcedefinitions.apiextensions.k8s.io": CustomResourceDefinitionStrategy(
-        has_generation=True, allow_unconditional_update=False, metadata_kept_by_status=ALL_METADATA, warn=format_warnings,
+        has_generation=True,
+        allow_unconditional_update=False,
+        metadata_kept_by_status=ALL_METADATA,
+        warn=format_warnings,
         etcd_prefix="apiextensions.k8s.io/customresourcedefinitions",
     ),
     "apiservices.apiregistration.k8s.io": replace(_FROM_VERSION, etcd_prefix="apiregistration.k8s.io/apiservices"),
-    "daemonsets.apps": DaemonSetStrategy(initial_status=dict.fromkeys(
-        ("currentNumberScheduled", "desiredNumberScheduled", "numberMisscheduled", "numberReady"), 0
-    )),
+    "daemonsets.apps": DaemonSetStrategy(
+        initial_status=dict.fromkeys(
+            ("currentNumberScheduled", "desiredNumberScheduled", "numberMisscheduled", "numberReady"), 0
+        )
+    ),
     "deployments.apps": DeploymentStrategy(initial_status={}, metadata_kept_by_status=("labels",)),
     "replicasets.apps": WorkloadStrategy(initial_status={"replicas": 0}),
     "statefulsets.apps": StatefulSetStrategy(
@@ -82,7 +95,8 @@ STRATEGIES: dict[str, Strategy] = {
     "runtimeclasses.node.k8s.io": replace(_FROM_VERSION, warn=kind_warnings.runtime_class),
     "poddisruptionbudgets.policy": Strategy(
         initial_status={"disruptionsAllowed": 0, "currentHealthy": 0, "desiredHealthy": 0, "expectedPods": 0},
-        has_generation=True, allow_unconditional_update=False,
+        has_generation=True,
+        allow_unconditional_update=False,
     ),
     "resourceclaims.resource.k8s.io": Strategy(metadata_kept_by_status=ALL_METADATA),
     "priorityclasses.scheduling.k8s.io": Strategy(has_generation=True),
@@ -93,7 +107,7 @@ STRATEGIES: dict[str, Strategy] = {
     "volumeattachments.storage.k8s.io": replace(
         _FROM_VERSION, initial_status={"attached": False}, metadata_kept_by_status=ALL_METADATA
     ),
-}  # fmt: skip
+}
 """By resource, in the order of their API groups."""
 
 _DEFAULT = Strategy()

@@ -13,7 +13,7 @@ from quorate.apiserver.validation.errors import FieldError
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource
 from quorate.objects.decode import Decoded, decode
 from quorate.objects.patch.fieldset import Node

@@ -8,7 +8,7 @@ from quorate.apiserver.request import Options
 from quorate.apiserver.strategies.strategy import Strategy
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 if TYPE_CHECKING:
     from quorate.apiserver.admission.attributes import AdmissionAttributes
@@ -96,8 +96,12 @@ class JobStrategy(WorkloadStrategy):
         uid, name = meta["uid"], meta["name"]
         own_labels = template_meta.get("labels") or {}
         labels = {
-            "job-name": name, "batch.kubernetes.io/job-name": name, "controller-uid": uid, CONTROLLER_UID: uid, **own_labels
-        }  # fmt: skip
+            "job-name": name,
+            "batch.kubernetes.io/job-name": name,
+            "controller-uid": uid,
+            CONTROLLER_UID: uid,
+            **own_labels,
+        }
         selector = spec.get("selector") or {}
         selector = {**selector, "matchLabels": {CONTROLLER_UID: uid, **(selector.get("matchLabels") or {})}}
         spec = {**spec, "selector": selector, "template": {**template, "metadata": {**template_meta, "labels": labels}}}

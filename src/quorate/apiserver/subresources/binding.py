@@ -34,9 +34,15 @@ def post(server: ApiServer, namespace: str, name: str, body: Obj, options: Optio
 
 
 def bind(
-    server: ApiServer, namespace: str, name: str, preconditions: tuple[str, str], node: str, annotations: Obj, options: Options,
+    server: ApiServer,
+    namespace: str,
+    name: str,
+    preconditions: tuple[str, str],
+    node: str,
+    annotations: Obj,
+    options: Options,
     labels: Obj | None = None,
-) -> Obj:  # fmt: skip
+) -> Obj:
     """Set spec.nodeName and add the Binding's annotations and labels to the pod.
 
     `preconditions`: the uid and resourceVersion that the pod must have; "" for any. Raises StatusError: 404; 409 if the pod
@@ -48,7 +54,7 @@ def bind(
         posted: Obj = {
             "metadata": {"name": name, "namespace": namespace, **({"annotations": annotations} if annotations else {})},
             "target": {"kind": "Node", "name": node},
-        }  # fmt: skip
+        }
         server.admit_posted_object(kind, "binding", name, BINDING, posted, options)
     pod = server.store.objects.get("pods", namespace, name)
     if pod is None:

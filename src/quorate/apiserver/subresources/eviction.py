@@ -11,7 +11,7 @@ from typing import Any
 
 from quorate.contract.errors import Obj, StatusError, bad_request, forbidden
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.conditions import set_condition
 from quorate.objects.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.objects.selectors import selector
@@ -112,9 +112,14 @@ def _charge(budget: Obj, pod: str, now: Instant) -> Obj:
     new_status: Obj = {**status, "disruptionsAllowed": allowed - 1, "disruptedPods": {**disrupted, pod: time_text(now)}}
     if allowed == 1:
         new_status["conditions"] = set_condition(
-            status.get("conditions") or (), "DisruptionAllowed", "False", now,
-            observedGeneration=status.get("observedGeneration", 0), reason="InsufficientPods", message="",
-        )  # fmt: skip
+            status.get("conditions") or (),
+            "DisruptionAllowed",
+            "False",
+            now,
+            observedGeneration=status.get("observedGeneration", 0),
+            reason="InsufficientPods",
+            message="",
+        )
     return {**budget, "status": new_status}
 
 

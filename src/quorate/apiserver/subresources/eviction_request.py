@@ -7,7 +7,7 @@ from quorate.apiserver.server import ApiServer
 from quorate.apiserver.subresources import eviction
 from quorate.contract.errors import not_found
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.api_resources import APIResource
 
 EVICTION = APIResource("policy", "v1", "Eviction", "evictions", "eviction", True, "io.k8s.api.policy.v1.Eviction")
@@ -41,9 +41,13 @@ def evict(server: ApiServer, namespace: str, name: str, body: Obj, options: Opti
     server.admit_posted_object(pods, "eviction", name, EVICTION, with_namespace(body, namespace), options)
     verdict = eviction.decide_eviction(pod, found, body, server.loop.now(), options.dry_run)
     delete = replace(
-        options, dry_run=verdict.dry_run, grace_seconds=verdict.grace_seconds, propagation=verdict.propagation,
-        uid=verdict.uid, resource_version=verdict.resource_version,
-    )  # fmt: skip
+        options,
+        dry_run=verdict.dry_run,
+        grace_seconds=verdict.grace_seconds,
+        propagation=verdict.propagation,
+        uid=verdict.uid,
+        resource_version=verdict.resource_version,
+    )
     error = precondition_error(pods, pod, delete)
     if error is not None:
         raise error

@@ -13,7 +13,7 @@ from quorate.apiserver.validation.errors import FieldError, invalid, status_erro
 from quorate.contract.errors import StatusError, bad_request, not_found
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.kernel.loop import SimulationLoop, TimerHandle
 from quorate.objects.api_resources import APIResource
 
@@ -51,11 +51,7 @@ def read_log(
 
 def _checked(query: dict[str, str], name: str) -> dict[str, str]:
     """Validate the parameters and return them as the nodes expect them. Raises StatusError (422)."""
-    out = {
-        key: "true"
-        for key in ("previous", "timestamps")
-        if flag(query.get(key))
-    }  # fmt: skip
+    out = {key: "true" for key in ("previous", "timestamps") if flag(query.get(key))}
     errors: list[FieldError] = []
     tail, since, limit = (number(query.get(key)) for key in ("tailLines", "sinceSeconds", "limitBytes"))
     if tail is not None and tail < 0:

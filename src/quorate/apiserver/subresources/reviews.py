@@ -125,9 +125,13 @@ def _access_errors(api_resource: APIResource, spec: Obj, namespace: str) -> list
         message = "cannot be specified in combination with resourceAttributes"
         errors.append(invalid("spec.nonResourceAttributes", non_resource, message))
     if resource is None and non_resource is None:
-        errors.append(invalid(
-            "spec.resourceAttributes", resource, "exactly one of nonResourceAttributes or resourceAttributes must be specified"
-        ))  # fmt: skip
+        errors.append(
+            invalid(
+                "spec.resourceAttributes",
+                resource,
+                "exactly one of nonResourceAttributes or resourceAttributes must be specified",
+            )
+        )
     if api_resource.kind != "SelfSubjectAccessReview" and not spec.get("user") and not spec.get("groups"):
         errors.append(invalid("spec.user", spec.get("user", ""), "at least one of user or group must be specified"))
     if api_resource.kind == "LocalSubjectAccessReview":

@@ -30,10 +30,12 @@ def scale_of(resource: APIResource, obj: Obj) -> Obj:
     meta, spec, status = obj["metadata"], obj["spec"], obj.get("status") or {}
     fields = ("name", "namespace", "uid", "resourceVersion", "creationTimestamp")
     out: Obj = {
-        "kind": "Scale", "apiVersion": "autoscaling/v1", "metadata": {k: meta[k] for k in fields if k in meta},
+        "kind": "Scale",
+        "apiVersion": "autoscaling/v1",
+        "metadata": {k: meta[k] for k in fields if k in meta},
         "spec": {"replicas": spec["replicas"]} if spec.get("replicas") else {},
         "status": {"replicas": status.get("replicas", 0)},
-    }  # fmt: skip
+    }
     selector = spec.get("selector")
     selector_text = (
         of_labels(selector).text() if resource.group_resource == "replicationcontrollers" else text(selector)
@@ -53,8 +55,15 @@ def get_scale(server: ApiServer, resource: APIResource, namespace: str, name: st
 
 
 def put_scale(
-    server: ApiServer, resource: APIResource, namespace: str, name: str, scale: Obj, options: Options, *, patched: bool = False
-) -> WriteResult:  # fmt: skip
+    server: ApiServer,
+    resource: APIResource,
+    namespace: str,
+    name: str,
+    scale: Obj,
+    options: Options,
+    *,
+    patched: bool = False,
+) -> WriteResult:
     """Set spec.replicas. `scale` is decoded, `patched` says whether a patch has made it. Raises StatusError: 400, 404, 409, 422."""
     check_namespace(resource, namespace, scale)
     check_name(name, scale)
@@ -80,9 +89,17 @@ def apply_scale(
     current = with_managed_fields(scale_of(resource, obj), to_scale(entries, path, SCALE.api_version))
     try:
         merged = apply(
-            SCALE.type, current, config, options.field_manager, options.force, time_text(server.loop.now()), SCALE.api_version,
-            "scale", kind=SCALE.kind, reset=EMPTY,
-        )  # fmt: skip
+            SCALE.type,
+            current,
+            config,
+            options.field_manager,
+            options.force,
+            time_text(server.loop.now()),
+            SCALE.api_version,
+            "scale",
+            kind=SCALE.kind,
+            reset=EMPTY,
+        )
     except PatchError as error:
         raise patch_status_error(error) from None
     check_namespace(resource, namespace, merged)
@@ -93,9 +110,15 @@ def apply_scale(
 
 
 def _write(
-    server: ApiServer, resource: APIResource, namespace: str, name: str, scale: Obj, obj: Obj, options: Options,
+    server: ApiServer,
+    resource: APIResource,
+    namespace: str,
+    name: str,
+    scale: Obj,
+    obj: Obj,
+    options: Options,
     owned: Obj | None = None,
-) -> WriteResult:  # fmt: skip
+) -> WriteResult:
     """Write the replicas of a Scale to its workload `obj`. `owned` is the workload with the managedFields that an apply has set."""
     replicas = (scale.get("spec") or {}).get("replicas", 0)
     meta, uid = scale.get("metadata") or {}, obj["metadata"]["uid"]

@@ -17,7 +17,7 @@ from quorate.apiserver.subresources.eviction_request import EVICTION
 from quorate.apiserver.subresources.log import LogRequest, ReadLog, read_log
 from quorate.apiserver.watching import WatchRequest
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.patch import PatchError, apply_plain_patch
 
 OBJECT_SUBRESOURCES = frozenset({"status", "finalize", "ephemeralcontainers", "resize", "approval"})

@@ -21,9 +21,14 @@ from quorate.objects.api_resources import APIResource
 from quorate.objects.times import time_text
 
 REQUEST = APIResource(
-    "authentication.k8s.io", "v1", "TokenRequest", "tokenrequests", "tokenrequest", True,
+    "authentication.k8s.io",
+    "v1",
+    "TokenRequest",
+    "tokenrequests",
+    "tokenrequest",
+    True,
     "io.k8s.api.authentication.v1.TokenRequest",
-)  # fmt: skip
+)
 HOUR_SECONDS, MIN_SECONDS, MAX_SECONDS = 3600, 600, 1 << 32
 BOUND = {"Pod": "pods", "Secret": "secrets", "Node": "nodes"}
 
@@ -48,22 +53,28 @@ def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpRespons
     if errors:
         raise status_error(REQUEST, "", errors)
     private: Obj = {
-        "namespace": namespace, "serviceaccount": {"name": route.name, "uid": account["metadata"]["uid"]},
+        "namespace": namespace,
+        "serviceaccount": {"name": route.name, "uid": account["metadata"]["uid"]},
         **_bound(server, namespace, route.name, spec["boundObjectRef"]),
-    }  # fmt: skip
+    }
     now = server.loop.now()
     expires = now + seconds * SECOND
     claims = {
-        "aud": spec["audiences"], "exp": expires // SECOND, "iat": now // SECOND, "iss": ISSUER, "jti": server.rng.uid(),
-        "kubernetes.io": private, "nbf": now // SECOND, "sub": service_account_username(namespace, route.name),
-    }  # fmt: skip
+        "aud": spec["audiences"],
+        "exp": expires // SECOND,
+        "iat": now // SECOND,
+        "iss": ISSUER,
+        "jti": server.rng.uid(),
+        "kubernetes.io": private,
+        "nbf": now // SECOND,
+        "sub": service_account_username(namespace, route.name),
+    }
     response: Obj = {
         **token_request,
-        "metadata": {"name": route.name, "namespace": namespace, "creationTimestamp": time_text(now)}, "spec": spec,
-        "status": {
-            "token": server.authorizer.sign(claims), "expirationTimestamp": time_text(expires)
-        },
-    }  # fmt: skip
+        "metadata": {"name": route.name, "namespace": namespace, "creationTimestamp": time_text(now)},
+        "spec": spec,
+        "status": {"token": server.authorizer.sign(claims), "expirationTimestamp": time_text(expires)},
+    }
     return respond.write_other(201, response, media_type, warnings)
 
 

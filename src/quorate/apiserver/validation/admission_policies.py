@@ -4,20 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from quorate.apiserver.validation.admission_rules import (
-    FAILURE_POLICIES,
-    expression,
-    match_conditions,
-    match_resources,
-)  # fmt: skip
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    forbidden,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.admission_rules import FAILURE_POLICIES, expression, match_conditions, match_resources
+from quorate.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, not_supported, required
 from quorate.apiserver.validation.selectors import label_selector
 from quorate.apiserver.validation.texts import path_segment_errors
 from quorate.contract.plan import Obj
@@ -27,10 +15,31 @@ if TYPE_CHECKING:
     from quorate.objects.cel.types import Type
 
 _IDENTIFIER = re.compile(r"[_a-zA-Z][_a-zA-Z0-9]*")
-_RESERVED = frozenset({
-    "true", "false", "null", "in", "as", "break", "const", "continue", "else", "for", "function", "if", "import", "let",
-    "loop", "package", "namespace", "return", "var", "void", "while",
-})  # fmt: skip
+_RESERVED = frozenset(
+    {
+        "true",
+        "false",
+        "null",
+        "in",
+        "as",
+        "break",
+        "const",
+        "continue",
+        "else",
+        "for",
+        "function",
+        "if",
+        "import",
+        "let",
+        "loop",
+        "package",
+        "namespace",
+        "return",
+        "var",
+        "void",
+        "while",
+    }
+)
 NOT_FOUND_ACTIONS = ("Deny", "Allow")
 
 

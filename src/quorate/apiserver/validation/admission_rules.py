@@ -12,7 +12,7 @@ from quorate.apiserver.validation.errors import (
     not_supported,
     required,
     too_many,
-)  # fmt: skip
+)
 from quorate.apiserver.validation.selectors import label_selector
 from quorate.apiserver.validation.texts import path_segment_errors
 from quorate.contract.plan import Obj

@@ -2,13 +2,7 @@
 
 from base64 import b64decode
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
 from quorate.apiserver.validation.texts import port_errors
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1035_label_errors, dns1123_subdomain_errors

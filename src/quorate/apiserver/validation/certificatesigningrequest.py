@@ -12,7 +12,7 @@ from quorate.apiserver.validation.errors import (
     not_supported,
     required,
     too_long,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors
 
@@ -20,11 +20,30 @@ RESOURCE = "certificatesigningrequests.certificates.k8s.io"
 LEGACY = "kubernetes.io/legacy-unknown"
 MIN_SECONDS = 600
 USAGES = (
-    "any", "cert sign", "client auth", "code signing", "content commitment", "crl sign", "data encipherment",
-    "decipher only", "digital signature", "email protection", "encipher only", "ipsec end system", "ipsec tunnel",
-    "ipsec user", "key agreement", "key encipherment", "microsoft sgc", "netscape sgc", "ocsp signing", "s/mime",
-    "server auth", "signing", "timestamping",
-)  # fmt: skip
+    "any",
+    "cert sign",
+    "client auth",
+    "code signing",
+    "content commitment",
+    "crl sign",
+    "data encipherment",
+    "decipher only",
+    "digital signature",
+    "email protection",
+    "encipher only",
+    "ipsec end system",
+    "ipsec tunnel",
+    "ipsec user",
+    "key agreement",
+    "key encipherment",
+    "microsoft sgc",
+    "netscape sgc",
+    "ocsp signing",
+    "s/mime",
+    "server auth",
+    "signing",
+    "timestamping",
+)
 STATUSES = ("False", "True", "Unknown")
 _BEGIN = "-----BEGIN CERTIFICATE REQUEST-----"
 

@@ -3,14 +3,7 @@
 (Kubernetes: pkg/apis/core/validation, ValidatePersistentVolumeClaimSpec.)
 """
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    forbidden,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, not_supported, required
 from quorate.apiserver.validation.quantities import positive
 from quorate.apiserver.validation.selectors import label_selector
 from quorate.contract.plan import Obj

@@ -18,16 +18,23 @@ from quorate.apiserver.validation.security import container_context
 from quorate.apiserver.validation.texts import port_errors, port_name_errors
 from quorate.apiserver.validation.volume_sources import PULL_POLICIES, pull_policy
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.names import dns1123_label_errors
 
 PROTOCOLS = ["SCTP", "TCP", "UDP"]
 RESTART_POLICIES = ["Always", "Never", "OnFailure"]
 _MESSAGE_POLICIES = ["File", "FallbackToLogsOnError"]
 _NOT_FOR_EPHEMERAL = (
-    "ports", "resources", "resizePolicy", "restartPolicy", "restartPolicyRules", "livenessProbe", "readinessProbe",
-    "startupProbe", "lifecycle",
-)  # fmt: skip
+    "ports",
+    "resources",
+    "resizePolicy",
+    "restartPolicy",
+    "restartPolicyRules",
+    "livenessProbe",
+    "readinessProbe",
+    "startupProbe",
+    "lifecycle",
+)
 """Fields that an ephemeral container may not set, in the order of Kubernetes' struct."""
 _NOT_EPHEMERAL = "cannot be set for an Ephemeral Container"
 _NOT_INIT = "may not be set for init containers without restartPolicy=Always"

@@ -13,7 +13,7 @@ from quorate.apiserver.validation.errors import (
     required,
     too_long,
     too_many,
-)  # fmt: skip
+)
 from quorate.apiserver.validation.volume_sources import driver_name
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors

@@ -11,7 +11,7 @@ from quorate.apiserver.validation.errors import (
     not_supported,
     required,
     too_many,
-)  # fmt: skip
+)
 from quorate.apiserver.validation.meta import labels
 from quorate.apiserver.validation.service_ports import PROTOCOLS
 from quorate.apiserver.validation.texts import IPV4, port_errors

@@ -8,11 +8,21 @@ from quorate.contract.plan import Obj
 
 _UNSET = ("firstTimestamp", "lastTimestamp", "count", "source")
 _IMMUTABLE = (
-    ("involvedObject", "involvedObject"), ("reason", "reason"), ("message", "message"), ("source", "source"),
-    ("firstTimestamp", "firstTimestamp"), ("lastTimestamp", "lastTimestamp"), ("count", "count"), ("reason", "reason"),
-    ("type", "type"), ("eventTime", "eventTime"), ("action", "action"), ("related", "related"),
-    ("reportingComponent", "reportingController"), ("reportingInstance", "reportingInstance"),
-)  # fmt: skip
+    ("involvedObject", "involvedObject"),
+    ("reason", "reason"),
+    ("message", "message"),
+    ("source", "source"),
+    ("firstTimestamp", "firstTimestamp"),
+    ("lastTimestamp", "lastTimestamp"),
+    ("count", "count"),
+    ("reason", "reason"),
+    ("type", "type"),
+    ("eventTime", "eventTime"),
+    ("action", "action"),
+    ("related", "related"),
+    ("reportingComponent", "reportingController"),
+    ("reportingInstance", "reportingInstance"),
+)
 """(stored field, name in errors) of immutable fields. Kubernetes checks the reason twice."""
 
 
@@ -40,5 +50,7 @@ def _series(obj: Obj) -> list[FieldError]:
 def update_errors(new: Obj, old: Obj) -> list[FieldError]:
     errors = _series(new) if new.get("series") != old.get("series") else []
     return errors + [
-        immutable(name, new.get(field)) for field, name in _IMMUTABLE if (new.get(field) or None) != (old.get(field) or None)
-    ]  # fmt: skip
+        immutable(name, new.get(field))
+        for field, name in _IMMUTABLE
+        if (new.get(field) or None) != (old.get(field) or None)
+    ]

@@ -3,14 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.apiserver.validation import flow_conditions
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    forbidden,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, not_supported, required
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors
 

@@ -1,13 +1,6 @@
 """Validation of HorizontalPodAutoscaler (autoscaling/validation, validateHorizontalPodAutoscalerSpec)."""
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    forbidden,
-    invalid,
-    not_supported,
-    required,
-)
+from quorate.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, not_supported, required
 from quorate.apiserver.validation.quantities import quantity_not_negative
 from quorate.apiserver.validation.resource_names import container_resource_name
 from quorate.apiserver.validation.texts import path_segment_errors

@@ -3,13 +3,7 @@
 import ipaddress
 import re
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
 from quorate.apiserver.validation.texts import at_most, ip_errors, path_segment_errors, port_errors, port_name_errors
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors

@@ -11,7 +11,7 @@ from quorate.apiserver.validation.errors import (
     not_supported,
     required,
     too_long,
-)  # fmt: skip
+)
 from quorate.apiserver.validation.ingress import reference
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_label_errors, dns1123_subdomain_errors

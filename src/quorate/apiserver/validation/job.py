@@ -30,12 +30,15 @@ from quorate.objects.selectors import matches
 
 RESOURCE = "jobs.batch"
 _NUMBERS = (
-    "parallelism", "completions", "activeDeadlineSeconds", "backoffLimit", "ttlSecondsAfterFinished",
-    "backoffLimitPerIndex", "maxFailedIndexes",
-)  # fmt: skip
-_LABELS = (
-    "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name", "controller-uid", "job-name",
-)  # fmt: skip
+    "parallelism",
+    "completions",
+    "activeDeadlineSeconds",
+    "backoffLimit",
+    "ttlSecondsAfterFinished",
+    "backoffLimitPerIndex",
+    "maxFailedIndexes",
+)
+_LABELS = ("batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name", "controller-uid", "job-name")
 MAX_INDEXED, MAX_PARALLELISM_OF_MANY = 100_000, 10_000
 MAX_MANAGER_LENGTH = 63
 
@@ -176,7 +179,7 @@ def validate_update(new: Obj, old: Obj) -> list[FieldError]:
     policy = spec.get("podFailurePolicy")
     errors += unchanged(
         "spec.podFailurePolicy", policy, old_spec.get("podFailurePolicy"), internal_failure_policy(policy)
-    )  # fmt: skip
+    )
     errors += _immutable("backoffLimitPerIndex", spec, old_spec) + _immutable("managedBy", spec, old_spec)
     policy = spec.get("successPolicy")
     return errors + unchanged(

@@ -156,8 +156,9 @@ def _other_fields(spec: Obj, status: Obj, changed: Callable[..., bool]) -> list[
     if _true(status, "SuccessCriteriaMet"):
         errors += [
             _conditions(f"cannot set SuccessCriteriaMet=True and {kind}=true conditions")
-            for kind in ("Failed", "FailureTarget") if _true(status, kind)
-        ]  # fmt: skip
+            for kind in ("Failed", "FailureTarget")
+            if _true(status, kind)
+        ]
     elif spec.get("successPolicy") is not None and _true(status, "Complete"):
         errors.append(_conditions("cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True"))
     return errors
@@ -167,8 +168,9 @@ def _transitions(spec: Obj, status: Obj, old_status: Obj, changed: Callable[...,
     """Validate transitions: terminal conditions, times and counters are final."""
     errors = [
         _conditions(f"cannot disable the terminal {kind}=True condition")
-        for kind in _TERMINAL if _true(old_status, kind) and not _true(status, kind)
-    ]  # fmt: skip
+        for kind in _TERMINAL
+        if _true(old_status, kind) and not _true(status, kind)
+    ]
     elastic = spec.get("completionMode") == "Indexed" and spec.get("completions") == spec.get("parallelism")
     for counter in ("failed",) if elastic else ("failed", "succeeded"):
         now = status.get(counter) or 0

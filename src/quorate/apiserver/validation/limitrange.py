@@ -1,13 +1,6 @@
 """Validation of LimitRange (Kubernetes: pkg/apis/core/validation, ValidateLimitRange)."""
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    duplicate,
-    each_invalid,
-    forbidden,
-    invalid,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, duplicate, each_invalid, forbidden, invalid, required
 from quorate.apiserver.validation.quantities import is_extended
 from quorate.apiserver.validation.resource_names import container_resource_name, resource_name
 from quorate.contract.plan import Obj
@@ -62,7 +55,7 @@ _ORDER = (
     (_REQUEST, "default", _REQUEST, _REQUEST, "default request value {} is greater than default limit value {}"),
     ("min", "default", "default", "min", "min value {} is greater than default value {}"),
     ("default", "max", "default", "max", "default value {} is greater than max value {}"),
-)  # fmt: skip
+)
 """(smaller field, larger field, field of the error, field of the printed value, message)."""
 
 

@@ -17,14 +17,14 @@ from quorate.apiserver.validation.errors import (
     not_negative,
     required,
     too_long,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.objects.names import (
     dns1123_label_errors,
     dns1123_subdomain_errors,
     label_value_errors,
     qualified_name_errors,
-)  # fmt: skip
+)
 
 MAX_ANNOTATION_BYTES = 256 * 1024
 STANDARD_FINALIZERS = frozenset({"kubernetes", "orphan", "foregroundDeletion"})
@@ -69,11 +69,25 @@ NAMES: dict[str, tuple[Rule, Rule]] = {
 GENERIC_METADATA = frozenset({"poddisruptionbudgets.policy", "events"})
 """Resources with only the generic metadata rules, which apply once the resource's own rules pass."""
 
-FULL_UPDATE_VALIDATION = frozenset({
-    "pods", "configmaps", "secrets", "serviceaccounts", "services", "endpoints", "nodes", "namespaces",
-    "persistentvolumes", "persistentvolumeclaims", "resourcequotas", "limitranges", "controllerrevisions.apps",
-    "jobs.batch", "endpointslices.discovery.k8s.io",
-})  # fmt: skip
+FULL_UPDATE_VALIDATION = frozenset(
+    {
+        "pods",
+        "configmaps",
+        "secrets",
+        "serviceaccounts",
+        "services",
+        "endpoints",
+        "nodes",
+        "namespaces",
+        "persistentvolumes",
+        "persistentvolumeclaims",
+        "resourcequotas",
+        "limitranges",
+        "controllerrevisions.apps",
+        "jobs.batch",
+        "endpointslices.discovery.k8s.io",
+    }
+)
 """Resources whose updates are also validated like a new object."""
 
 

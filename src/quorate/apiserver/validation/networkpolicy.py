@@ -3,14 +3,7 @@
 import ipaddress
 from typing import Any
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    forbidden,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, not_supported, required
 from quorate.apiserver.validation.selectors import label_selector
 from quorate.apiserver.validation.texts import cidr_errors, port_errors, port_name_errors
 from quorate.contract.plan import Obj

@@ -8,7 +8,7 @@ from quorate.apiserver.validation.errors import (
     invalid,
     not_supported,
     required,
-)  # fmt: skip
+)
 from quorate.apiserver.validation.meta import label_name
 from quorate.apiserver.validation.quantities import resource_amount
 from quorate.apiserver.validation.texts import cidr_errors

@@ -5,14 +5,7 @@
 
 from quorate.apiserver.validation.claim_specs import access_modes, class_name, volume_mode
 from quorate.apiserver.validation.diff import diff_text
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    forbidden,
-    immutable,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, forbidden, immutable, invalid, not_supported, required
 from quorate.apiserver.validation.paths import no_backsteps
 from quorate.apiserver.validation.quantities import positive
 from quorate.apiserver.validation.volume_sources import driver_name, host_path, nfs
@@ -22,10 +15,28 @@ from quorate.objects.contents import ValidContents
 RESOURCE = "persistentvolumes"
 RECLAIM = ("Delete", "Recycle", "Retain")
 SOURCES = (
-    "hostPath", "gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "flocker", "nfs", "rbd", "quobyte", "cephfs",
-    "iscsi", "cinder", "fc", "azureFile", "vsphereVolume", "photonPersistentDisk", "portworxVolume", "azureDisk",
-    "scaleIO", "local", "storageos", "csi",
-)  # fmt: skip
+    "hostPath",
+    "gcePersistentDisk",
+    "awsElasticBlockStore",
+    "glusterfs",
+    "flocker",
+    "nfs",
+    "rbd",
+    "quobyte",
+    "cephfs",
+    "iscsi",
+    "cinder",
+    "fc",
+    "azureFile",
+    "vsphereVolume",
+    "photonPersistentDisk",
+    "portworxVolume",
+    "azureDisk",
+    "scaleIO",
+    "local",
+    "storageos",
+    "csi",
+)
 """Volume sources in the order in which Kubernetes checks them: only the first may be set."""
 _VALID_SPECS = ValidContents()
 

@@ -47,9 +47,12 @@ def tolerations(field: str, tolerations: Sequence[Obj] | None) -> list[FieldErro
             detail = "value must be empty when `operator` is 'Exists'"
             # As Kubernetes prints its internal struct.
             shown = {
-                "Key": key or "", "Operator": operator, "Value": value, "Effect": effect,
+                "Key": key or "",
+                "Operator": operator,
+                "Value": value,
+                "Effect": effect,
                 "TolerationSeconds": toleration.get("tolerationSeconds"),
-            }  # fmt: skip
+            }
             errors.append(invalid(f"{field}[{i}].operator", shown, detail))
         if effect and effect not in EFFECTS:
             errors.append(not_supported(f"{field}[{i}].effect", effect, EFFECTS))

@@ -3,14 +3,7 @@
 from collections.abc import Sequence
 from ipaddress import ip_address
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    duplicate,
-    each_invalid,
-    forbidden,
-    immutable,
-    invalid,
-)
+from quorate.apiserver.validation.errors import FieldError, duplicate, each_invalid, forbidden, immutable, invalid
 from quorate.apiserver.validation.texts import ip_errors
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_subdomain_errors, qualified_name_errors

@@ -6,10 +6,19 @@ from quorate.apiserver.validation.errors import FieldError, invalid
 from quorate.objects.names import qualified_name_errors
 from quorate.objects.quantity import canonical, compare, milli
 
-INTEGER_RESOURCES = frozenset({
-    "pods", "resourcequotas", "services", "replicationcontrollers", "secrets", "configmaps", "persistentvolumeclaims",
-    "services.nodeports", "services.loadbalancers",
-})  # fmt: skip
+INTEGER_RESOURCES = frozenset(
+    {
+        "pods",
+        "resourcequotas",
+        "services",
+        "replicationcontrollers",
+        "secrets",
+        "configmaps",
+        "persistentvolumeclaims",
+        "services.nodeports",
+        "services.loadbalancers",
+    }
+)
 """Resources whose quantities are integers."""
 
 

@@ -7,10 +7,21 @@ from quorate.apiserver.validation.quantities import INTEGER_RESOURCES, is_extend
 from quorate.objects.names import qualified_name_errors
 
 CONTAINER = frozenset({"cpu", "memory", "ephemeral-storage"})
-QUOTA = INTEGER_RESOURCES | CONTAINER | frozenset({
-    "requests.cpu", "requests.memory", "requests.ephemeral-storage", "requests.storage", "limits.cpu", "limits.memory",
-    "limits.ephemeral-storage",
-})  # fmt: skip
+QUOTA = (
+    INTEGER_RESOURCES
+    | CONTAINER
+    | frozenset(
+        {
+            "requests.cpu",
+            "requests.memory",
+            "requests.ephemeral-storage",
+            "requests.storage",
+            "limits.cpu",
+            "limits.memory",
+            "limits.ephemeral-storage",
+        }
+    )
+)
 STANDARD = QUOTA | {"storage"}
 HUGE = ("hugepages-", "requests.hugepages-")
 

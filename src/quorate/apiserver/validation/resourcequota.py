@@ -9,10 +9,14 @@ RESOURCE = "resourcequotas"
 _COMPUTE = frozenset({"cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"})
 _POD_RESOURCES = _COMPUTE | {"pods"}
 SCOPES = {
-    "Terminating": _POD_RESOURCES, "NotTerminating": _POD_RESOURCES, "NotBestEffort": _POD_RESOURCES,
-    "PriorityClass": _POD_RESOURCES, "CrossNamespacePodAffinity": _POD_RESOURCES, "BestEffort": frozenset({"pods"}),
+    "Terminating": _POD_RESOURCES,
+    "NotTerminating": _POD_RESOURCES,
+    "NotBestEffort": _POD_RESOURCES,
+    "PriorityClass": _POD_RESOURCES,
+    "CrossNamespacePodAffinity": _POD_RESOURCES,
+    "BestEffort": frozenset({"pods"}),
     "VolumeAttributesClass": frozenset({"persistentvolumeclaims", "requests.storage"}),
-}  # fmt: skip
+}
 """The resources that each scope supports."""
 _ONLY_EXISTS = frozenset({"BestEffort", "NotBestEffort", "Terminating", "NotTerminating", "CrossNamespacePodAffinity"})
 _OPPOSITES = ({"BestEffort", "NotBestEffort"}, {"Terminating", "NotTerminating"})

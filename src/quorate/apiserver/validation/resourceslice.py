@@ -14,7 +14,7 @@ from quorate.apiserver.validation.errors import (
     required,
     too_long,
     too_many,
-)  # fmt: skip
+)
 from quorate.apiserver.validation.placement import node_selector
 from quorate.apiserver.validation.volume_sources import driver_name
 from quorate.contract.plan import Obj

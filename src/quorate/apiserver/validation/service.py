@@ -3,14 +3,7 @@
 from quorate.apiserver.defaults.service import INSIDE, externally_accessible
 from quorate.apiserver.validation import service_addresses, service_ports
 from quorate.apiserver.validation.endpointslice import special_errors
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    each_invalid,
-    forbidden,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, not_supported, required
 from quorate.apiserver.validation.meta import labels
 from quorate.apiserver.validation.service_addresses import is_headless
 from quorate.apiserver.validation.texts import cidr_errors, ip_errors, port_errors

@@ -6,14 +6,7 @@ The allocation of cluster IPs calls `address_fields` too, as it needs valid addr
 
 from typing import Any
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    duplicate,
-    each_invalid,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, duplicate, each_invalid, invalid, not_supported, required
 from quorate.apiserver.validation.texts import ip_errors
 from quorate.contract.plan import Obj
 

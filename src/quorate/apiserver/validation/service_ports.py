@@ -1,13 +1,6 @@
 """Validation of the ports of a Service (Kubernetes: pkg/apis/core/validation, validateServicePort and ValidateService)."""
 
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    duplicate,
-    each_invalid,
-    forbidden,
-    not_supported,
-    required,
-)  # fmt: skip
+from quorate.apiserver.validation.errors import FieldError, duplicate, each_invalid, forbidden, not_supported, required
 from quorate.apiserver.validation.texts import port_errors, port_name_errors
 from quorate.contract.plan import Obj
 from quorate.objects.names import dns1123_label_errors, qualified_name_errors
@@ -69,8 +62,13 @@ def unique_ports(spec: Obj) -> list[FieldError]:
                 at = f"spec.ports[{i}]"
                 # As Kubernetes prints its internal struct.
                 shown = {
-                    "Name": "", "Protocol": key[0], "AppProtocol": None, "Port": number, "TargetPort": 0, "NodePort": 0,
-                }  # fmt: skip
+                    "Name": "",
+                    "Protocol": key[0],
+                    "AppProtocol": None,
+                    "Port": number,
+                    "TargetPort": 0,
+                    "NodePort": 0,
+                }
                 errors.append(duplicate(f"{at}.nodePort", number) if field == "nodePort" else duplicate(at, shown))
             seen.add(key)
     return errors

@@ -21,9 +21,10 @@ def validate(obj: Obj) -> list[FieldError]:
         detail = "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64"
         return [invalid(at, shown, detail)]
     return [
-        error for i, block in enumerate(blocks)
+        error
+        for i, block in enumerate(blocks)
         for error in each_invalid(f"{at}[{i}]", block, cidr_errors(block) or _form_errors(block))
-    ]  # fmt: skip
+    ]
 
 
 def _form_errors(block: str) -> tuple[str, ...]:

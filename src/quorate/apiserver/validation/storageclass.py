@@ -10,7 +10,7 @@ from quorate.apiserver.validation.errors import (
     invalid,
     not_supported,
     required,
-)  # fmt: skip
+)
 from quorate.contract.plan import Obj
 from quorate.objects.names import qualified_name_errors
 

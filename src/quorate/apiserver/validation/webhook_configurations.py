@@ -9,15 +9,8 @@ from quorate.apiserver.validation.admission_rules import (
     MATCH_POLICIES,
     match_conditions,
     rule_with_operations,
-)  # fmt: skip
-from quorate.apiserver.validation.errors import (
-    FieldError,
-    duplicate,
-    each_invalid,
-    invalid,
-    not_supported,
-    required,
-)  # fmt: skip
+)
+from quorate.apiserver.validation.errors import FieldError, duplicate, each_invalid, invalid, not_supported, required
 from quorate.apiserver.validation.selectors import label_selector
 from quorate.apiserver.validation.texts import port_errors
 from quorate.contract.plan import Obj

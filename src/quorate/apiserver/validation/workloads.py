@@ -89,8 +89,9 @@ def not_decremented(new: Obj, old: Obj) -> list[FieldError]:
 def unsupported_strategy(field: str, strategy: Obj, supported: list[str]) -> list[FieldError]:
     rolling = strategy.get("rollingUpdate")
     shown_rolling = rolling and {
-        "MaxUnavailable": rolling.get("maxUnavailable", 0), "MaxSurge": rolling.get("maxSurge", 0)
-    }  # fmt: skip
+        "MaxUnavailable": rolling.get("maxUnavailable", 0),
+        "MaxSurge": rolling.get("maxSurge", 0),
+    }
     return [not_supported(field, {"Type": strategy.get("type", ""), "RollingUpdate": shown_rolling}, supported)]
 
 

@@ -7,7 +7,7 @@ from quorate.audit.finding import AuditProof
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, built_in_drill
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.observe.alerting import rule_groups, rules
 from quorate.observe.promql import selectors
 from quorate.rehearsal.alerts.report import QUIET_SEVERITIES, Alert

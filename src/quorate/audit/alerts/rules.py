@@ -10,7 +10,7 @@ from quorate.audit.finding import Undecided
 from quorate.audit.monitoring import Delivery, delivery, matcher_holds
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.observe.promql import Selector, selectors
 from quorate.rehearsal.alerts.report import QUIET_SEVERITIES

@@ -4,7 +4,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.status import newest_backup
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import DAY, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.ages import human_duration
 from quorate.observe.restore_drills import HISTORY, newest_results
 

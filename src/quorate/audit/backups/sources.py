@@ -11,7 +11,7 @@ from quorate.change.velero import BACKUPS, includes_claims, started_at
 from quorate.contract.plan import Obj
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
 from quorate.objects.selectors import matches
 

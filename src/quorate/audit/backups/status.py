@@ -13,7 +13,7 @@ from quorate.audit.member_volumes import member_volumes
 from quorate.audit.resources import CRON_JOBS
 from quorate.change.velero import BACKUPS
 from quorate.kernel.clock import DAY, HOUR, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter.names import SNAPSHOTS
 from quorate.objects import cron
 from quorate.objects.ages import human_duration

@@ -16,7 +16,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.diagnosis import Diagnosis
 from quorate.diagnosis.engine import diagnose_case
 from quorate.diagnosis.pod_state import Stage
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects import selectors
 from quorate.objects.ages import human_duration
 from quorate.objects.pod import claim_names, is_ready, is_terminating

@@ -3,7 +3,7 @@
 from typing import Literal
 
 from quorate.audit.changes import ObjectRef
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ItemState = Literal["not done", "could not tell", "needs a person", "done", "does not apply"]
 STATES: tuple[ItemState, ...] = ("not done", "could not tell", "needs a person", "done", "does not apply")

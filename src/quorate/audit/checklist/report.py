@@ -8,12 +8,16 @@ from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, I
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.data import ref_data
 from quorate.audit.report.terminal import printable, text_columns
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.report.markdown import code_block, escaped
 
 SIGNS: dict[ItemState, str] = {
-    "done": "[x]", "not done": "[ ]", "could not tell": "[?]", "needs a person": "[!]", "does not apply": "[-]",
-}  # fmt: skip
+    "done": "[x]",
+    "not done": "[ ]",
+    "could not tell": "[?]",
+    "needs a person": "[!]",
+    "does not apply": "[-]",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,6 +91,9 @@ def checklist_data(report: ChecklistReport) -> dict[str, Any]:
 
 def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
     return {
-        "state": entry.state, "object": ref_data(entry.object),
-        "text": entry.text, "check": entry.check or None, "commands": report.commands(entry),
-    }  # fmt: skip
+        "state": entry.state,
+        "object": ref_data(entry.object),
+        "text": entry.text,
+        "check": entry.check or None,
+        "commands": report.commands(entry),
+    }

@@ -13,7 +13,7 @@ from quorate.audit.finding import Finding
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.audit.trial import Simulator
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,7 +24,7 @@ from importlib import import_module, resources
 from quorate.audit.finding import Finding, Severity, Undecided
 from quorate.audit.scope import Scope
 from quorate.diagnosis.suggestions import nearest
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,12 +53,23 @@ def load() -> tuple[Check, ...]:
     modules = (import_module(f"{__name__}.{stem}") for stem in stems)
     return tuple(
         Check(
-            m.ID, m.TITLE, (m.__doc__ or "").strip(), m.SEVERITY, tuple(m.SOURCES), m.EVIDENCE, m.PROOF, m.FIX, m.SILENT,
-            tuple(m.NEEDS), getattr(m, "LIVE", False), m.detect, getattr(m, "MANIFESTS", False),
+            m.ID,
+            m.TITLE,
+            (m.__doc__ or "").strip(),
+            m.SEVERITY,
+            tuple(m.SOURCES),
+            m.EVIDENCE,
+            m.PROOF,
+            m.FIX,
+            m.SILENT,
+            tuple(m.NEEDS),
+            getattr(m, "LIVE", False),
+            m.detect,
+            getattr(m, "MANIFESTS", False),
             getattr(m, "PASSES_LIVE", False),
         )
         for m in modules
-    )  # fmt: skip
+    )
 
 
 @lru_cache(maxsize=128)

@@ -10,7 +10,7 @@ from quorate.apiserver.access.user import User
 from quorate.audit.resources import CLAIMS
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 DEFAULT_ROLES = {
     "cluster-admin": "cluster-admin",

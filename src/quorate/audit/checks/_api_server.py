@@ -28,9 +28,13 @@ class BareServer:
 
     def __init__(self) -> None:
         self._server = ApiServer(
-            Store(0), SimulationLoop(Clock(EPOCH)), RandomStreams(0), managed_fields=False, authorization="rbac",
+            Store(0),
+            SimulationLoop(Clock(EPOCH)),
+            RandomStreams(0),
+            managed_fields=False,
+            authorization="rbac",
             disabled_plugins=PLUGIN_NAMES - POLICIES,
-        )  # fmt: skip
+        )
 
     def resource_of(self, obj: Obj) -> APIResource | None:
         """Return the resource of the object's apiVersion and kind; None if it is not served."""

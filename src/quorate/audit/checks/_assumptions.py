@@ -6,7 +6,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched
 from quorate.audit.finding import AuditProof, Play
 from quorate.audit.trial import Trial
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.application_spec import ApplicationSpec
 
 THIRD_VOTER = "if a third voter is added"

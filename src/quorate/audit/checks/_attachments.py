@@ -22,7 +22,7 @@ from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.diagnosis.placement import matches_affinity, matches_selector, required_affinity
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.driver import DRIVER
 from quorate.objects.attachments import driver_of, unique_volume_name
 from quorate.objects.pod import claim_names, is_finished, is_ready
@@ -90,10 +90,14 @@ class Attachments:
         for node in self.scope.list(NODES):
             spec = node.get("spec") or {}
             if (
-                node["metadata"]["name"] != pod["spec"].get("nodeName") and not spec.get("unschedulable") and is_ready(node)
-                and all(node_selector_matches(r, node) for r in rules) and matches_selector(pod, node) and matches_affinity(pod, node)
+                node["metadata"]["name"] != pod["spec"].get("nodeName")
+                and not spec.get("unschedulable")
+                and is_ready(node)
+                and all(node_selector_matches(r, node) for r in rules)
+                and matches_selector(pod, node)
+                and matches_affinity(pod, node)
                 and not untolerated(spec.get("taints") or (), pod["spec"].get("tolerations"))
-            ):  # fmt: skip
+            ):
                 yield node
 
 
@@ -143,9 +147,10 @@ def _create(world: World, name: str, like: Obj, volumes: int) -> None:
     for claim in claims:
         client.create(CLAIMS, plain_claim(claim))
     spec = {
-        "containers": CONTAINERS, "volumes": [{"name": c, "persistentVolumeClaim": {"claimName": c}} for c in claims],
+        "containers": CONTAINERS,
+        "volumes": [{"name": c, "persistentVolumeClaim": {"claimName": c}} for c in claims],
         **{k: like["spec"][k] for k in ("nodeSelector", "tolerations") if like["spec"].get(k)},
-    }  # fmt: skip
+    }
     if (required := required_affinity(like)) is not None:
         spec["affinity"] = {"nodeAffinity": {REQUIRED: required}}
     world.run_for(SECOND)

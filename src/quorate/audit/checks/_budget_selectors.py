@@ -16,8 +16,14 @@ from quorate.rehearsal.manifests import is_custom
 from quorate.rehearsal.member_sets import selector_of_members
 
 WITH_TEMPLATES = (
-    SETS, DEPLOYMENTS, "daemonsets.apps", "replicasets.apps", "replicationcontrollers", "jobs.batch", "cronjobs.batch",
-)  # fmt: skip
+    SETS,
+    DEPLOYMENTS,
+    "daemonsets.apps",
+    "replicasets.apps",
+    "replicationcontrollers",
+    "jobs.batch",
+    "cronjobs.batch",
+)
 MAX_WRONG_LETTERS = 2
 _AFFIX = lazy_regex(r"^pdb-|-(?:pdb|(?:pod-?)?(?:disruption-?)?budget)$")
 

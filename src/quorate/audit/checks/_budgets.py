@@ -8,7 +8,7 @@ from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.owners import controller_of
 from quorate.objects.selectors import matches, selector

@@ -7,7 +7,7 @@ from quorate.audit.changes import Change, patched_pod_spec, with_changes
 from quorate.audit.finding import AuditProof
 from quorate.audit.trial import Trial, again_with_others_fixed, built_in_drill, consequence, supported_severity
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects import quantity
 from quorate.objects.pod_resources import totals
 from quorate.rehearsal.application_spec import ApplicationSpec
@@ -114,9 +114,14 @@ class DomainLoss:
             return AuditProof("refuted", "")
         application = trial.application(objects)
         return AuditProof(
-            "played", f"{self.situation} {harm(before, application)}", drill.name, *verdict_texts(before, after),
-            before.why, fix_helps=bool(trial.changes), at_most=supported_severity(before, application),
-        )  # fmt: skip
+            "played",
+            f"{self.situation} {harm(before, application)}",
+            drill.name,
+            *verdict_texts(before, after),
+            before.why,
+            fix_helps=bool(trial.changes),
+            at_most=supported_severity(before, application),
+        )
 
 
 def _too_large(workloads: list[Obj]) -> set[str]:
@@ -134,9 +139,11 @@ def _without_requests(workloads: list[Obj]) -> list[Change]:
     """Requests keep pods apart on the small simulated nodes, but real nodes may have room for all of them."""
     specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
     return [
-        patched_pod_spec(w, {f: list(map(_without_resources, spec[f])) for f in ("containers", "initContainers") if spec.get(f)})
+        patched_pod_spec(
+            w, {f: list(map(_without_resources, spec[f])) for f in ("containers", "initContainers") if spec.get(f)}
+        )
         for w, spec in specs
-    ]  # fmt: skip
+    ]
 
 
 def _without_resources(container: Obj) -> Obj:

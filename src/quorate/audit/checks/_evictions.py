@@ -10,7 +10,7 @@ from quorate.audit.trial import Comparison, Trial, built_in_drill
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.pod import is_ready
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.drill import Drill
@@ -64,9 +64,11 @@ def _stateful_set(name: str, group: PodGroup) -> Obj:
         "spec": {"containers": [{"name": "main", "image": "registry.k8s.io/pause:3.10"}]},
     }
     spec = {
-        "replicas": group.replicas, "podManagementPolicy": "Parallel", "selector": {"matchLabels": {_GROUP: name}},
+        "replicas": group.replicas,
+        "podManagementPolicy": "Parallel",
+        "selector": {"matchLabels": {_GROUP: name}},
         "template": template,
-    }  # fmt: skip
+    }
     return {
         "apiVersion": "apps/v1",
         "kind": "StatefulSet",
@@ -95,9 +97,14 @@ class Eviction:
         pods.set_budgets(self.fixed)
         after = pods.evict()
         return AuditProof(
-            "played", f"with all pods ready, an eviction answers {refusal.code}, so a drain never ends", "eviction",
-            str(refusal.code), "evicted" if after is None else str(after.code), refusal.message, fix_helps=after is None,
-        )  # fmt: skip
+            "played",
+            f"with all pods ready, an eviction answers {refusal.code}, so a drain never ends",
+            "eviction",
+            str(refusal.code),
+            "evicted" if after is None else str(after.code),
+            refusal.message,
+            fix_helps=after is None,
+        )
 
 
 def drill_with(name: str, step_name: str, **arguments: object) -> Drill:

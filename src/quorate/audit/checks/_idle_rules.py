@@ -20,10 +20,11 @@ def idle_rules(workload: AuditedWorkload) -> list[SpreadRule]:
     rules = [r for r in rules_of(workload.pod_spec) if r.looks_at(workload)]
     working = [r for r in rules if r.selects(workload)]
     suspects = (
-        r for r in rules
+        r
+        for r in rules
         if not any(w.key == r.key and w.is_required >= r.is_required for w in working)
         and (r.is_constraint or _resembles(r.term.get("labelSelector"), workload.pod_labels))
-    )  # fmt: skip
+    )
     return [r for r in suspects if not _is_for_others(r, workload.scope)]
 
 

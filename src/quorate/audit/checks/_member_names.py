@@ -13,7 +13,7 @@ from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
 from quorate.controllers.statefulset.names import pod_name
 from quorate.diagnosis.commands import patch_command, quoted
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.selectors import of_labels
 from quorate.objects.strings import strings_in
@@ -137,9 +137,11 @@ def headless_service(workload: AuditedWorkload, name: str) -> Obj:
         ports[own] = {"name": own, "port": port["containerPort"], **{k: v for k, v in port.items() if k == "protocol"}}
     spec = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": selector_for(workload)}
     return {
-        "apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "namespace": workload.ref.namespace},
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": name, "namespace": workload.ref.namespace},
         "spec": {**spec, "ports": [*ports.values()]} if ports else spec,
-    }  # fmt: skip
+    }
 
 
 def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:

@@ -11,7 +11,7 @@ from quorate.audit.placement.spread_rules import REQUIRED
 from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.attachments import CSI_DRIVERS, driver_of
 from quorate.objects.claims import storage_class_name
 from quorate.objects.node_labels import HOSTNAME

@@ -8,7 +8,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.contract.plan import Obj
 from quorate.diagnosis.pod_state import exit_of
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import grace_period, is_ready
 from quorate.objects.times import parse_duration
 from quorate.rehearsal.application_rules import MIN_START

@@ -10,7 +10,7 @@ from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
 from quorate.controllers.statefulset.names import claim_name
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import default_class, has_class, storage_class_name
 from quorate.objects.pod import claim_names
 from quorate.rehearsal.workload import named_claims, title_of

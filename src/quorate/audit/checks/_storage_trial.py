@@ -34,13 +34,16 @@ def plain_set(workload: AuditedWorkload, source: ClaimSource, replicas: int = 1,
     template = plain_claim("data", requested_storage(source.obj), storage_class)
     labels = workload.pod_labels or {"app": "member"}
     return {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": workload.ref.name, "namespace": NAMESPACE},
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {"name": workload.ref.name, "namespace": NAMESPACE},
         "spec": {
-            "replicas": replicas, "selector": {"matchLabels": labels},
+            "replicas": replicas,
+            "selector": {"matchLabels": labels},
             "template": {"metadata": {"labels": labels}, "spec": {"containers": CONTAINERS, **(pod_fields or {})}},
             "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": template["spec"]}],
         },
-    }  # fmt: skip
+    }
 
 
 def simulated_class(storage_class: Obj, **fields: object) -> Obj:
@@ -48,10 +51,13 @@ def simulated_class(storage_class: Obj, **fields: object) -> Obj:
     policies = ("reclaimPolicy", "volumeBindingMode", "allowVolumeExpansion")
     meta = storage_class["metadata"]
     return {
-        "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": DRIVER,
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "StorageClass",
+        "provisioner": DRIVER,
         "metadata": {"name": meta["name"], "annotations": {DEFAULT_CLASS: str(is_default(storage_class)).lower()}},
-        **{k: storage_class[k] for k in policies if storage_class.get(k) is not None}, **fields,
-    }  # fmt: skip
+        **{k: storage_class[k] for k in policies if storage_class.get(k) is not None},
+        **fields,
+    }
 
 
 def new_class(name: str, as_default: bool = False, **fields: object) -> Obj:
@@ -67,11 +73,16 @@ def with_nodes(trial: Trial, nodes: Iterable[Obj]) -> World:
     room = {"cpu": "4", "memory": "16Gi", "pods": "250"}
     plain = [
         {
-            "metadata": {"name": n["metadata"]["name"], "labels": n["metadata"].get("labels") or {}, "creationTimestamp": now},
-            "spec": {"taints": lasting_taints(n)}, "status": {"capacity": room, "allocatable": room, "conditions": [ready]},
+            "metadata": {
+                "name": n["metadata"]["name"],
+                "labels": n["metadata"].get("labels") or {},
+                "creationTimestamp": now,
+            },
+            "spec": {"taints": lasting_taints(n)},
+            "status": {"capacity": room, "allocatable": room, "conditions": [ready]},
         }
         for n in nodes
-    ]  # fmt: skip
+    ]
     return trial.simulator.copy_of({NODES: plain}, NAMESPACE, EPOCH)
 
 

@@ -4,7 +4,7 @@ from quorate.audit.checks._storage_trial import FIRST_START, first_start, schedu
 from quorate.audit.finding import AuditProof
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.ports import RehearsalError
 
 

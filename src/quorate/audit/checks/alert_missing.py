@@ -49,12 +49,18 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
     caveat = "the rules need kube-state-metrics, and cover all namespaces: load them once"
     caveat += "; add the labels that your Prometheus selects rules by with --label" if has_operator else ""
     return Finding(
-        ID, workload.ref, "alerts", "no alert covers it",
-        (f"no rule {rules.where} reads whether its pods are ready, or metrics of its own",
-         "alerts in Grafana or another system are not seen"),
+        ID,
+        workload.ref,
+        "alerts",
+        "no alert covers it",
+        (
+            f"no rule {rules.where} reads whether its pods are ready, or metrics of its own",
+            "alerts in Grafana or another system are not seen",
+        ),
         AlertReplay(rules.groups, observed) if workload.ref in replayed else observed,
-        Fix("load rules that cover it", commands=commands, caveat=caveat), workload.ref,
-    )  # fmt: skip
+        Fix("load rules that cover it", commands=commands, caveat=caveat),
+        workload.ref,
+    )
 
 
 def _unrouted(workload: AuditedWorkload, alerts: Sequence[AlertRule]) -> Iterator[Finding]:
@@ -64,8 +70,12 @@ def _unrouted(workload: AuditedWorkload, alerts: Sequence[AlertRule]) -> Iterato
         deliveries = dict(routed)
         receivers = " and ".join(sorted({f'"{name}"' for d in deliveries.values() for name in d.receivers}))
         yield Finding(
-            ID, workload.ref, "alerts.route", "no alert about it reaches a person",
+            ID,
+            workload.ref,
+            "alerts.route",
+            "no alert about it reaches a person",
             tuple(f"{name} goes to {', '.join(d.receivers)}" for name, d in list(deliveries.items())[:5]),
             AuditProof("observed", f"Alertmanager routes them to {receivers}, where nothing is sent"),
-            Fix(f"add a route for {next(iter(deliveries))} to a receiver that sends mail, pages or messages"), workload.ref,
-        )  # fmt: skip
+            Fix(f"add a route for {next(iter(deliveries))} to a receiver that sends mail, pages or messages"),
+            workload.ref,
+        )

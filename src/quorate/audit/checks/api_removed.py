@@ -9,7 +9,7 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.scope import Scope
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.api_resources import built_in_resources
 from quorate.objects.versions import minor_version, own_minor_version
 from quorate.rehearsal.manifests import Manifest
@@ -61,9 +61,14 @@ def _finding(ref: ObjectRef, obj: Obj, removed: str, *, is_next: bool) -> Findin
         caveat = f"the new apiVersion alone is refused: {after}" if new is not obj else ""
         fix = Fix(f"convert it to {successor}, as the deprecation guide of Kubernetes says", caveat=caveat)
     proof = AuditProof(
-        "played" if before else "refuted", "the API server does not serve it (404)" if before else "it is accepted", "apply",
-        "404", "" if after else "accepted", before, fix_helps=not after,
-    )  # fmt: skip
+        "played" if before else "refuted",
+        "the API server does not serve it (404)" if before else "it is accepted",
+        "apply",
+        "404",
+        "" if after else "accepted",
+        before,
+        fix_helps=not after,
+    )
     when = f"ends with the next version, {removed}" if is_next else f"was removed in Kubernetes {removed}"
     evidence = f"{obj['kind']} is served as {obj['apiVersion']} only before {removed}"
     return Finding(ID, ref, "apiVersion", f"{obj['apiVersion']} {when}", (evidence,), proof, fix)

@@ -36,9 +36,16 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         elif status.state == "unknown" and status.schedules and not other_tool(workload):
             label = status.schedules[0].label
             yield Finding(
-                ID, workload.ref, "backups", "nothing in the manifests backs it up", (f"{label} is suspended",),
-                AuditProof("observed", f"{label} would, but is suspended"), Fix(f"resume {label}"), workload.ref, "note",
-            )  # fmt: skip
+                ID,
+                workload.ref,
+                "backups",
+                "nothing in the manifests backs it up",
+                (f"{label} is suspended",),
+                AuditProof("observed", f"{label} would, but is suspended"),
+                Fix(f"resume {label}"),
+                workload.ref,
+                "note",
+            )
 
 
 def _finding(workload: AuditedWorkload, status: BackupStatus) -> Finding:
@@ -51,9 +58,15 @@ def _finding(workload: AuditedWorkload, status: BackupStatus) -> Finding:
         proof = f"{schedule.label} {failure}"
     fix = _repair(status.schedules[0]) if status.schedules else _schedule(workload)
     return Finding(
-        ID, workload.ref, "backups", message, (f"the newest backup: {status.text}", UNSEEN), AuditProof("observed", proof),
-        fix, workload.ref,
-    )  # fmt: skip
+        ID,
+        workload.ref,
+        "backups",
+        message,
+        (f"the newest backup: {status.text}", UNSEEN),
+        AuditProof("observed", proof),
+        fix,
+        workload.ref,
+    )
 
 
 def _repair(schedule: BackupSchedule) -> Fix:
@@ -79,5 +92,6 @@ def _schedule(workload: AuditedWorkload) -> Fix:
         )
     return Fix(
         "take a backup now, and schedule one: Velero, VolumeSnapshots, or a CronJob with the software's own dump",
-        commands=tuple(commands), caveat="a backup counts once it was restored: quorate drill restore",
-    )  # fmt: skip
+        commands=tuple(commands),
+        caveat="a backup counts once it was restored: quorate drill restore",
+    )

@@ -43,7 +43,10 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
             label, is_set = copies[0][0], workload.ref.kind == "StatefulSet" and scope.is_live
             drill = f"quorate drill restore {workload.ref.label} -n {scope.namespace}"
             yield Finding(
-                ID, workload.ref, "backups", f"{label} copies {risks[0]} while it writes",
+                ID,
+                workload.ref,
+                "backups",
+                f"{label} copies {risks[0]} while it writes",
                 (f"its pods have no annotation {HOOK}, and no hook of Velero selects them",),
                 AuditProof("not played", "only a restore shows whether the data is usable"),
                 Fix(
@@ -52,7 +55,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
                     caveat="a hook that stops writes needs one after the backup that allows them again",
                 ),
                 workload.ref,
-            )  # fmt: skip
+            )
 
 
 def _copies(status: BackupStatus) -> list[tuple[str, Obj]]:

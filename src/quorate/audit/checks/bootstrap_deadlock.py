@@ -104,13 +104,23 @@ def _finding(workload: AuditedWorkload, service: Obj, use: NameUse, play: Play) 
     if is_running:
         evidence.append("it runs now, but may not come back after all members were down")
     fix = Fix(
-        f"set {', and '.join(steps)}", tuple(changes), tuple(commands) if workload.scope.is_live else (), caveat,
+        f"set {', and '.join(steps)}",
+        tuple(changes),
+        tuple(commands) if workload.scope.is_live else (),
+        caveat,
         "spec.podManagementPolicy" if is_ordered else "",
-    )  # fmt: skip
+    )
     return Finding(
-        ID, workload.ref, "spec.podManagementPolicy" if is_ordered else "spec.serviceName", message, tuple(evidence), play, fix,
-        workload.ref, "warning" if is_running else "error",
-    )  # fmt: skip
+        ID,
+        workload.ref,
+        "spec.podManagementPolicy" if is_ordered else "spec.serviceName",
+        message,
+        tuple(evidence),
+        play,
+        fix,
+        workload.ref,
+        "warning" if is_running else "error",
+    )
 
 
 def _first_start(quorum: int, trial: Trial) -> AuditProof:

@@ -35,10 +35,15 @@ def detect(scope: Scope) -> Iterator[Finding]:
         pods = f"any of its {budget.pods} pods" if budget.pods > 1 else "its only pod"
         when = " at the autoscaler's minimum" if any(group.autoscaler for group in groups) else ""
         yield Finding(
-            ID, budget.ref, budget.field, f"{budget.limit} allows no eviction of {pods}{when}", tuple(_evidence(budget)),
+            ID,
+            budget.ref,
+            budget.field,
+            f"{budget.limit} allows no eviction of {pods}{when}",
+            tuple(_evidence(budget)),
             Eviction(groups, (budget.obj,), (change.new,)),
-            Fix("allow one eviction at a time: maxUnavailable: 1", (change,), caveat=_cost(budget, workloads[0])), workloads[0].ref,
-        )  # fmt: skip
+            Fix("allow one eviction at a time: maxUnavailable: 1", (change,), caveat=_cost(budget, workloads[0])),
+            workloads[0].ref,
+        )
 
 
 def _evidence(budget: Budget) -> Iterator[str]:

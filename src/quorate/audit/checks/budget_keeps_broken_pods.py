@@ -15,7 +15,7 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import condition, is_ready, is_terminating, phase
 from quorate.objects.times import parse_time
 from quorate.objects.versions import minor_version
@@ -64,13 +64,20 @@ def _finding(budget: Budget, workload: AuditedWorkload) -> Finding | None:
     else:
         return None
     fix = Fix(
-        f"set {POLICY}: AlwaysAllow", (patched(budget.obj, {"spec": {POLICY: "AlwaysAllow"}}),),
+        f"set {POLICY}: AlwaysAllow",
+        (patched(budget.obj, {"spec": {POLICY: "AlwaysAllow"}}),),
         caveat="a drain then also evicts members that are not ready because they start or catch up",
-    )  # fmt: skip
+    )
     return Finding(
-        ID, budget.ref, f"spec.{POLICY}", f"it keeps broken members of {workload.ref.name} on their nodes",
-        (f"{budget.limit}, and {POLICY} is IfHealthyBudget by default", reason), BrokenDrain(len(broken) or 1), fix, workload.ref,
-    )  # fmt: skip
+        ID,
+        budget.ref,
+        f"spec.{POLICY}",
+        f"it keeps broken members of {workload.ref.name} on their nodes",
+        (f"{budget.limit}, and {POLICY} is IfHealthyBudget by default", reason),
+        BrokenDrain(len(broken) or 1),
+        fix,
+        workload.ref,
+    )
 
 
 def _is_broken(pod: Obj, now: Instant) -> bool:
@@ -100,9 +107,13 @@ class BrokenDrain:
             )
         members = "a broken member" if self.broken == 1 else f"{self.broken} broken members"
         return AuditProof(
-            "played", f"with {members} the drain still waits after 10m; with AlwaysAllow it ends", drill.name,
-            *verdict_texts(before, after), before.why, fix_helps=True,
-        )  # fmt: skip
+            "played",
+            f"with {members} the drain still waits after 10m; with AlwaysAllow it ends",
+            drill.name,
+            *verdict_texts(before, after),
+            before.why,
+            fix_helps=True,
+        )
 
 
 def _waits(outcome: Outcome) -> bool:

@@ -52,10 +52,17 @@ def detect(scope: Scope) -> Iterator[Finding]:
             evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
         is_separate = application.are_separate_servers
         yield Finding(
-            ID, uncovered[0].ref, "spec.replicas", f"no PodDisruptionBudget covers {which}",
-            tuple(evidence), _drains(peers, application), fix, uncovered[0].ref, "error" if application.holds_data else "warning",
+            ID,
+            uncovered[0].ref,
+            "spec.replicas",
+            f"no PodDisruptionBudget covers {which}",
+            tuple(evidence),
+            _drains(peers, application),
+            fix,
+            uncovered[0].ref,
+            "error" if application.holds_data else "warning",
             if_refuted="note" if is_separate or (application.holds_data and application.can_take_over) else None,
-        )  # fmt: skip
+        )
 
 
 def _drains(peers: Sequence[AuditedWorkload], application: ApplicationSpec) -> Play:
@@ -102,8 +109,10 @@ def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
         covered += selected
         name = workload.ref.name + ("-members" if scope.get(BUDGETS, workload.ref.name) is not None else "")
         budget = {
-            "apiVersion": API_VERSION, "kind": "PodDisruptionBudget", "metadata": {"namespace": scope.namespace, "name": name},
+            "apiVersion": API_VERSION,
+            "kind": "PodDisruptionBudget",
+            "metadata": {"namespace": scope.namespace, "name": name},
             "spec": {"maxUnavailable": 1, "selector": own},
-        }  # fmt: skip
+        }
         changes.append(Change(None, budget))
     return Fix("add a PodDisruptionBudget that allows one eviction at a time", tuple(changes)) if changes else None

@@ -10,7 +10,7 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.selectors import matches, of_labels, selector
 from quorate.rehearsal.ports import RehearsalError
 
@@ -50,11 +50,16 @@ def detect(scope: Scope) -> Iterator[Finding]:
         wrong = f"with {unmet} it selects no pod" if unmet else "it has no selector"
         holds_data = application is not None and application.holds_data
         yield Finding(
-            ID, budget.ref, "spec.selector", f"{wrong}, so {workload.ref.name} has no budget",
+            ID,
+            budget.ref,
+            "spec.selector",
+            f"{wrong}, so {workload.ref.name} has no budget",
             (f"the pods of {workload.ref.label} have {of_labels(workload.pod_labels).text()}",),
-            ExpectedPods(groups, stopping if holds_data and members > 1 else 0), Fix(title, (Change(budget.obj, new),)), workload.ref,
+            ExpectedPods(groups, stopping if holds_data and members > 1 else 0),
+            Fix(title, (Change(budget.obj, new),)),
+            workload.ref,
             "error" if members > 1 else "note",
-        )  # fmt: skip
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,9 +78,14 @@ class ExpectedPods:
         if before:
             return AuditProof("refuted", f"it counts {before} pods", "budget-status")
         counted = AuditProof(
-            "played", "it expects 0 pods, and holds back no eviction", "budget-status", "0 pods", f"{after} pods",
-            fix_helps=after > 0, at_most="warning",
-        )  # fmt: skip
+            "played",
+            "it expects 0 pods, and holds back no eviction",
+            "budget-status",
+            "0 pods",
+            f"{after} pods",
+            fix_helps=after > 0,
+            at_most="warning",
+        )
         try:
             drained = Drains(self.nodes)(trial) if self.nodes else counted
         except RehearsalError as error:

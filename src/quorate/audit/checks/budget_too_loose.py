@@ -15,7 +15,7 @@ from quorate.audit.resources import BUDGETS, DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Comparison, Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import ApplicationSpec
 from quorate.rehearsal.judged_as import who_must_serve
@@ -94,10 +94,15 @@ def _finding(budget: Budget, workload: AuditedWorkload, application: Application
     has_quorum = _has_quorum(application)
     but = f"but {who_must_serve(application)}" if has_quorum else "which is all its members"
     return Finding(
-        ID, budget.ref, budget.field, f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
-        tuple(evidence), Drains(away, is_far_fetched=not has_quorum, setup=setup),
-        Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)), workload.ref,
-    )  # fmt: skip
+        ID,
+        budget.ref,
+        budget.field,
+        f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
+        tuple(evidence),
+        Drains(away, is_far_fetched=not has_quorum, setup=setup),
+        Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)),
+        workload.ref,
+    )
 
 
 def _together(budgets: list[Budget], first: AuditedWorkload, application: ApplicationSpec) -> Iterator[Finding]:
@@ -124,13 +129,17 @@ def _together(budgets: list[Budget], first: AuditedWorkload, application: Applic
     title = f"replace the budgets {old} by one with maxUnavailable: 1 for {join_words(g.ref.name for b in merged for g in b.groups)}"
     caveat = "do it while no node is drained: a pod under two budgets cannot be evicted at all"
     yield Finding(
-        ID, guilty[0].ref, "spec.selector",
+        ID,
+        guilty[0].ref,
+        "spec.selector",
         f"budgets {names} together let {len(away)} members go, but {who_must_serve(application)}",
-        tuple(f"{b.ref.name} has {b.limit}, and counts only {join_words(g.ref.label for g in b.groups)}" for b in guilty),
+        tuple(
+            f"{b.ref.name} has {b.limit}, and counts only {join_words(g.ref.label for g in b.groups)}" for b in guilty
+        ),
         partial(_drain_together, tuple(away), _as_one(merged, selector if is_usable else None)),
         Fix(title, caveat=caveat if is_usable else f"their pods need a label in common that no others have; {caveat}"),
         first.ref,
-    )  # fmt: skip
+    )
 
 
 def _as_one(budgets: list[Budget], selector: Obj | None) -> tuple[Change, ...]:

@@ -46,18 +46,27 @@ def _finding(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]
     steps += [f"delete budget {name}" for name in deleted]
     is_written = not deleted and not any(other.is_of_operator for other in others)
     fix = Fix(
-        f"keep budget {kept.ref.name} for them, and {join_words(steps)}", tuple(narrowed) if is_written else (),
+        f"keep budget {kept.ref.name} for them, and {join_words(steps)}",
+        tuple(narrowed) if is_written else (),
         tuple(f"kubectl delete pdb {name} -n {own.ref.namespace}" for name in deleted if workload.scope.is_live),
         "" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
-    )  # fmt: skip
+    )
     groups = (own, *(group for group in kept.groups if group.ref != own.ref))
     # A budget that blocks is another mistake.
     remaining = kept.obj if kept.allowed else one_at_a_time(kept.obj).new
     return Finding(
-        ID, others[0].ref, "spec.selector", f"it selects the pods of {workload.ref.label}, as budget {kept.ref.name} does",
-        tuple(f"{b.ref.name} ({b.limit}) selects {selector(b.obj['spec'].get('selector')).text() or 'all pods'}" for b in budgets),
-        Eviction(groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))), fix, workload.ref,
-    )  # fmt: skip
+        ID,
+        others[0].ref,
+        "spec.selector",
+        f"it selects the pods of {workload.ref.label}, as budget {kept.ref.name} does",
+        tuple(
+            f"{b.ref.name} ({b.limit}) selects {selector(b.obj['spec'].get('selector')).text() or 'all pods'}"
+            for b in budgets
+        ),
+        Eviction(groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))),
+        fix,
+        workload.ref,
+    )
 
 
 def _unsuitability(budget: Budget, workload: AuditedWorkload) -> tuple[int, ...]:
@@ -65,8 +74,14 @@ def _unsuitability(budget: Budget, workload: AuditedWorkload) -> tuple[int, ...]
     selected, peers = {group.ref for group in budget.groups}, {peer.ref for peer in workload.peers}
     terms = len(selector(budget.obj["spec"].get("selector")).requirements)
     return (
-        not budget.is_of_operator, not terms, len(peers - selected), len(selected - peers), not budget.allowed, budget.allowed, -terms
-    )  # fmt: skip
+        not budget.is_of_operator,
+        not terms,
+        len(peers - selected),
+        len(selected - peers),
+        not budget.allowed,
+        budget.allowed,
+        -terms,
+    )
 
 
 def _narrowed(wide: Budget, kept: Budget) -> Change | None:

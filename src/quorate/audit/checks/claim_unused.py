@@ -32,8 +32,10 @@ LIVE = True
 
 MIN_AGE = DAY
 REASONS = {
-    "scaled down": "{owner} was scaled down", DELETED: "{owner} was deleted", "template gone": "{owner} has no such template any more",
-}  # fmt: skip
+    "scaled down": "{owner} was scaled down",
+    DELETED: "{owner} was deleted",
+    "template gone": "{owner} has no such template any more",
+}
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
@@ -69,16 +71,21 @@ def _finding(scope: Scope, claims: list[Claim]) -> Finding:
     unmarked = names_in(c.obj for c in claims if c.delete_after is None)
     mark = (f"quorate claims mark {' '.join(unmarked)} -n {scope.namespace} --after 30d",) if unmarked else ()
     return Finding(
-        ID, workload.ref if workload is not None else ObjectRef.of(claims[0].obj), "spec.replicas" if workload is not None else "spec",
+        ID,
+        workload.ref if workload is not None else ObjectRef.of(claims[0].obj),
+        "spec.replicas" if workload is not None else "spec",
         f"{plural(len(claims), 'claim')} with {size} {verb(len(claims), 'is')} not used: {join_words(names)}",
-        (*(_state(scope, c) for c in claims[:10]), *doubt), AuditProof("observed", reason),
+        (*(_state(scope, c) for c in claims[:10]), *doubt),
+        AuditProof("observed", reason),
         Fix(
             "if the data is not needed, mark the claims; after that time quorate claims delete backs them up and deletes them",
             commands=(f"quorate claims {listed}", *mark),
-            caveat="a member that is added again gets its old data back only while its claim exists" if claims[0].member else "",
+            caveat="a member that is added again gets its old data back only while its claim exists"
+            if claims[0].member
+            else "",
         ),
         workload.ref if workload is not None else None,
-    )  # fmt: skip
+    )
 
 
 def _state(scope: Scope, claim: Claim) -> str:

@@ -19,7 +19,7 @@ from quorate.audit.trial import Trial
 from quorate.change.view import ordinals
 from quorate.contract.plan import Obj
 from quorate.controllers.statefulset.names import claim_name
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.strings import strings_in
 from quorate.rehearsal.live_objects import without_server_fields
@@ -96,27 +96,37 @@ def _finding(scope: Scope, job: ObjectRef, user: User, claims: Sequence[Claim], 
         f"add a ValidatingAdmissionPolicy that lets {account} delete these claims only with the label {RELEASED}=true",
         tuple(Change(None, obj) for obj in (policy, *bindings)),
         caveat=f"release a claim with: kubectl label pvc NAME -n {scope.namespace} {RELEASED}=true",
-    )  # fmt: skip
+    )
     owners = join_words([c.workload.name for c in claims]) if len(claims) <= 3 else f"{len(claims)} workloads"
     where = "" if job.namespace == scope.namespace else f" in {scope.namespace}"
     return Finding(
-        ID, job, f"spec.jobTemplate.spec.template.spec.serviceAccountName{where and f'[{scope.namespace}]'}",
-        f"it may delete the claims of {owners}{where}", tuple(evidence), Deletion(user, claims[0], grant, present), fix,
-    )  # fmt: skip
+        ID,
+        job,
+        f"spec.jobTemplate.spec.template.spec.serviceAccountName{where and f'[{scope.namespace}]'}",
+        f"it may delete the claims of {owners}{where}",
+        tuple(evidence),
+        Deletion(user, claims[0], grant, present),
+        fix,
+    )
 
 
 def _policy(name: str, user: User) -> Obj:
     labels = "oldObject.metadata.labels"
     spec = {
         "matchConstraints": {
-            "resourceRules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["DELETE"], "resources": [CLAIMS]}]
+            "resourceRules": [
+                {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["DELETE"], "resources": [CLAIMS]}
+            ]
         },
         "matchConditions": [{"name": "script", "expression": f"request.userInfo.username == '{user.name}'"}],
-        "validations": [{
-            "expression": f"has({labels}) && '{RELEASED}' in {labels} && {labels}['{RELEASED}'] == 'true'",
-            "message": f"this claim holds data: a person must label it {RELEASED}=true first", "reason": "Forbidden",
-        }],
-    }  # fmt: skip
+        "validations": [
+            {
+                "expression": f"has({labels}) && '{RELEASED}' in {labels} && {labels}['{RELEASED}'] == 'true'",
+                "message": f"this claim holds data: a person must label it {RELEASED}=true first",
+                "reason": "Forbidden",
+            }
+        ],
+    }
     return {
         "apiVersion": f"{ADMISSION}/v1",
         "kind": "ValidatingAdmissionPolicy",
@@ -130,10 +140,11 @@ def _binding(policy: str, claim: Claim) -> Obj:
     resources = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": claim.workload.namespace}}}
     resources |= {"objectSelector": {"matchLabels": dict(claim.labels)}} if claim.labels else {}
     return {
-        "apiVersion": f"{ADMISSION}/v1", "kind": "ValidatingAdmissionPolicyBinding",
+        "apiVersion": f"{ADMISSION}/v1",
+        "kind": "ValidatingAdmissionPolicyBinding",
         "metadata": {"name": f"{policy}.{claim.workload.name}"},
         "spec": {"policyName": policy, "validationActions": ["Deny"], "matchResources": resources},
-    }  # fmt: skip
+    }
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,9 +172,14 @@ class Deletion:
             server.create(obj)
         after, after_release = self._delete(server, self.claim), self._delete(server, released)
         return AuditProof(
-            "played", f"an access review allows it, and nothing refuses the deletion of {self.claim.name}", "access-review", "deleted",
-            "refused" if after >= 400 else "deleted", status["reason"], fix_helps=after >= 400 > after_release,
-        )  # fmt: skip
+            "played",
+            f"an access review allows it, and nothing refuses the deletion of {self.claim.name}",
+            "access-review",
+            "deleted",
+            "refused" if after >= 400 else "deleted",
+            status["reason"],
+            fix_helps=after >= 400 > after_release,
+        )
 
     def _delete(self, server: BareServer, claim: Claim) -> int:
         path = f"/api/v1/namespaces/{claim.workload.namespace}/{CLAIMS}/{claim.name}"

@@ -43,10 +43,14 @@ def detect(scope: Scope) -> Iterator[Finding]:
     for storage_class, title in found.values():
         users = (t for t, s in audited_sources(scope) if class_of(scope, (*s.claims, s.obj)[0]) is storage_class)
         yield Finding(
-            ID, ObjectRef.of(storage_class), "allowVolumeExpansion", "it does not allow volumes to be expanded",
+            ID,
+            ObjectRef.of(storage_class),
+            "allowVolumeExpansion",
+            "it does not allow volumes to be expanded",
             (f"allowVolumeExpansion is not true; it has the volumes of {join_words(dict.fromkeys((title, *users)))}",),
-            partial(_play, storage_class), _fix(scope, storage_class),
-        )  # fmt: skip
+            partial(_play, storage_class),
+            _fix(scope, storage_class),
+        )
 
 
 def _fix(scope: Scope, storage_class: Obj) -> Fix:
@@ -59,9 +63,11 @@ def _fix(scope: Scope, storage_class: Obj) -> Fix:
         )
     command = f"kubectl patch storageclass {name} -p '{{\"allowVolumeExpansion\":true}}'"
     return Fix(
-        "set allowVolumeExpansion: true", (patched(storage_class, {"allowVolumeExpansion": True}),), (command,) if scope.is_live else (),
+        "set allowVolumeExpansion: true",
+        (patched(storage_class, {"allowVolumeExpansion": True}),),
+        (command,) if scope.is_live else (),
         "it also applies to the volumes that exist; the driver has to run with its resizer",
-    )  # fmt: skip
+    )
 
 
 def _play(storage_class: Obj, trial: Trial) -> AuditProof:
@@ -74,9 +80,14 @@ def _play(storage_class: Obj, trial: Trial) -> AuditProof:
             client.patch(CLASSES, "", storage_class["metadata"]["name"], change.patch)
             larger()
         return AuditProof(
-            "played", f"the API server refuses a larger size for a claim ({refusal.code})", "expansion", "refused",
-            "accepted" if trial.changes else "", refusal.message, fix_helps=bool(trial.changes),
-        )  # fmt: skip
+            "played",
+            f"the API server refuses a larger size for a claim ({refusal.code})",
+            "expansion",
+            "refused",
+            "accepted" if trial.changes else "",
+            refusal.message,
+            fix_helps=bool(trial.changes),
+        )
     return AuditProof(
         "refuted", "the API server accepts a larger size for a claim", "expansion", "accepted", "accepted"
     )

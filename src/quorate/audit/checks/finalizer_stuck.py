@@ -79,7 +79,11 @@ def _finding(scope: Scope, finalizer: str, objects: list[Obj]) -> Finding:
         )
     more = f", and that of {len(refs) - 1} more" if len(refs) > 1 else ""
     return Finding(
-        ID, refs[0], "metadata.finalizers", f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
-        (f"being deleted: {join_words(ref.label for ref in refs)}",), AuditProof("observed", state),
+        ID,
+        refs[0],
+        "metadata.finalizers",
+        f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
+        (f"being deleted: {join_words(ref.label for ref in refs)}",),
+        AuditProof("observed", state),
         Fix(title[0].lower() + title[1:], commands=commands, caveat=RISK),
-    )  # fmt: skip
+    )

@@ -63,9 +63,14 @@ def _grace_of(workload: AuditedWorkload) -> Duration:
 
 
 def _finding(
-    workload: AuditedWorkload, message: str, evidence: Sequence[str], proof: AuditProof | Play, needed: Duration,
-    severity: Severity = "warning", caveat: str = "",
-) -> Finding:  # fmt: skip
+    workload: AuditedWorkload,
+    message: str,
+    evidence: Sequence[str],
+    proof: AuditProof | Play,
+    needed: Duration,
+    severity: Severity = "warning",
+    caveat: str = "",
+) -> Finding:
     seconds = max(LEAST_PROPOSED, 2 * needed) // SECOND
     change = patched_pod_spec(workload.obj, {"terminationGracePeriodSeconds": seconds})
     caveat = f"{caveat}{restart_caveat(workload)}. The present pods still stop within the old period"
@@ -81,9 +86,10 @@ def _declared(workload: AuditedWorkload) -> Finding | None:
     evidence = [f"the preStop hook of container {container['name']} sleeps for {duration_text(sleep)}"] if sleep else []
     evidence += [f"the server takes {duration_text(stop)} to stop, by {STOP_AFTER}"] if stop else []
     message = (
-        f"its grace period of {duration_text(grace)} is shorter than its stop" if stop
+        f"its grace period of {duration_text(grace)} is shorter than its stop"
+        if stop
         else f"its preStop hook sleeps through the grace period of {duration_text(grace)}"
-    )  # fmt: skip
+    )
     return _finding(workload, message, evidence, partial(_play, grace), sleep + stop)
 
 

@@ -25,7 +25,7 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 ID = "headless-service-missing"
 TITLE = "The governing Service does not exist"
@@ -63,10 +63,18 @@ def _missing(workload: AuditedWorkload) -> Finding | None:
         fix = Fix(fix.title, (Change(None, service),), (create_command(service),) if workload.scope.is_live else ())
     absent = "does not exist" if workload.scope.is_live else "is not in these manifests"
     finding = Finding(
-        ID, workload.ref, "spec.serviceName", f"its governing Service {name} {absent}",
-        (f"spec.serviceName is {name}", use.evidence if use else "no pod template or ConfigMap uses the name of a member"),
-        partial(_resolve, use.name if use else f"{member(workload)}.{name}"), fix, workload.ref,
-    )  # fmt: skip
+        ID,
+        workload.ref,
+        "spec.serviceName",
+        f"its governing Service {name} {absent}",
+        (
+            f"spec.serviceName is {name}",
+            use.evidence if use else "no pod template or ConfigMap uses the name of a member",
+        ),
+        partial(_resolve, use.name if use else f"{member(workload)}.{name}"),
+        fix,
+        workload.ref,
+    )
     if use is not None:
         # A pod finds its own name in /etc/hosts.
         is_alone = len(workload.peers) == workload.replicas == 1
@@ -84,15 +92,22 @@ def _misnamed(workload: AuditedWorkload) -> Finding | None:
     for name in (s["metadata"]["name"] for s in workload.services if is_headless(s)):
         if (use := member_name_in_use(workload, name)) is not None:
             fix = Fix(
-                f"set serviceName to {name}", (patched(workload.obj, {"spec": {"serviceName": name}}),),
+                f"set serviceName to {name}",
+                (patched(workload.obj, {"spec": {"serviceName": name}}),),
                 (set_command(workload, "serviceName", name),) if workload.scope.is_live else (),
-                "a running member gets its name when it restarts", "spec.serviceName",
-            )  # fmt: skip
+                "a running member gets its name when it restarts",
+                "spec.serviceName",
+            )
             return Finding(
-                ID, workload.ref, "spec.serviceName", f"serviceName is {given or 'not set'}, but its headless Service is {name}",
+                ID,
+                workload.ref,
+                "spec.serviceName",
+                f"serviceName is {given or 'not set'}, but its headless Service is {name}",
                 (use.evidence, "members have names only under the Service that serviceName names"),
-                partial(_resolve, use.name), fix, workload.ref,
-            )  # fmt: skip
+                partial(_resolve, use.name),
+                fix,
+                workload.ref,
+            )
     return None
 
 

@@ -24,7 +24,7 @@ from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.diagnosis.case import plural
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.times import duration_text
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.fixes import startup
@@ -73,13 +73,26 @@ def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart)
     )
     doubt = () if start.is_certain else ("whether the probe passes during such a start is not known",)
     return Finding(
-        ID, workload.ref, container_field(container, field),
-        f"its {kind} probe has killed a start after {patience}" if start.was_seen else f"its {kind} probe may give up on a start after {patience}",
-        (start.source, f"the {kind} probe of container {container['name']} may kill it {patience} after its start", *doubt),
+        ID,
+        workload.ref,
+        container_field(container, field),
+        f"its {kind} probe has killed a start after {patience}"
+        if start.was_seen
+        else f"its {kind} probe may give up on a start after {patience}",
+        (
+            start.source,
+            f"the {kind} probe of container {container['name']} may kill it {patience} after its start",
+            *doubt,
+        ),
         partial(_play_slow_start, container["name"], start.takes),
-        Fix(f"give container {container['name']} a startup probe that waits {short_duration(allowed)}", (change,), caveat=restart_caveat(workload)),
-        workload.ref, "warning" if start.is_certain else "note",
-    )  # fmt: skip
+        Fix(
+            f"give container {container['name']} a startup probe that waits {short_duration(allowed)}",
+            (change,),
+            caveat=restart_caveat(workload),
+        ),
+        workload.ref,
+        "warning" if start.is_certain else "note",
+    )
 
 
 def _play_slow_start(container: str, takes: Duration, trial: Trial) -> AuditProof:
@@ -153,8 +166,13 @@ def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
     ).get("path")
     what = f"asks {asks}, which" if len(str(asks)) <= 80 else "runs a script that"
     return Finding(
-        ID, workload.ref, container_field(container, "livenessProbe"), f"its liveness probe passes {passes}",
-        (f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",),
+        ID,
+        workload.ref,
+        container_field(container, "livenessProbe"),
+        f"its liveness probe passes {passes}",
+        (
+            f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",
+        ),
         partial(_play_failing_group, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
         Fix(
             "remove the liveness probe, or let it ask only the member's own process",
@@ -162,7 +180,7 @@ def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
             caveat=f"without one, nothing restarts a member that hangs; {restart_caveat(workload)}",
         ),
         workload.ref,
-    )  # fmt: skip
+    )
 
 
 def _play_failing_group(only_leader: bool, lasting: Duration, trial: Trial) -> AuditProof:

@@ -38,24 +38,41 @@ def detect(scope: Scope) -> Iterator[Finding]:
             applied = rolling_update(last_applied(workload.obj)).get("maxUnavailable")
             if stored is None and _means_several(applied, workload):
                 yield Finding(
-                    ID, workload.ref, FIELD, f"the server has dropped maxUnavailable: {applied}",
+                    ID,
+                    workload.ref,
+                    FIELD,
+                    f"the server has dropped maxUnavailable: {applied}",
                     (f"the configuration that was applied last has maxUnavailable: {applied}",),
-                    AuditProof("observed", "it was applied, and the set does not have it"), Fix(TITLE_OF_FIX, caveat=CAVEAT), workload.ref,
-                )  # fmt: skip
+                    AuditProof("observed", "it was applied, and the set does not have it"),
+                    Fix(TITLE_OF_FIX, caveat=CAVEAT),
+                    workload.ref,
+                )
             elif stored is None and applied is None and workload.replicas > 1 and (manager := _applier(workload)):
                 yield Finding(
-                    ID, workload.ref, FIELD, "the server has dropped maxUnavailable",
+                    ID,
+                    workload.ref,
+                    FIELD,
+                    "the server has dropped maxUnavailable",
                     (f"by managedFields, {manager} has applied it; they do not tell its value, and 1 changes nothing",),
                     AuditProof("observed", f"{manager} has applied it, and the set does not have it"),
-                    Fix(TITLE_OF_FIX, caveat=CAVEAT), workload.ref, "note",
-                )  # fmt: skip
+                    Fix(TITLE_OF_FIX, caveat=CAVEAT),
+                    workload.ref,
+                    "note",
+                )
         elif _means_several(stored, workload) and (versions := _dropped_by(scope.input.version)):
             change = patched(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": None}}}})
             yield Finding(
-                ID, workload.ref, FIELD, f"Kubernetes {versions} drops maxUnavailable: {stored}",
-                ("the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",),
-                partial(_play, workload.ref), Fix(TITLE_OF_FIX, (change,), caveat=CAVEAT), workload.ref,
-            )  # fmt: skip
+                ID,
+                workload.ref,
+                FIELD,
+                f"Kubernetes {versions} drops maxUnavailable: {stored}",
+                (
+                    "the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",
+                ),
+                partial(_play, workload.ref),
+                Fix(TITLE_OF_FIX, (change,), caveat=CAVEAT),
+                workload.ref,
+            )
 
 
 def _applier(workload: AuditedWorkload) -> str:

@@ -11,7 +11,7 @@ from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.application_spec import ApplicationSpec, Member
 from quorate.rehearsal.drill import Step
 from quorate.rehearsal.drill_runner import DrillRunner
@@ -56,10 +56,15 @@ def detect(scope: Scope) -> Iterator[Finding]:
         )
         survives = {2: "no loss", 4: "one loss"}.get(count, "two losses")
         yield Finding(
-            ID, workload.ref, "spec.replicas", f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
+            ID,
+            workload.ref,
+            "spec.replicas",
+            f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
             (f"{application.software.name} {why}",),
-            HalfOfTheVoters(application), _fix(workload, application, count), workload.ref,
-        )  # fmt: skip
+            HalfOfTheVoters(application),
+            _fix(workload, application, count),
+            workload.ref,
+        )
 
 
 def _voters(application: ApplicationSpec) -> list[Member]:

@@ -11,19 +11,13 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checks._domain_loss import by_domain, crowded_domain, harm, is_less_harm, node_crash
 from quorate.audit.checks._given_placement import Places, outcome_at
 from quorate.audit.finding import AuditProof, Finding, Fix
-from quorate.audit.placement.live_nodes import (
-    are_volumes_known,
-    label_of,
-    nodes_with_data,
-    other_node,
-    usable_nodes,
-)
+from quorate.audit.placement.live_nodes import are_volumes_known, label_of, nodes_with_data, other_node, usable_nodes
 from quorate.audit.placement.spread_rules import MemberGroup, domain_word, elsewhere, member_groups
 from quorate.audit.resources import NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, built_in_drill
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.node_labels import HOSTNAME, ZONE
 from quorate.objects.pod import is_ready, is_terminating
 from quorate.rehearsal.application_spec import ApplicationSpec
@@ -96,11 +90,15 @@ def _finding(group: MemberGroup, key: str, pods: dict[str, Obj], places: Places,
     where = f"on {crowded}" if key == HOSTNAME else f"in zone {crowded}"
     how_many = f"all of {group.text}" if len(together) == group.size else f"{len(together)} of {group.text}"
     return Finding(
-        ID, group.first.ref, f"pods[{key}]", f"{how_many} run {where}",
+        ID,
+        group.first.ref,
+        f"pods[{key}]",
+        f"{how_many} run {where}",
         (f"{_names(together, pods)} run {where}", who_must_serve(group.application)),
         LivePlacement(group.application, key, places, better),
-        _fix(group, key, pods, domains, together, sum(better[m] != places[m] for m in places)), group.first.ref,
-    )  # fmt: skip
+        _fix(group, key, pods, domains, together, sum(better[m] != places[m] for m in places)),
+        group.first.ref,
+    )
 
 
 def _names(members: list[str], pods: dict[str, Obj]) -> str:
@@ -135,7 +133,7 @@ def _fix(
             f"rebuild {member} {elsewhere(key)}, on a new volume",
             caveat=f"an eviction does not help: its volume is bound to this {word}. Take a backup, and replace one member at a "
             "time as the manual of the software says, while all others are healthy",
-        )  # fmt: skip
+        )
     title = f"evict {member} to another {word}"
     if blocker := _blocker(group, owner, pods):
         return Fix(title, caveat=blocker)

@@ -13,7 +13,7 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.driver import DRIVER
 from quorate.nodes.csi.snapshotter.names import CLASSES, DEFAULT_CLASS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 
@@ -44,12 +44,17 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         for driver, volume in volumes.items():
             others = ", ".join(sorted({str(c.get("driver")) for c in classes}))
             yield Finding(
-                ID, ObjectRef("CSIDriver", "", driver), "volumeSnapshotClasses", "no VolumeSnapshotClass has this driver",
-                (f"it provides claim {volume.name} of {workload.ref}",
-                 f"there are classes for {others}" if others else "the cluster has no VolumeSnapshotClass"),
+                ID,
+                ObjectRef("CSIDriver", "", driver),
+                "volumeSnapshotClasses",
+                "no VolumeSnapshotClass has this driver",
+                (
+                    f"it provides claim {volume.name} of {workload.ref}",
+                    f"there are classes for {others}" if others else "the cluster has no VolumeSnapshotClass",
+                ),
                 SnapshotAttempt(driver, classes),
                 Fix("create a VolumeSnapshotClass for it", (Change(None, _class_for(driver)),), caveat=CAVEAT),
-            )  # fmt: skip
+            )
 
 
 def _class_for(driver: str) -> Obj:
@@ -91,9 +96,14 @@ class SnapshotAttempt:
             return AuditProof("refuted", "a VolumeSnapshot becomes ready", "volume-snapshot")
         helps = is_ready(attempt(tuple(c.new for c in trial.changes), "after"))
         return AuditProof(
-            "played", "a VolumeSnapshot of one of its volumes never becomes ready", "volume-snapshot", "not ready",
-            "ready" if helps else "not ready", str((status_of(before).get("error") or {}).get("message") or ""), helps,
-        )  # fmt: skip
+            "played",
+            "a VolumeSnapshot of one of its volumes never becomes ready",
+            "volume-snapshot",
+            "not ready",
+            "ready" if helps else "not ready",
+            str((status_of(before).get("error") or {}).get("message") or ""),
+            helps,
+        )
 
 
 def _named(api_version: str, kind: str, name: str, spec: Obj) -> Obj:

@@ -45,11 +45,18 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
             age = least_age(workload)
             since = "" if age is None else f", for {human_duration(age)} or more"
             yield Finding(
-                ID, workload.ref, "spec.updateStrategy.type", f"OnDelete leaves {pod_names(old)} at an old revision",
+                ID,
+                workload.ref,
+                "spec.updateStrategy.type",
+                f"OnDelete leaves {pod_names(old)} at an old revision",
                 (revision_evidence(workload, old),),
-                AuditProof("observed", f"{len(old)} of {workload.replicas} members {'is' if len(old) == 1 else 'are'} behind{since}"),
-                _fix(workload, old), workload.ref,
-            )  # fmt: skip
+                AuditProof(
+                    "observed",
+                    f"{len(old)} of {workload.replicas} members {'is' if len(old) == 1 else 'are'} behind{since}",
+                ),
+                _fix(workload, old),
+                workload.ref,
+            )
 
 
 def _fix(workload: AuditedWorkload, old: list[Obj]) -> Fix:
@@ -68,7 +75,8 @@ def _fix(workload: AuditedWorkload, old: list[Obj]) -> Fix:
     if application is not None and application.restart_needs_a_person:
         cautions.append(f"after each restart, {application.manual_step('restart')}")
     return Fix(
-        "delete the old pods one by one, each when all are ready again, the leader last", (),
+        "delete the old pods one by one, each when all are ready again, the leader last",
+        (),
         (f"kubectl delete pod {name} -n {workload.ref.namespace}",),
         f"{'; '.join(cautions)}. `quorate rollout {target} -f FILE` does that for later updates",
-    )  # fmt: skip
+    )

@@ -42,14 +42,18 @@ def detect(scope: Scope) -> Iterator[Finding]:
         if not software.starts_in_order or found(software.starts_together_if) or found(ORDERS_ITSELF):
             continue
         yield Finding(
-            ID, workload.ref, "spec.podManagementPolicy", f"Parallel starts all members at once, but {software.name} must join one by one",
-            ("podManagementPolicy is Parallel", "no start script waits for the member before"), _first_start,
+            ID,
+            workload.ref,
+            "spec.podManagementPolicy",
+            f"Parallel starts all members at once, but {software.name} must join one by one",
+            ("podManagementPolicy is Parallel", "no start script waits for the member before"),
+            _first_start,
             Fix(
                 "for a new group use OrderedReady, or add members one at a time",
                 caveat="a group that exists may need Parallel to come back after all members were down",
             ),
             workload.ref,
-        )  # fmt: skip
+        )
 
 
 def _first_start(trial: Trial) -> AuditProof:

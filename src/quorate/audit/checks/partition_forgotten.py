@@ -71,31 +71,48 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None
     )
     if are_all_ready(workload):
         fix = Fix(
-            "finish the update if the new revision is good, else put the old template back first", (),
+            "finish the update if the new revision is good, else put the old template back first",
+            (),
             (f"kubectl patch {target} --type=merge -p '{RELEASE}'", f"kubectl rollout status {target}"),
             f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too. {_next_time(workload)}",
-        )  # fmt: skip
+        )
     else:
         fix = Fix(
             "leave the partition until all members are ready: it may keep the others from a bad revision",
             commands=(f"quorate diagnose {target}",),
         )
     return Finding(
-        ID, workload.ref, FIELD, f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
+        ID,
+        workload.ref,
+        FIELD,
+        f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
         (revision_evidence(workload, held),),
-        AuditProof("observed", f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}"),
-        fix, workload.ref, "note" if age is None else "warning",
-    )  # fmt: skip
+        AuditProof(
+            "observed",
+            f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}",
+        ),
+        fix,
+        workload.ref,
+        "note" if age is None else "warning",
+    )
 
 
 def _will_hold_back(workload: AuditedWorkload) -> Finding:
     change = patched(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}})
     caveat = f"if a canary is under way, this updates all other members. {_next_time(workload)}"
     return Finding(
-        ID, workload.ref, FIELD, f"every update stops at partition {partition_of(workload)}",
-        (f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",),
-        _play, Fix("set the partition to 0", (change,), caveat=caveat, written="if named"), workload.ref, "note",
-    )  # fmt: skip
+        ID,
+        workload.ref,
+        FIELD,
+        f"every update stops at partition {partition_of(workload)}",
+        (
+            f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",
+        ),
+        _play,
+        Fix("set the partition to 0", (change,), caveat=caveat, written="if named"),
+        workload.ref,
+        "note",
+    )
 
 
 def _next_time(workload: AuditedWorkload) -> str:

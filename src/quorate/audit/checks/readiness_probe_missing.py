@@ -15,7 +15,7 @@ from quorate.audit.trial import Comparison, Trial
 from quorate.audit.trial_objects import proposed_changes
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.fixes import readiness
 from quorate.rehearsal.judged_as import who_must_serve
 from quorate.rehearsal.member_sets import main_container
@@ -64,12 +64,16 @@ def detect(scope: Scope) -> Iterator[Finding]:
             fact = f"container {container['name']} of {names} has no readiness probe"
             message = f"only its sidecar {sidecars[0][1]} has a readiness probe, so updates do not wait for its members"
         yield Finding(
-            ID, workload.ref, container_field(container, "readinessProbe"),
-            message, (f"{fact}; {who_must_serve(application)}",),
+            ID,
+            workload.ref,
+            container_field(container, "readinessProbe"),
+            message,
+            (f"{fact}; {who_must_serve(application)}",),
             partial(_play, Comparison(drills), setup, () if changes else any_probes),
             _fix(lacking, changes),
-            workload.ref, "error" if application.holds_data else "warning",
-        )  # fmt: skip
+            workload.ref,
+            "error" if application.holds_data else "warning",
+        )
 
 
 def _fix(lacking: Sequence[AuditedWorkload], probes: tuple[Change, ...]) -> Fix:

@@ -7,13 +7,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.status import newest_backup
 from quorate.audit.changes import ObjectRef, patched
 from quorate.audit.checks._retention import deleting_rules
-from quorate.audit.checks._storage import (
-    claim_sources,
-    claims_of_members,
-    class_of,
-    names_in,
-    volumes_of_claims,
-)
+from quorate.audit.checks._storage import claim_sources, claims_of_members, class_of, names_in, volumes_of_claims
 from quorate.audit.checks._storage_trial import NAMESPACE, bound_claim, new_class
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import CLAIMS, SETS, VOLUMES
@@ -67,16 +61,20 @@ def _of_volumes(workload: AuditedWorkload) -> Finding | None:
     backup = newest_backup(workload)
     is_unknown = backup.state == "unknown"
     return Finding(
-        ID, workload.ref, "spec.volumeClaimTemplates" if workload.ref.kind == "StatefulSet" else "spec.template.spec.volumes",
+        ID,
+        workload.ref,
+        "spec.volumeClaimTemplates" if workload.ref.kind == "StatefulSet" else "spec.template.spec.volumes",
         f"reclaim policy Delete on {plural(len(names), 'volume')}, and no recent backup{' is seen' if is_unknown else ''}",
-        (f"{POLICY} is Delete: {join_words(names)}", f"newest backup: {backup.text}"), partial(_play, new_class("default")),
+        (f"{POLICY} is Delete: {join_words(names)}", f"newest backup: {backup.text}"),
+        partial(_play, new_class("default")),
         Fix(
             "let the volumes outlive their claims, or back them up",
-            commands=(f"kubectl patch pv {' '.join(names)} -p '{{\"spec\":{{\"{POLICY}\":\"Retain\"}}}}'",),
+            commands=(f'kubectl patch pv {" ".join(names)} -p \'{{"spec":{{"{POLICY}":"Retain"}}}}\'',),
             caveat=f"{LEFT_OVER}. Further members get the policy of the class",
         ),
-        workload.ref, "note" if is_unknown else "warning",
-    )  # fmt: skip
+        workload.ref,
+        "note" if is_unknown else "warning",
+    )
 
 
 def _of_class(workload: AuditedWorkload) -> Finding | None:
@@ -87,13 +85,19 @@ def _of_class(workload: AuditedWorkload) -> Finding | None:
         return None
     written = "Delete" if storage_class.get("reclaimPolicy") else "absent, which means Delete"
     return Finding(
-        ID, ObjectRef.of(storage_class), "reclaimPolicy", f"its reclaim policy is Delete, and the manifests have no backup of {workload.title}",
-        (f"reclaimPolicy is {written}",), partial(_play, storage_class),
+        ID,
+        ObjectRef.of(storage_class),
+        "reclaimPolicy",
+        f"its reclaim policy is Delete, and the manifests have no backup of {workload.title}",
+        (f"reclaimPolicy is {written}",),
+        partial(_play, storage_class),
         Fix(
-            "set reclaimPolicy: Retain, or schedule a backup", (patched(storage_class, {"reclaimPolicy": "Retain"}),),
-            caveat=f"{LEFT_OVER}. Volumes that exist keep their policy", immutable="reclaimPolicy",
+            "set reclaimPolicy: Retain, or schedule a backup",
+            (patched(storage_class, {"reclaimPolicy": "Retain"}),),
+            caveat=f"{LEFT_OVER}. Volumes that exist keep their policy",
+            immutable="reclaimPolicy",
         ),
-    )  # fmt: skip
+    )
 
 
 def _play(storage_class: Obj, trial: Trial) -> AuditProof:

@@ -50,9 +50,16 @@ def _finding(workload: AuditedWorkload, backup: Backup, test: RestoreTest | None
     if test is not None and test.has_failed:
         title, commands = "find out why the drill failed, then repeat it", [list_command(workload), *commands]
     return Finding(
-        ID, workload.ref, "backups", "nothing shows that its backup can be restored",
+        ID,
+        workload.ref,
+        "backups",
+        "nothing shows that its backup can be restored",
         (f"the newest backup is {backup.label}", UNSEEN),
         AuditProof("observed", "no restore drill is on record" if test is None else test.problem),
-        Fix(title, commands=tuple(commands), caveat="the drill makes a copy of the volumes for its duration; --check-command also checks the data"),
+        Fix(
+            title,
+            commands=tuple(commands),
+            caveat="the drill makes a copy of the volumes for its duration; --check-command also checks the data",
+        ),
         workload.ref,
-    )  # fmt: skip
+    )

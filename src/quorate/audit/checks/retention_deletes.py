@@ -14,7 +14,7 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, built_in_drill, consequence
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.ports import RehearsalError
 
 ID = "retention-deletes"
@@ -43,16 +43,23 @@ def detect(scope: Scope) -> Iterator[Finding]:
         )
         autoscaler = _autoscaler(workload) if "whenScaled" in rules else ""
         yield Finding(
-            ID, workload.ref, f"spec.{RETENTION}",
+            ID,
+            workload.ref,
+            f"spec.{RETENTION}",
             f"{' and '.join(rules)} {'is' if len(rules) == 1 else 'are'} Delete{', and an autoscaler scales it' if autoscaler else ''}",
-            (f"{RETENTION} deletes its claims; nothing tells that their volumes are retained", *filter(None, [autoscaler])),
+            (
+                f"{RETENTION} deletes its claims; nothing tells that their volumes are retained",
+                *filter(None, [autoscaler]),
+            ),
             ClaimsDeleted(plain_set(workload, claim_sources(workload)[0]), tuple(rules), _is_alone(workload)),
             Fix(
-                f"set {' and '.join(rules)} to Retain", (change,), (command,) if scope.is_live else (),
+                f"set {' and '.join(rules)} to Retain",
+                (change,),
+                (command,) if scope.is_live else (),
                 "no pod restarts. Claims that are left over then cost money until they are deleted: quorate claims lists them",
             ),
             workload.ref,
-        )  # fmt: skip
+        )
 
 
 def _is_alone(workload: AuditedWorkload) -> bool:
@@ -77,9 +84,15 @@ def _scale_down_up(trial: Trial) -> AuditProof | None:
     if after.lost_writes >= before.lost_writes:
         return None
     return AuditProof(
-        "played", f"scaling down by one and up again {consequence(before, application)}", drill.name, "lost", "kept", before.why,
-        fix_helps=True, at_most="error" if application.is_known else "warning",
-    )  # fmt: skip
+        "played",
+        f"scaling down by one and up again {consequence(before, application)}",
+        drill.name,
+        "lost",
+        "kept",
+        before.why,
+        fix_helps=True,
+        at_most="error" if application.is_known else "warning",
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,9 +117,14 @@ class ClaimsDeleted:
             return AuditProof("refuted", f"{action} leaves the volumes", "set-removal", "kept", "kept")
         is_kept = self._keeps_volume(trial, "Retain")
         return AuditProof(
-            "played", f"{action} deletes the volumes with all data", "set-removal", "lost", "kept" if is_kept else "lost",
-            fix_helps=is_kept, at_most="error" if self.is_alone and "whenScaled" in self.rules else "warning",
-        )  # fmt: skip
+            "played",
+            f"{action} deletes the volumes with all data",
+            "set-removal",
+            "lost",
+            "kept" if is_kept else "lost",
+            fix_helps=is_kept,
+            at_most="error" if self.is_alone and "whenScaled" in self.rules else "warning",
+        )
 
     def _keeps_volume(self, trial: Trial, policy: str) -> bool:
         fields = {RETENTION: dict.fromkeys(self.rules, policy), "volumeClaimTemplates": [plain_claim("data")]}

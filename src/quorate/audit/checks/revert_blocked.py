@@ -71,15 +71,26 @@ def _unready_for(workload: AuditedWorkload, pod: Obj) -> Duration:
 def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
     name = pod["metadata"]["name"]
     return Finding(
-        ID, workload.ref, FIELD, f"{name} blocks the way back from a bad update",
-        (f"{name} has revision {revision_hash(pod)}, the template is {status_of(workload)['updateRevision']}", "with OrderedReady the controller replaces no pod while one is not ready"),
-        AuditProof("observed", f"it keeps a revision that was given up, and is not ready for {human_duration(_unready_for(workload, pod))}"),
+        ID,
+        workload.ref,
+        FIELD,
+        f"{name} blocks the way back from a bad update",
+        (
+            f"{name} has revision {revision_hash(pod)}, the template is {status_of(workload)['updateRevision']}",
+            "with OrderedReady the controller replaces no pod while one is not ready",
+        ),
+        AuditProof(
+            "observed",
+            f"it keeps a revision that was given up, and is not ready for {human_duration(_unready_for(workload, pod))}",
+        ),
         Fix(
-            f"delete {name}, so that it comes back with the present template", (), (f"kubectl delete pod {name} -n {workload.ref.namespace}",),
+            f"delete {name}, so that it comes back with the present template",
+            (),
+            (f"kubectl delete pod {name} -n {workload.ref.namespace}",),
             "see first that this template is good, and that its version can read what the other one has written",
         ),
         workload.ref,
-    )  # fmt: skip
+    )
 
 
 def _needs_its_last_member(workload: AuditedWorkload) -> bool:
@@ -98,15 +109,21 @@ def _would_be_down(workload: AuditedWorkload) -> Finding:
     assert workload.application is not None
     target = target_of(workload)
     return Finding(
-        ID, workload.ref, FIELD, "a revert does not end the outage of a bad update",
-        (who_must_serve(workload.application), "with OrderedReady the controller replaces no pod while one is not ready"),
+        ID,
+        workload.ref,
+        FIELD,
+        "a revert does not end the outage of a bad update",
+        (
+            who_must_serve(workload.application),
+            "with OrderedReady the controller replaces no pod while one is not ready",
+        ),
         _play,
         Fix(
             f"update with `quorate rollout {target} -f FILE`: `quorate rollout abort {target}` replaces a bad member",
             caveat="writes still stop until the abort; only a group that can do without a member avoids that",
         ),
         workload.ref,
-    )  # fmt: skip
+    )
 
 
 def _play(trial: Trial) -> AuditProof:

@@ -29,7 +29,11 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         first, *others = sorted(names)
         subject = f"{first} and {len(others)} more have" if others else f"{first} has"
         yield Finding(
-            ID, source, "spec.groups", f"alert {subject} no runbook", (f"without a runbook: {', '.join(sorted(names))}",),
+            ID,
+            source,
+            "spec.groups",
+            f"alert {subject} no runbook",
+            (f"without a runbook: {', '.join(sorted(names))}",),
             AuditProof("observed", "no annotation links to one, or says what to do"),
             Fix("add the annotation runbook_url to each"),
-        )  # fmt: skip
+        )

@@ -41,10 +41,15 @@ MAX_MESSAGE = 160
 def detect(scope: Scope) -> Iterator[Finding]:
     for workload in (w for w in scope.workloads if w.problem):
         yield Finding(
-            ID, workload.ref, "metadata.annotations", _short(workload.problem.removeprefix(f"StatefulSet {workload.ref.name}: ")),
-            (workload.problem,), AuditProof("observed", "no drill can be played with it"),
-            Fix("correct the annotation of quorate.dev, or remove it"), workload.ref,
-        )  # fmt: skip
+            ID,
+            workload.ref,
+            "metadata.annotations",
+            _short(workload.problem.removeprefix(f"StatefulSet {workload.ref.name}: ")),
+            (workload.problem,),
+            AuditProof("observed", "no drill can be played with it"),
+            Fix("correct the annotation of quorate.dev, or remove it"),
+            workload.ref,
+        )
     given = [(ref, obj) for ref, obj in documents(scope) if removed_in(obj) is None]
     server, kinds = BareServer(), {obj["kind"] for _, obj in given}
     is_newer = (minor_version(scope.input.version) or own_minor_version()) > own_minor_version()
@@ -107,9 +112,14 @@ def _finding(server: BareServer, ref: ObjectRef, obj: Obj, refusal: StatusError,
     elif "bool, where string" in text or "number, where string" in text:
         fix = Fix(f"put the value of {path} in quotes")
     proof = AuditProof(
-        "played", f"the API server refuses it ({refusal.code})", "apply", str(refusal.code), "accepted" if helps else "",
-        refusal.message, fix_helps=helps,
-    )  # fmt: skip
+        "played",
+        f"the API server refuses it ({refusal.code})",
+        "apply",
+        str(refusal.code),
+        "accepted" if helps else "",
+        refusal.message,
+        fix_helps=helps,
+    )
     more = f" (and {len(causes) - 1} more)" if len(causes) > 1 else ""
     message = _short(text.replace(path, _last_fields(path), 1)) + more
     return Finding(
@@ -142,9 +152,17 @@ def _unknown_kind(ref: ObjectRef, obj: Obj) -> Iterator[Finding]:
         "played", "the API server does not serve it (404)", "apply", "404", "accepted" * helps, fix_helps=helps
     )
     yield Finding(
-        ID, ref, field, f"there is no kind {obj['kind']} in {obj['apiVersion']}", (f"{right.api_version} has {right.kind}",), proof,
-        Fix(f"write apiVersion: {right.api_version} and kind: {right.kind}", (Change(obj, new),) if field != "kind" else ()),
-    )  # fmt: skip
+        ID,
+        ref,
+        field,
+        f"there is no kind {obj['kind']} in {obj['apiVersion']}",
+        (f"{right.api_version} has {right.kind}",),
+        proof,
+        Fix(
+            f"write apiVersion: {right.api_version} and kind: {right.kind}",
+            (Change(obj, new),) if field != "kind" else (),
+        ),
+    )
 
 
 def _last_fields(path: str) -> str:

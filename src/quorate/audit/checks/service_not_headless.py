@@ -73,9 +73,10 @@ def _finding(workload: AuditedWorkload, service: Obj) -> Finding | None:
     fix, headless = (_made_headless(workload, service), name) if use or by_name else _another_service(workload)
     used = "its software knows members by name" if by_name else "no pod template or ConfigMap uses the name of a member"
     evidence = (
-        f"Service {name} lacks clusterIP: None", use.evidence if use else used,
+        f"Service {name} lacks clusterIP: None",
+        use.evidence if use else used,
         f"{member(workload)}.{name} is promised only under a headless Service: CoreDNS answers it, kube-dns does not",
-    )  # fmt: skip
+    )
     message = f"its governing Service {name} is not headless"
     if discovery:
         message = f"its members look for each other through Service {name}, which is not headless"
@@ -107,11 +108,13 @@ def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:
         )
     change = patched(service, {"spec": HEADLESS})
     return Fix(
-        f"make Service {name} headless", (change,),
+        f"make Service {name} headless",
+        (change,),
         (replace_command(ObjectRef.of(service), HEADLESS),) if workload.scope.is_live else (),
         "the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
-        "directly", "spec.clusterIP",
-    )  # fmt: skip
+        "directly",
+        "spec.clusterIP",
+    )
 
 
 def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
@@ -128,8 +131,10 @@ def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
     return Fix(
         f"{'add' if added else 'use'} the headless Service {name}, and name it in serviceName",
         (*(Change(None, s) for s in added), patched(workload.obj, {"spec": {"serviceName": name}})),
-        commands if workload.scope.is_live else (), "a running member gets its new name when it restarts", "spec.serviceName",
-    ), name  # fmt: skip
+        commands if workload.scope.is_live else (),
+        "a running member gets its new name when it restarts",
+        "spec.serviceName",
+    ), name
 
 
 def _resolve(service: str, headless: str, member_name: str, trial: Trial) -> AuditProof:

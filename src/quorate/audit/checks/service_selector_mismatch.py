@@ -116,9 +116,15 @@ def _finding(
             caveat=f"it must go on selecting {other.label}" if other else "it governs several StatefulSets",
         )
     return Finding(
-        ID, ref, "spec.selector", f"it selects {key}={wanted[key]}, but the pods of {workload.ref.name} have {has}",
-        tuple(evidence), partial(_count_endpoints, ref.name), fix, workload.ref,
-    )  # fmt: skip
+        ID,
+        ref,
+        "spec.selector",
+        f"it selects {key}={wanted[key]}, but the pods of {workload.ref.name} have {has}",
+        tuple(evidence),
+        partial(_count_endpoints, ref.name),
+        fix,
+        workload.ref,
+    )
 
 
 def _text(labels: Mapping[str, str]) -> str:

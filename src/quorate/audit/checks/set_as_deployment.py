@@ -49,9 +49,14 @@ DATA = lazy_regex(r"data|/var/lib/|stor(?:e|age)")
 NEW_CLAIM = {"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
 RECREATE = {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}
 EXPLAINS = (
-    "readiness-probe-missing", "spread-missing", "zones-missing", "members-together-now", "members-even", "budget-missing",
+    "readiness-probe-missing",
+    "spread-missing",
+    "zones-missing",
+    "members-together-now",
+    "members-even",
+    "budget-missing",
     "budget-too-loose",
-)  # fmt: skip
+)
 """Their drills replace pods, and a replaced pod does harm here whatever the probes, the placement and the budgets are."""
 MIGRATION = "a new StatefulSet begins with empty volumes: move the data with the software's own tools, and keep the Deployment until then"
 
@@ -70,14 +75,20 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         elif claim is not None and (workload.application.software.second_server or not is_pinned(workload, claim)):
             name = claim["metadata"]["name"]
             yield _needs_set(
-                workload, f"its {workload.replicas} pods share claim {name}, which is {access_mode(claim)}",
-                "all pods of a Deployment have the same volumes", claims, _start_then_replace,
-            )  # fmt: skip
+                workload,
+                f"its {workload.replicas} pods share claim {name}, which is {access_mode(claim)}",
+                "all pods of a Deployment have the same volumes",
+                claims,
+                _start_then_replace,
+            )
         elif _is_group(workload):
             yield _needs_set(
-                workload, f"its {workload.replicas} members of {workload.application.software.name} get new names with each new pod",
-                "each new pod of a Deployment has another name", {_data_mount(workload) or "data": NEW_CLAIM}, _replace_pods,
-            )  # fmt: skip
+                workload,
+                f"its {workload.replicas} members of {workload.application.software.name} get new names with each new pod",
+                "each new pod of a Deployment has another name",
+                {_data_mount(workload) or "data": NEW_CLAIM},
+                _replace_pods,
+            )
 
 
 def _data_mount(workload: AuditedWorkload) -> str:
@@ -108,11 +119,20 @@ def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:
     name, change = claim["metadata"]["name"], patched(workload.obj, RECREATE)
     commands = (patch_command(workload.ref.label, workload.ref.namespace, RECREATE),) if workload.scope.is_live else ()
     return Finding(
-        ID, workload.ref, "spec.strategy", f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
+        ID,
+        workload.ref,
+        "spec.strategy",
+        f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
         ("the strategy RollingUpdate starts the new pod before it stops the old one", f"both mount the claim {name}"),
         partial(_replace_pods, change),
-        Fix("use the strategy Recreate", (change,), commands, "each update is then a short outage, and a bad one lasts until it is reverted"), workload.ref,
-    )  # fmt: skip
+        Fix(
+            "use the strategy Recreate",
+            (change,),
+            commands,
+            "each update is then a short outage, and a bad one lasts until it is reverted",
+        ),
+        workload.ref,
+    )
 
 
 def _needs_set(
@@ -136,9 +156,16 @@ def _needs_set(
     if not workload.application.can_take_over and play is _start_then_replace:
         title = "run one replica with the strategy Recreate; for more, a StatefulSet with volumeClaimTemplates and replication"
     return Finding(
-        ID, workload.ref, "kind", message, (fact, f"its software is {workload.application.software.name}"),
-        partial(play, change), Fix(title, caveat=MIGRATION), workload.ref, explains=EXPLAINS,
-    )  # fmt: skip
+        ID,
+        workload.ref,
+        "kind",
+        message,
+        (fact, f"its software is {workload.application.software.name}"),
+        partial(play, change),
+        Fix(title, caveat=MIGRATION),
+        workload.ref,
+        explains=EXPLAINS,
+    )
 
 
 def _start_then_replace(change: Change, trial: Trial) -> AuditProof:

@@ -48,11 +48,18 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         volume, claim = next(iter(claims.items()))
         name, change = claim["metadata"]["name"], Change(workload.obj, with_claim_templates(workload.obj, claims))
         yield Finding(
-            ID, workload.ref, f"spec.template.spec.volumes[{volume}]",
+            ID,
+            workload.ref,
+            f"spec.template.spec.volumes[{volume}]",
             f"its {workload.replicas} members share claim {name}, which is {access_mode(claim)}",
-            (f"volume {volume} names the claim {name}; it is no claim template", "nothing keeps the members on one node"),
-            partial(play_first_start, change), _fix(workload, claim, change), workload.ref,
-        )  # fmt: skip
+            (
+                f"volume {volume} names the claim {name}; it is no claim template",
+                "nothing keeps the members on one node",
+            ),
+            partial(play_first_start, change),
+            _fix(workload, claim, change),
+            workload.ref,
+        )
     yield from _of_several_workloads(scope)
 
 
@@ -73,10 +80,15 @@ def _of_several_workloads(scope: Scope) -> Iterator[Finding]:
             caveat="the strategy Recreate does not help: the old pod is gone, and the new one still waits for the volume",
         )
         yield Finding(
-            ID, workload.ref, f"spec.template.spec.volumes[{volume}]",
+            ID,
+            workload.ref,
+            f"spec.template.spec.volumes[{volume}]",
             f"it shares claim {claim['metadata']['name']}, which is {access_mode(claim)}, with {names}",
-            ("nothing keeps their pods on one node",), partial(_play_update, objects, shared), fix, workload.ref,
-        )  # fmt: skip
+            ("nothing keeps their pods on one node",),
+            partial(_play_update, objects, shared),
+            fix,
+            workload.ref,
+        )
 
 
 def _play_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Trial) -> AuditProof:

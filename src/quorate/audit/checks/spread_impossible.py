@@ -25,7 +25,7 @@ from quorate.audit.resources import DEPLOYMENTS, NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.node_labels import HOSTNAME
 from quorate.rehearsal.unavailability import join_words
 
@@ -85,12 +85,20 @@ def _finding(workload: AuditedWorkload, members: Sequence[AuditedWorkload], rule
     specs = [c.new["spec"]["template"]["spec"] for c in fix.changes]
     play = FirstPlacement(
         tuple(_copies(scope, members)) if scope.is_live else tuple(nodes),
-        _pods(members, [w.pod_spec for w in members], rule.key), _pods(members, specs, rule.key) if specs else (),
-    )  # fmt: skip
+        _pods(members, [w.pod_spec for w in members], rule.key),
+        _pods(members, specs, rule.key) if specs else (),
+    )
     return Finding(
-        ID, workload.ref, rule.field, message, (*evidence, *([f"{autoscaler} may add nodes"] if autoscaler else ())),
-        play, fix, workload.ref, "warning" if autoscaler else "error",
-    )  # fmt: skip
+        ID,
+        workload.ref,
+        rule.field,
+        message,
+        (*evidence, *([f"{autoscaler} may add nodes"] if autoscaler else ())),
+        play,
+        fix,
+        workload.ref,
+        "warning" if autoscaler else "error",
+    )
 
 
 def _count(number: int, word: str) -> str:
@@ -206,6 +214,11 @@ class FirstPlacement:
             else f"{len(pending)} stay"
         )
         return AuditProof(
-            "played", f"{who} Pending, even on empty nodes", "scheduling", f"{len(pending)} Pending",
-            "" if still is None else f"{len(still)} Pending", next(iter(pending.values())), fix_helps=still == {},
-        )  # fmt: skip
+            "played",
+            f"{who} Pending, even on empty nodes",
+            "scheduling",
+            f"{len(pending)} Pending",
+            "" if still is None else f"{len(still)} Pending",
+            next(iter(pending.values())),
+            fix_helps=still == {},
+        )

@@ -117,10 +117,11 @@ def _has_host_port(group: MemberGroup) -> bool:
     taken = (
         {
             port.get("hostPort") or (port.get("containerPort") if w.pod_spec.get("hostNetwork") else None)
-            for container in w.pod_spec["containers"] for port in container.get("ports") or ()
+            for container in w.pod_spec["containers"]
+            for port in container.get("ports") or ()
         }
         for w in group.workloads
-    )  # fmt: skip
+    )
     return bool(set.intersection(*taken) - {None})
 
 
@@ -152,10 +153,17 @@ def _finding(group: MemberGroup) -> Finding:
     loss = DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup)
     is_worth_a_note = _needs_every_member(group) or (application.are_separate_servers and not rules)
     return Finding(
-        ID, group.first.ref, f"spec.template.spec.{ANTI_AFFINITY}", message, (*evidence, who_must_serve(application)),
+        ID,
+        group.first.ref,
+        f"spec.template.spec.{ANTI_AFFINITY}",
+        message,
+        (*evidence, who_must_serve(application)),
         Assuming(THIRD_VOTER if voter else "", loss),
-        fix, group.first.ref, severity, "note" if not is_required and is_worth_a_note else None,
-    )  # fmt: skip
+        fix,
+        group.first.ref,
+        severity,
+        "note" if not is_required and is_worth_a_note else None,
+    )
 
 
 def _needs_every_member(group: MemberGroup) -> bool:

@@ -24,7 +24,7 @@ from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ID = "spread-selects-nothing"
 TITLE = "A rule of placement selects no pod"
@@ -54,12 +54,15 @@ def _finding(group: MemberGroup, workload: AuditedWorkload, rule: SpreadRule) ->
     requested = _selector_text(rule.term.get("labelSelector"))
     labels = ",".join(f"{k}={v}" for k, v in workload.pod_labels.items())
     return Finding(
-        ID, workload.ref, f"{rule.field}.labelSelector",
+        ID,
+        workload.ref,
+        f"{rule.field}.labelSelector",
         f"its {rule.kind} over {domain_word(rule.key)}s selects no pod",
         (f"the rule selects {requested}" if requested else "the rule has no labelSelector", f"its pods have {labels}"),
         OneNodeWithRoom(rule, before, after),
-        _fix(group, rule, with_replaced_term(workload, rule, corrected)), workload.ref,
-    )  # fmt: skip
+        _fix(group, rule, with_replaced_term(workload, rule, corrected)),
+        workload.ref,
+    )
 
 
 def _selector_text(selector: Obj | None) -> str:
@@ -101,6 +104,10 @@ class OneNodeWithRoom:
             return AuditProof("refuted", "the scheduler places the members in the same way with the right selector")
         even = "" if self.rule.is_required else "even if it is required, "
         return AuditProof(
-            "played", f"{even}the scheduler puts all {before} members on one node; with the right selector, only {after}",
-            "scheduling", f"{before} on one node", f"{after} on one node", fix_helps=bool(trial.changes),
-        )  # fmt: skip
+            "played",
+            f"{even}the scheduler puts all {before} members on one node; with the right selector, only {after}",
+            "scheduling",
+            f"{before} on one node",
+            f"{after} on one node",
+            fix_helps=bool(trial.changes),
+        )

@@ -60,16 +60,20 @@ def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
     meant = [] if any(c["spec"].get("volumeName") for c in source.claims) else nearest(name, known, 1)
     classes = tuple(map(simulated_class, scope.list(CLASSES)))
     return Finding(
-        ID, ObjectRef.of(source.holder), source.field("storageClassName"),
+        ID,
+        ObjectRef.of(source.holder),
+        source.field("storageClassName"),
         f"storage class {name} does not exist{f' (is {meant[0]} meant?)' if meant else ''}",
         (f"the cluster has {join_words(known) or 'no storage class'}", _state(source)),
         NeverBound(plain_set(workload, source), classes, (*classes, new_class(name))),
         Fix(
-            f"create the class {name}, or name {meant[0] if meant else 'one that exists'}", commands=_commands(workload, source),
+            f"create the class {name}, or name {meant[0] if meant else 'one that exists'}",
+            commands=_commands(workload, source),
             caveat="the class of a claim and of a claim template is immutable; a claim that was never bound holds no data",
         ),
-        workload.ref, "warning" if source.is_bound else "error",
-    )  # fmt: skip
+        workload.ref,
+        "warning" if source.is_bound else "error",
+    )
 
 
 def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
@@ -85,11 +89,19 @@ def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None
         return None
     stateful_set = plain_set(workload, ClaimSource(claim, claim, (claim,), 1))
     return Finding(
-        ID, ObjectRef.of(source.holder), source.field("storageClassName"),
-        f"the driver {driver} of storage class {name} is not installed", (f"no CSIDriver and no CSINode has {driver}", _state(source)),
-        NeverBound(stateful_set, (simulated_class(storage_class, provisioner=driver),), (simulated_class(storage_class),)),
-        Fix(f"install the CSI driver {driver}: the claims then get their volumes", commands=("kubectl get csidrivers",)), workload.ref,
-    )  # fmt: skip
+        ID,
+        ObjectRef.of(source.holder),
+        source.field("storageClassName"),
+        f"the driver {driver} of storage class {name} is not installed",
+        (f"no CSIDriver and no CSINode has {driver}", _state(source)),
+        NeverBound(
+            stateful_set, (simulated_class(storage_class, provisioner=driver),), (simulated_class(storage_class),)
+        ),
+        Fix(
+            f"install the CSI driver {driver}: the claims then get their volumes", commands=("kubectl get csidrivers",)
+        ),
+        workload.ref,
+    )
 
 
 def _waits_for_provisioner(scope: Scope, claim: Obj) -> bool:

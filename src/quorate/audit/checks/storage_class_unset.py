@@ -67,45 +67,64 @@ def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
     used = [name for c in source.claims if (name := storage_class_name(c)) in known] or known
     mark = (f"kubectl annotate storageclass {used[0]} {DEFAULT_CLASS}=true --overwrite",) if len(set(used)) == 1 else ()
     return Finding(
-        ID, ObjectRef.of(source.holder), source.field("storageClassName"), "it names no storage class, and the cluster has no default",
+        ID,
+        ObjectRef.of(source.holder),
+        source.field("storageClassName"),
+        "it names no storage class, and the cluster has no default",
         (f"{source.name} has no storageClassName", f"the cluster has {join_words(known) or 'no storage class'}"),
         NeverBound(plain_set(workload, source), classes, (new_class("default", as_default=True),)),
         Fix(
-            "mark a class as the default, or name one" if known else "install a CSI driver, and create a default class for it",
+            "mark a class as the default, or name one"
+            if known
+            else "install a CSI driver, and create a default class for it",
             commands=mark or ("kubectl get storageclass",),
             caveat="all claims of the cluster that wait without a class then get the default (from Kubernetes 1.28 on)",
         ),
-        workload.ref, "warning" if source.is_bound else "error",
-    )  # fmt: skip
+        workload.ref,
+        "warning" if source.is_bound else "error",
+    )
 
 
 def _several_defaults(default: Obj, others: list[Obj], sources: list[tuple[str, ClaimSource]]) -> Finding:
     name = default["metadata"]["name"]
     unmark = (
         f"kubectl annotate storageclass {c['metadata']['name']} {key}=false --overwrite"
-        for c in others for key in (DEFAULT_CLASS, BETA_DEFAULT_CLASS) if annotation(c, key) == "true"
-    )  # fmt: skip
+        for c in others
+        for key in (DEFAULT_CLASS, BETA_DEFAULT_CLASS)
+        if annotation(c, key) == "true"
+    )
     return Finding(
-        ID, ObjectRef.of(default), FIELD, f"it is marked as the default, and so is {join_words(names_in(others))}",
+        ID,
+        ObjectRef.of(default),
+        FIELD,
+        f"it is marked as the default, and so is {join_words(names_in(others))}",
         (*_evidence(name, sources), "before Kubernetes 1.26 the API server refuses claims without a class instead"),
         AuditProof("observed", f"new claims without a class get {name}, the newest of them"),
-        Fix("leave one default", commands=tuple(unmark), caveat=f"that keeps {name}, which new claims get now; no volume changes"),
+        Fix(
+            "leave one default",
+            commands=tuple(unmark),
+            caveat=f"that keeps {name}, which new claims get now; no volume changes",
+        ),
         severity="warning",
-    )  # fmt: skip
+    )
 
 
 def _one_default(default: Obj, sources: list[tuple[str, ClaimSource]]) -> Finding:
     name, titles = default["metadata"]["name"], list(dict.fromkeys(title for title, _ in sources))
     who = f"{titles[0]} names" if len(titles) == 1 else f"{len(titles)} workloads name"
     return Finding(
-        ID, ObjectRef.of(default), FIELD, f"{who} no storage class", tuple(_evidence(name, sources)),
+        ID,
+        ObjectRef.of(default),
+        FIELD,
+        f"{who} no storage class",
+        tuple(_evidence(name, sources)),
         AuditProof("observed", f"new members get {name} today, and another class if the default changes"),
         Fix(
             "write storageClassName into the claim templates of new sets",
             caveat="the templates of a running set are immutable, and its claims keep their class",
         ),
         severity="note",
-    )  # fmt: skip
+    )
 
 
 def _evidence(default: str, sources: list[tuple[str, ClaimSource]]) -> Iterator[str]:

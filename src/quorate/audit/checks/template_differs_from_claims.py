@@ -42,12 +42,20 @@ def detect(scope: Scope) -> Iterator[Finding]:
         sizes = join_words(dict.fromkeys(map(requested_storage, source.claims)))
         small = names_in(c for c in _smaller(source) if c is not source.obj)
         yield Finding(
-            ID, workload.ref, source.field("resources.requests.storage"), f"claim template {source.name} says {size}, its claims {sizes}",
+            ID,
+            workload.ref,
+            source.field("resources.requests.storage"),
+            f"claim template {source.name} says {size}, its claims {sizes}",
             tuple(f"{c['metadata']['name']} requests {requested_storage(c)}" for s in sources for c in s.claims[:5]),
-            partial(_play, plain_set(workload, source), largest) if quantity.compare(size, largest) < 0
-            else AuditProof("observed", f"a template enlarges no claim that exists, so {small[0]} has less room than it says"),
-            _fix(workload, sources), workload.ref, "note" if workload.operator else "warning",
-        )  # fmt: skip
+            partial(_play, plain_set(workload, source), largest)
+            if quantity.compare(size, largest) < 0
+            else AuditProof(
+                "observed", f"a template enlarges no claim that exists, so {small[0]} has less room than it says"
+            ),
+            _fix(workload, sources),
+            workload.ref,
+            "note" if workload.operator else "warning",
+        )
 
 
 def _largest(source: ClaimSource) -> str:
@@ -71,9 +79,11 @@ def _fix(workload: AuditedWorkload, sources: list[ClaimSource]) -> Fix:
         return Fix(title, caveat=f"class {fixed['metadata']['name']} does not allow the smaller claims to grow")
     grows = f"{join_words(names_in(growing))} would grow, and can never shrink again. " if growing else ""
     return Fix(
-        title, commands=(resize_command(workload.ref, sizes),), caveat=f"{grows}Its manifest needs the same size afterwards",
+        title,
+        commands=(resize_command(workload.ref, sizes),),
+        caveat=f"{grows}Its manifest needs the same size afterwards",
         immutable="spec.volumeClaimTemplates",
-    )  # fmt: skip
+    )
 
 
 def _play(stateful_set: Obj, largest: str, trial: Trial) -> AuditProof:

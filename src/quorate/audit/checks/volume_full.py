@@ -86,11 +86,16 @@ def _finding(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> 
         s.growth is not None and s.growth <= 0 and s.share < CRITICAL and s.inode_share < FULL for _, s in full
     )
     return Finding(
-        ID, workload.ref, source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
+        ID,
+        workload.ref,
+        source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
         f"{claim['metadata']['name']} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
         tuple(f"{c['metadata']['name']}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]),
-        AuditProof("observed", _outlook(stats)), _fix(workload, source, claim, stats), workload.ref, "note" if is_steady else "warning",
-    )  # fmt: skip
+        AuditProof("observed", _outlook(stats)),
+        _fix(workload, source, claim, stats),
+        workload.ref,
+        "note" if is_steady else "warning",
+    )
 
 
 def _outlook(stats: VolumeStats) -> str:

@@ -32,17 +32,23 @@ def detect(scope: Scope) -> Iterator[Finding]:
         if (loss := next(filter(None, losses), None)) is not None:
             free = sum(count for _, count in loss.nodes)
             yield Finding(
-                ID, workload.ref, "spec.template.spec.volumes",
+                ID,
+                workload.ref,
+                "spec.template.spec.volumes",
                 f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
-                (f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",),
+                (
+                    f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
+                ),
                 loss,
                 Fix(
                     "add a node where its volumes are, or use types of nodes that attach more volumes",
-                    commands=("kubectl get csinodes -o 'custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count'",),
+                    commands=(
+                        "kubectl get csinodes -o 'custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count'",
+                    ),
                     caveat="a cluster autoscaler may add one, but only after the loss",
                 ),
                 workload.ref,
-            )  # fmt: skip
+            )
 
 
 def _loss(attachments: Attachments, pod: Obj, driver: str) -> NodeLoss | None:

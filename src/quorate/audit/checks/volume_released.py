@@ -59,7 +59,9 @@ def _finding(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:
     count, size = len(volumes), size_text(sum(quantity.value(capacity(v)) for v in volumes))
     namespaces = scope.input.namespaces or ()
     return Finding(
-        ID, ObjectRef.of(volumes[0]), "status.phase",
+        ID,
+        ObjectRef.of(volumes[0]),
+        "status.phase",
         f"{plural(count, 'retained volume')}{f' of class {storage_class}' if storage_class else ''} with {size} {verb(count, 'has')} no claim",
         tuple(f"{v['metadata']['name']}: {capacity(v)}, {_history(scope, v)}" for v in volumes[:10]),
         AuditProof("observed", f"{'it' if count == 1 else 'the oldest'} {_history(scope, volumes[0])}"),
@@ -68,7 +70,7 @@ def _finding(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:
             commands=(f"quorate claims {f'-n {namespaces[0]}' if len(namespaces) == 1 else '-A'}",),
             caveat="such a volume may be the last copy of its data. Deleting the PersistentVolume leaves the disk, and its cost",
         ),
-    )  # fmt: skip
+    )
 
 
 def _history(scope: Scope, volume: Obj) -> str:

@@ -22,7 +22,7 @@ from quorate.audit.resources import CLASSES, NODES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.claims import waits_for_consumer
 from quorate.objects.node_labels import ZONE
 from quorate.rehearsal.ports import RehearsalError
@@ -107,9 +107,11 @@ def _finding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
     members = min(workload.replicas, MAX_MEMBERS) if source.is_template else 1
     fields = _placement(workload.pod_spec) | {"tolerations": workload.pod_spec.get("tolerations") or []}
     play = EarlyBinding(
-        plain_set(workload, source, members, fields), storage_class, tuple(_zones(scope, storage_class)),
+        plain_set(workload, source, members, fields),
+        storage_class,
+        tuple(_zones(scope, storage_class)),
         tuple(_some_nodes(scope, fields, members)),
-    )  # fmt: skip
+    )
     replace_class = (
         f"kubectl get storageclass {name} -o yaml | sed 's/^volumeBindingMode: Immediate/volumeBindingMode: {MODE}/' | "
         "kubectl replace --force -f -"
@@ -120,15 +122,24 @@ def _finding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
         caveat += f", so a member that is Pending stays so: quorate diagnose {workload.ref.label} -n {scope.namespace}"
     runs = source.is_bound and bool(workload.pods) and not waits
     return Finding(
-        ID, ObjectRef.of(source.holder), source.field("storageClassName"), f"class {name} picks a zone before the pod is placed",
-        (f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",),
+        ID,
+        ObjectRef.of(source.holder),
+        source.field("storageClassName"),
+        f"class {name} picks a zone before the pod is placed",
+        (
+            f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",
+        ),
         play,
         Fix(
-            f"give class {name} volumeBindingMode: {MODE}", (patched(storage_class, {"volumeBindingMode": MODE}),),
-            (replace_class,) if scope.is_live else (), caveat, "volumeBindingMode",
+            f"give class {name} volumeBindingMode: {MODE}",
+            (patched(storage_class, {"volumeBindingMode": MODE}),),
+            (replace_class,) if scope.is_live else (),
+            caveat,
+            "volumeBindingMode",
         ),
-        workload.ref, "warning" if runs else "error",
-    )  # fmt: skip
+        workload.ref,
+        "warning" if runs else "error",
+    )
 
 
 def _some_nodes(scope: Scope, pod_spec: Obj, members: int) -> Iterator[Obj]:

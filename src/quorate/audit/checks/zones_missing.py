@@ -83,8 +83,9 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
         field, cause = "spec.volumeClaimTemplates", f"StorageClass {name}"
         fix = Fix(
             "use a storage class for all zones, and spread the members over them",
-            caveat=f"volumes that exist stay in {zone}: rebuild one member at a time from its peers", immutable=field,
-        )  # fmt: skip
+            caveat=f"volumes that exist stay in {zone}: rebuild one member at a time from its peers",
+            immutable=field,
+        )
     else:
         by_selector = any(map(is_zone, group.first.pod_spec.get("nodeSelector") or ()))
         field, cause = (
@@ -95,10 +96,15 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
             _fix(group, "allow all zones, and spread the members over them", rule),
         )
     return Finding(
-        ID, group.first.ref, field, f"{cause} ties {group.text} to zone {zone}",
+        ID,
+        group.first.ref,
+        field,
+        f"{cause} ties {group.text} to zone {zone}",
         (f"{cause} allows only {zone}", who_must_serve(group.application)),
-        DomainLoss("zone-loss", "the loss of that zone", rule), fix, group.first.ref,
-    )  # fmt: skip
+        DomainLoss("zone-loss", "the loss of that zone", rule),
+        fix,
+        group.first.ref,
+    )
 
 
 def _not_spread(group: MemberGroup) -> Finding | None:
@@ -130,10 +136,16 @@ def _not_spread(group: MemberGroup) -> Finding | None:
     rule = group.with_constraint(ZONE)
     evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule over zones selects its own pods"]
     return Finding(
-        ID, group.first.ref, f"spec.template.spec.{CONSTRAINTS}", message, (*evidence, who_must_serve(application)),
+        ID,
+        group.first.ref,
+        f"spec.template.spec.{CONSTRAINTS}",
+        message,
+        (*evidence, who_must_serve(application)),
         DomainLoss("zone-loss", f"with {'most' if is_required else group.all_word} in one zone, its loss", rule),
-        _fix(group, ADD_CONSTRAINT, rule), group.first.ref, severity,
-    )  # fmt: skip
+        _fix(group, ADD_CONSTRAINT, rule),
+        group.first.ref,
+        severity,
+    )
 
 
 def _is_spread(group: MemberGroup) -> bool:

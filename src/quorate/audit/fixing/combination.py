@@ -9,7 +9,7 @@ from quorate.audit.fixing.file_changes import file_and_line, why_without_file, w
 from quorate.audit.fixing.regressions import new_findings
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.result import AuditResult
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 MOST_FOLLOWING_ROUNDS = 3
 """How often the fixes of findings that others have hidden are added to a combination."""
@@ -74,9 +74,13 @@ class Combiner:
     """
 
     def __init__(
-        self, start: AuditedTexts, selection: Selection, unwritable: Mapping[str, str],
-        audit_texts: Callable[[Mapping[str, str]], AuditedTexts], worse_drill: Callable[[AuditInput, AuditInput], str],
-    ) -> None:  # fmt: skip
+        self,
+        start: AuditedTexts,
+        selection: Selection,
+        unwritable: Mapping[str, str],
+        audit_texts: Callable[[Mapping[str, str]], AuditedTexts],
+        worse_drill: Callable[[AuditInput, AuditInput], str],
+    ) -> None:
         self.start, self.selection, self.unwritable = start, selection, unwritable
         self.audit_texts, self.worse_drill = audit_texts, worse_drill
         self._current = start

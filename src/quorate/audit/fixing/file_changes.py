@@ -8,7 +8,7 @@ from quorate.audit.finding import Finding
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.report.places import BUILT, STDIN, is_written
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.manifests import Manifest
 
 

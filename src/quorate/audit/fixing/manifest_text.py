@@ -7,7 +7,7 @@ from quorate.audit.fixing.yaml_edits import Editor, canonical
 from quorate.audit.fixing.yaml_nodes import EditError, document_spans, parse
 from quorate.audit.fixing.yaml_style import Style, style_of
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.go_yaml import YamlError
 from quorate.objects.yaml_documents import documents
 

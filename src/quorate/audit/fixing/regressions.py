@@ -11,7 +11,7 @@ from quorate.audit.trial import Simulator, built_in_drill
 from quorate.audit.trial_objects import trial_objects
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.drill import default_drills
 from quorate.rehearsal.ports import Mapper, RehearsalError
 from quorate.rehearsal.severity import severity, verdict_texts
@@ -40,8 +40,9 @@ def worse_drill(before: AuditInput, after: AuditInput, new_simulator: Callable[[
     old, new = _applications(before), _applications(after)
     changed = [
         ChangedApplication(new_simulator, title, old[ref][1] if ref in old else (), objects)
-        for ref, (title, objects) in new.items() if old.get(ref) != (title, objects)
-    ]  # fmt: skip
+        for ref, (title, objects) in new.items()
+        if old.get(ref) != (title, objects)
+    ]
     return next(filter(None, list(mapper(compare_drills, changed))), "")
 
 

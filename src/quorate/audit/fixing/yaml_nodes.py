@@ -7,7 +7,7 @@ from typing import Any, Literal
 
 import yaml
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 _Parser: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
@@ -74,10 +74,13 @@ def _node(event: Any, events: Iterator[Any], text: str) -> Node:
         children.append(_node(inner, events, text))
     closing: Any = inner
     return Node(
-        "map" if isinstance(event, yaml.MappingStartEvent) else "list", start,
-        closing.end_mark.index if event.flow_style else children[-1].end, tuple(children),
-        style="flow" if event.flow_style else "", anchor=anchor,
-    )  # fmt: skip
+        "map" if isinstance(event, yaml.MappingStartEvent) else "list",
+        start,
+        closing.end_mark.index if event.flow_style else children[-1].end,
+        tuple(children),
+        style="flow" if event.flow_style else "",
+        anchor=anchor,
+    )
 
 
 def _before_break(text: str, offset: int) -> int:

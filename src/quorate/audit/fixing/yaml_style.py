@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from quorate.audit.fixing.yaml_nodes import Node, column, dash_of, indentation
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import go_yaml
 
 

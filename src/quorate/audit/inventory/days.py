@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.audit.inventory.entries import InventoryEntry
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,22 +26,37 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
     target, container = f"{workload.ref.label} {where}", workload.pod_spec["containers"][0].get("name")
     only_sets = "" if is_set else "quorate does this for StatefulSets only"
     days = (
-        ("Validate headless Services and the names of claims",
-         (f"quorate checklist pre-production {where}", f"quorate claims --all {where}"), ""),
-        ("Instrument readiness and replication lag; create dashboards",
-         (f"quorate watch indicators {where}", "quorate watch dashboards grafana/"),
-         "replication lag comes from the software's exporter"),
-        ("Define SLOs and set alerts",
-         (f"quorate watch init {where} > slos.yaml", f"quorate watch test --from-cluster {where} --slo slos.yaml",
-          "quorate watch rules --slo slos.yaml > quorate.rules.yaml"),
-         "the outages in the drills tell which SLO can be kept"),
-        ("Write and test runbooks",
-         ("quorate playbooks", f"quorate checklist production {where}", f"quorate checklist incident {where}"), ""),
+        (
+            "Validate headless Services and the names of claims",
+            (f"quorate checklist pre-production {where}", f"quorate claims --all {where}"),
+            "",
+        ),
+        (
+            "Instrument readiness and replication lag; create dashboards",
+            (f"quorate watch indicators {where}", "quorate watch dashboards grafana/"),
+            "replication lag comes from the software's exporter",
+        ),
+        (
+            "Define SLOs and set alerts",
+            (
+                f"quorate watch init {where} > slos.yaml",
+                f"quorate watch test --from-cluster {where} --slo slos.yaml",
+                "quorate watch rules --slo slos.yaml > quorate.rules.yaml",
+            ),
+            "the outages in the drills tell which SLO can be kept",
+        ),
+        (
+            "Write and test runbooks",
+            ("quorate playbooks", f"quorate checklist production {where}", f"quorate checklist incident {where}"),
+            "",
+        ),
         ("Test a restore in a namespace of its own", (f"quorate drill restore {target}",) if is_set else (), only_sets),
-        ("Make a small update by partition",
-         (f'quorate rollout {target} --image "{container}=$IMAGE" --canary',) if is_set else (),
-         only_sets or "set $IMAGE to the new image"),
-    )  # fmt: skip
+        (
+            "Make a small update by partition",
+            (f'quorate rollout {target} --image "{container}=$IMAGE" --canary',) if is_set else (),
+            only_sets or "set $IMAGE to the new image",
+        ),
+    )
     return [
         PlanDay(number, title, tuple(for_cluster(command, kubeconfig) for command in commands), note)
         for number, (title, commands, note) in enumerate(days, 2)

@@ -10,7 +10,7 @@ from quorate.audit.placement.spread_rules import domain_word, rules_of
 from quorate.audit.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_ready
 
 Known = tuple[str, ...] | None
@@ -60,14 +60,16 @@ def _entry(workload: AuditedWorkload) -> InventoryEntry:
     rules = (r for r in rules_of(workload.pod_spec) if any(map(r.selects, workload.peers)))
     has_data = workload.keeps_data if application is not None else bool(volumes)
     return InventoryEntry(
-        workload, application.software.name if application is not None and application.is_known else None,
+        workload,
+        application.software.name if application is not None and application.is_known else None,
         sum(map(is_ready, workload.pods)) if scope.is_live and scope.was_read(PODS) else None,
         _known(None if v.class_name is None else v.class_name or "no class" for v in volumes),
-        _known(_sizes(volumes)), _known(v.reclaim_policy or None for v in volumes),
+        _known(_sizes(volumes)),
+        _known(v.reclaim_policy or None for v in volumes),
         _known(map(budget_text, workload.budgets_with_roles)) if workload.budgets or scope.was_read(BUDGETS) else None,
         tuple(dict.fromkeys(f"{domain_word(r.key)}s{'' if r.is_required else ' (preferred)'}" for r in rules)),
         newest_backup(workload) if has_data else None,
-    )  # fmt: skip
+    )
 
 
 def _known(values: Iterable[str | None]) -> Known:

@@ -10,7 +10,7 @@ from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInven
 from quorate.audit.report.terminal import printable, text_columns
 from quorate.diagnosis.case import plural
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.ages import human_duration
 from quorate.objects.times import time_text
 from quorate.rehearsal.report.markdown import code_block, escaped, table_row
@@ -57,10 +57,17 @@ def _cells(entry: InventoryEntry) -> list[str]:
     workload = entry.workload
     members = str(workload.replicas) if entry.ready is None else f"{entry.ready}/{workload.replicas}"
     return [
-        workload.ref.namespace, workload.ref.label, entry.software or UNKNOWN, members, _cell(entry.classes, "-"),
-        _cell(entry.sizes, "-"), _cell(entry.reclaim_policies, "-"), _cell(entry.budgets, "none"),
-        _cell(entry.spread, "none" if sum(peer.replicas for peer in workload.peers) > 1 else "-"), _backup_cell(entry.backup),
-    ]  # fmt: skip
+        workload.ref.namespace,
+        workload.ref.label,
+        entry.software or UNKNOWN,
+        members,
+        _cell(entry.classes, "-"),
+        _cell(entry.sizes, "-"),
+        _cell(entry.reclaim_policies, "-"),
+        _cell(entry.budgets, "none"),
+        _cell(entry.spread, "none" if sum(peer.replicas for peer in workload.peers) > 1 else "-"),
+        _backup_cell(entry.backup),
+    ]
 
 
 def _cell(values: Known, empty: str) -> str:
@@ -141,14 +148,22 @@ def inventory_data(report: InventoryReport) -> dict[str, Any]:
 def _entry_data(entry: InventoryEntry) -> dict[str, Any]:
     ref = entry.workload.ref
     lists = {
-        "classes": entry.classes, "sizes": entry.sizes, "reclaimPolicies": entry.reclaim_policies, "budgets": entry.budgets,
+        "classes": entry.classes,
+        "sizes": entry.sizes,
+        "reclaimPolicies": entry.reclaim_policies,
+        "budgets": entry.budgets,
         "spread": entry.spread,
-    }  # fmt: skip
+    }
     return {
-        "kind": ref.kind, "namespace": ref.namespace, "name": ref.name, "software": entry.software,
-        "members": entry.workload.replicas, "ready": entry.ready,
-        **{key: None if values is None else list(values) for key, values in lists.items()}, "backup": _backup_data(entry.backup),
-    }  # fmt: skip
+        "kind": ref.kind,
+        "namespace": ref.namespace,
+        "name": ref.name,
+        "software": entry.software,
+        "members": entry.workload.replicas,
+        "ready": entry.ready,
+        **{key: None if values is None else list(values) for key, values in lists.items()},
+        "backup": _backup_data(entry.backup),
+    }
 
 
 def _backup_data(status: BackupStatus | None) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from quorate.audit.changes import Change, patched_pod_spec
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.node_labels import HOSTNAME
 from quorate.objects.selectors import matches
 from quorate.rehearsal.application_spec import ApplicationSpec

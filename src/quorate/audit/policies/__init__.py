@@ -13,7 +13,7 @@
 from functools import lru_cache
 from importlib import resources
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import go_yaml
 
 

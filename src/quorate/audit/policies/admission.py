@@ -26,9 +26,14 @@ def has_policy(check: Check, namespace: str = "") -> bool:
 def admission_objects(checks: Sequence[Check], *, enforce: bool = False, namespace: str = "") -> list[Obj]:
     """Return a policy and a binding for each check that has one. `enforce`: those that can find errors deny, and do not warn."""
     return [
-        obj for check in checks if has_policy(check, namespace)
-        for obj in (_policy(load()[check.id]), _binding(load()[check.id], enforce and check.severity == "error", namespace))
-    ]  # fmt: skip
+        obj
+        for check in checks
+        if has_policy(check, namespace)
+        for obj in (
+            _policy(load()[check.id]),
+            _binding(load()[check.id], enforce and check.severity == "error", namespace),
+        )
+    ]
 
 
 def _name(policy: Policy) -> str:
@@ -48,11 +53,13 @@ def _policy(policy: Policy) -> Obj:
             {"name": "hasMistake", "expression": mistake},
             {"name": "hadMistake", "expression": f"oldObject != null && ({in_old})"},
         ],
-        "validations": [{
-            "expression": "!variables.hasMistake || variables.hadMistake",
-            "message": f"{policy.message}. Fix: {policy.fix}. To accept it, annotate {ANNOTATION}{policy.check}: REASON",
-        }],
-    }  # fmt: skip
+        "validations": [
+            {
+                "expression": "!variables.hasMistake || variables.hadMistake",
+                "message": f"{policy.message}. Fix: {policy.fix}. To accept it, annotate {ANNOTATION}{policy.check}: REASON",
+            }
+        ],
+    }
     return _object("ValidatingAdmissionPolicy", _name(policy), spec)
 
 

@@ -9,10 +9,17 @@ from quorate.audit.checks import Check
 
 def check_data(check: Check) -> dict[str, Any]:
     return {
-        "id": check.id, "title": check.title, "description": description(check), "severity": check.severity,
-        "evidence": check.evidence, "proof": check.proof, "fix": check.fix, "silent": check.silent,
-        "needs": list(check.needs), "needsCluster": check.live,
-    }  # fmt: skip
+        "id": check.id,
+        "title": check.title,
+        "description": description(check),
+        "severity": check.severity,
+        "evidence": check.evidence,
+        "proof": check.proof,
+        "fix": check.fix,
+        "silent": check.silent,
+        "needs": list(check.needs),
+        "needsCluster": check.live,
+    }
 
 
 def check_list(checks: Sequence[Check], width: int | None) -> str:
@@ -21,9 +28,11 @@ def check_list(checks: Sequence[Check], width: int | None) -> str:
     column = max(len(id) for id, _, _ in rows)
     heads = [f"{id:{column}}  {severity:8}  " for id, severity, _ in rows]
     lines = [
-        fill(title, max(width, len(head) + 20), initial_indent=head, subsequent_indent=" " * len(head)) if width else head + title
+        fill(title, max(width, len(head) + 20), initial_indent=head, subsequent_indent=" " * len(head))
+        if width
+        else head + title
         for head, (_, _, title) in zip(heads, rows, strict=True)
-    ]  # fmt: skip
+    ]
     return "\n".join((*lines, "", "* needs a cluster or a dump. More about a check: quorate audit --explain CHECK"))
 
 

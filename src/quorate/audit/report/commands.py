@@ -8,7 +8,7 @@ from typing import Any
 from quorate.audit.changes import Change, ObjectRef
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import resource_of
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects import go_yaml
 from quorate.objects.api_resources import by_kind

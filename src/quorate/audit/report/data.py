@@ -16,12 +16,18 @@ Data = dict[str, Any]
 def report_data(report: Report) -> Data:
     result = report.result
     return {
-        "apiVersion": "quorate.dev/v1", "kind": "AuditReport", "input": result.kind, "source": result.source,
-        "verdict": report.verdict, "exitCode": result.exit_code(report.fail_on),
+        "apiVersion": "quorate.dev/v1",
+        "kind": "AuditReport",
+        "input": result.kind,
+        "source": result.source,
+        "verdict": report.verdict,
+        "exitCode": result.exit_code(report.fail_on),
         "counts": {
             **{severity: sum(f.severity == severity for f in result.findings) for severity in SEVERITIES},
-            "couldNotTell": len(result.undecided) + len(result.unread), "ignored": len(result.ignored),
-            "inBaseline": len(result.baselined), "goneFromBaseline": len(result.gone),
+            "couldNotTell": len(result.undecided) + len(result.unread),
+            "ignored": len(result.ignored),
+            "inBaseline": len(result.baselined),
+            "goneFromBaseline": len(result.gone),
         },
         "findings": [_finding(f, report) for f in result.findings],
         "couldNotTell": [_undecided(u) for u in result.undecided],
@@ -32,7 +38,7 @@ def report_data(report: Report) -> Data:
         "checks": {id: result.status(id) for id in sorted((*result.checks, *result.skipped))},
         "workloads": [ref_data(w) for w in result.workloads],
         "warnings": list(result.warnings),
-    }  # fmt: skip
+    }
 
 
 def _ignored(ignored: Ignored, report: Report) -> Data:
@@ -48,22 +54,36 @@ def ref_data(ref: ObjectRef | None) -> Data | None:
 def _finding(finding: Finding, report: Report) -> Data:
     proof, fix = finding.proven, finding.fix
     return {
-        "key": finding.key, "check": finding.check, "severity": finding.severity, "object": ref_data(finding.object),
-        "workload": ref_data(finding.workload), "field": finding.field, "place": shown_place(finding.place),
+        "key": finding.key,
+        "check": finding.check,
+        "severity": finding.severity,
+        "object": ref_data(finding.object),
+        "workload": ref_data(finding.workload),
+        "field": finding.field,
+        "place": shown_place(finding.place),
         "message": finding.message,
         "evidence": list(finding.evidence),
         "proof": {
-            "kind": proof.kind, "text": proof.text, "drill": proof.drill, "before": proof.before, "after": proof.after,
+            "kind": proof.kind,
+            "text": proof.text,
+            "drill": proof.drill,
+            "before": proof.before,
+            "after": proof.after,
             "detail": proof.detail,
         },
         "fix": {
-            "title": fix.title, "played": proof.fix_helps, "caveat": fix.caveat, "immutable": fix.immutable,
-            "changes": [_change(c) for c in fix.changes], "commands": list(fix.commands),
+            "title": fix.title,
+            "played": proof.fix_helps,
+            "caveat": fix.caveat,
+            "immutable": fix.immutable,
+            "changes": [_change(c) for c in fix.changes],
+            "commands": list(fix.commands),
             "steps": [
-                {"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in fix_steps(finding, report)
+                {"text": s.text, "code": s.code, "language": s.language if s.code else ""}
+                for s in fix_steps(finding, report)
             ],
         },
-    }  # fmt: skip
+    }
 
 
 def _change(change: Change) -> Data:
@@ -77,6 +97,9 @@ def _change(change: Change) -> Data:
 
 def _undecided(undecided: Undecided) -> Data:
     return {
-        "check": undecided.check, "namespace": undecided.namespace, "object": ref_data(undecided.object),
-        "reason": undecided.reason, "advice": undecided.advice,
-    }  # fmt: skip
+        "check": undecided.check,
+        "namespace": undecided.namespace,
+        "object": ref_data(undecided.object),
+        "reason": undecided.reason,
+        "advice": undecided.advice,
+    }

@@ -18,7 +18,7 @@ from quorate.audit.report.places import file_of, is_written
 from quorate.audit.report.report import Report
 from quorate.audit.restarts import restarts_pods
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 RESIZE = "quorate resize"
 SETTABLE = ("podManagementPolicy", "serviceName")

@@ -10,7 +10,7 @@ from quorate.audit.scope import Scope
 from quorate.contract.plan import Obj
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.external_owners import helm_release, owner_of_object
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,15 +8,7 @@ from quorate.audit.finding import Finding
 from quorate.audit.report.check_texts import description
 from quorate.audit.report.fix_steps import fix_steps, fix_title
 from quorate.audit.report.places import shown_place
-from quorate.audit.report.report import (
-    Report,
-    accepted,
-    evidence,
-    gaps,
-    object_name,
-    statement,
-    summary_line,
-)
+from quorate.audit.report.report import Report, accepted, evidence, gaps, object_name, statement, summary_line
 from quorate.audit.report.rows import MAX_FIXES
 from quorate.diagnosis.case import plural
 from quorate.rehearsal.report.page.document import badge, copyable, document, table
@@ -38,9 +30,11 @@ STYLE = """\
 
 def html(report: Report) -> str:
     header = tag(
-        "header", tag("h1", "Audit ", _badge(report.verdict)), tag("p", report.subject),
+        "header",
+        tag("h1", "Audit ", _badge(report.verdict)),
+        tag("p", report.subject),
         tag("p", summary_line(report), class_="to-do"),
-    )  # fmt: skip
+    )
     return document(f"Audit of {report.subject}: {report.verdict}", header, tag("main", *_parts(report)), style=STYLE)
 
 
@@ -97,7 +91,14 @@ def _finding(number: int, finding: Finding, report: Report) -> Markup:
     title = join(_badge(finding.severity), " ", tag("h3", f"{finding.check}: {object_name(finding.object)}"))
     steps = (copyable(s.text, s.code) if s.code else tag("p", _with_code(s.text)) for s in fix_steps(finding, report))
     return tag(
-        "details", tag("summary", title), tag("p", statement(finding, report.result)), _list(evidence(finding)),
-        tag("p", description(check_named(finding.check)), class_="place"), tag("h4", f"Fix: {fix_title(finding)}"), *steps,
-        id=f"finding-{number}", class_="drill", open=finding.severity == "error" and number <= MAX_FIXES,
-    )  # fmt: skip
+        "details",
+        tag("summary", title),
+        tag("p", statement(finding, report.result)),
+        _list(evidence(finding)),
+        tag("p", description(check_named(finding.check)), class_="place"),
+        tag("h4", f"Fix: {fix_title(finding)}"),
+        *steps,
+        id=f"finding-{number}",
+        class_="drill",
+        open=finding.severity == "error" and number <= MAX_FIXES,
+    )

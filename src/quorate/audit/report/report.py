@@ -11,7 +11,7 @@ from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
 from quorate.diagnosis.case import plural
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.unavailability import join_words
 
@@ -173,7 +173,9 @@ def summary_line(report: Report) -> str:
     if result.undecided:
         parts.append(f"{plural(len({u.check for u in result.undecided}), 'check')} could not tell")
     counts = (
-        (result.unread, "could not be read"), (result.ignored, "ignored"), (result.baselined, "in the baseline"),
+        (result.unread, "could not be read"),
+        (result.ignored, "ignored"),
+        (result.baselined, "in the baseline"),
         (result.gone, "of the baseline no longer found"),
-    )  # fmt: skip
+    )
     return "; ".join((*parts, *(f"{len(items)} {text}" for items, text in counts if items))) + "."

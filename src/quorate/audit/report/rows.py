@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from quorate.audit.finding import Finding
 from quorate.audit.report.report import Report
 from quorate.diagnosis.case import plural
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 MAX_FIXES = 12

@@ -37,9 +37,11 @@ def sarif(report: Report, folder: PurePath, root: PurePath) -> Obj:
         "invocations": [
             {"executionSuccessful": result.exit_code(report.fail_on) != 2, "toolExecutionNotifications": notifications}
         ],
-        "results": [_result(finding, suppressions, report, folder, root) for finding, suppressions in _findings(report)],
+        "results": [
+            _result(finding, suppressions, report, folder, root) for finding, suppressions in _findings(report)
+        ],
         "columnKind": "unicodeCodePoints",
-    }  # fmt: skip
+    }
     return {"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}
 
 
@@ -58,15 +60,19 @@ def _rule(id: str, report: Report) -> Obj:
     check = check_named(id)
     text, more = description(check), facts(check)
     return {
-        "id": id, "name": id.title().replace("-", ""), "shortDescription": {"text": check.title},
+        "id": id,
+        "name": id.title().replace("-", ""),
+        "shortDescription": {"text": check.title},
         "fullDescription": {"text": text[:MAX_DESCRIPTION]},
         "help": {
             "text": "\n".join((text, *(f"{heading}: {fact}" for heading, fact in more))),
-            "markdown": "\n".join((escaped(text), "", *(f"- **{heading}:** {escaped(fact)}" for heading, fact in more))),
+            "markdown": "\n".join(
+                (escaped(text), "", *(f"- **{heading}:** {escaped(fact)}" for heading, fact in more))
+            ),
         },
         "defaultConfiguration": {"level": report.result.severities.get(id, check.severity)},
         "properties": {"tags": ["kubernetes", "reliability"]},
-    }  # fmt: skip
+    }
 
 
 def _result(finding: Finding, suppressions: Sequence[Obj], report: Report, folder: PurePath, root: PurePath) -> Obj:
@@ -80,14 +86,18 @@ def _result(finding: Finding, suppressions: Sequence[Obj], report: Report, folde
         "logicalLocations": [{"name": ref.name, "fullyQualifiedName": name, "kind": "resource"}],
     }
     return {
-        "ruleId": finding.check, "ruleIndex": report.result.checks.index(finding.check), "level": finding.severity,
-        "message": {"text": _plain(text)}, "locations": [place],
+        "ruleId": finding.check,
+        "ruleIndex": report.result.checks.index(finding.check),
+        "level": finding.severity,
+        "message": {"text": _plain(text)},
+        "locations": [place],
         # GitHub reads only primaryLocationLineHash.
         "partialFingerprints": {
-            FINGERPRINT: finding.key, "primaryLocationLineHash": f"{hashlib.sha256(finding.key.encode()).hexdigest()[:16]}:1",
+            FINGERPRINT: finding.key,
+            "primaryLocationLineHash": f"{hashlib.sha256(finding.key.encode()).hexdigest()[:16]}:1",
         },
         "suppressions": list(suppressions),
-    }  # fmt: skip
+    }
 
 
 def _plain(text: str) -> str:

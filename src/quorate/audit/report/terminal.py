@@ -38,13 +38,18 @@ def terminal_text(report: Report, width: int | None) -> Text:
     """`width` None: no line is broken, as for grep and the logs of CI servers."""
     columns = text_columns(width)
     rows = rows_of(report)
-    last = (*_wrapped(skipped_line(report.result), columns, style="dim"),
-            *_wrapped(summary_line(report), columns, style=COLOURS.get(report.verdict, "")))  # fmt: skip
+    last = (
+        *_wrapped(skipped_line(report.result), columns, style="dim"),
+        *_wrapped(summary_line(report), columns, style=COLOURS.get(report.verdict, "")),
+    )
     sections = (
-        _wrapped(f"Audit of {report.subject}", columns, style="bold"), _table(report, rows, columns),
+        _wrapped(f"Audit of {report.subject}", columns, style="bold"),
+        _table(report, rows, columns),
         _fixes(report, rows, columns),
-        _gaps(report, columns), _accepted(report, columns), last,
-    )  # fmt: skip
+        _gaps(report, columns),
+        _accepted(report, columns),
+        last,
+    )
     return Text("\n\n").join(Text("\n").join(lines) for lines in map(list, sections) if lines)
 
 

@@ -8,7 +8,11 @@ NAME = "validatingadmissionpolicy-status"
 
 CONTROLLERS = (
     Controller(
-        name=NAME, watches=(Watch(POLICIES, policy_changed),), take_snapshot=take_snapshot, decide=decide,
-        user=f"system:serviceaccount:kube-system:{NAME}-controller", field_manager=NAME,
+        name=NAME,
+        watches=(Watch(POLICIES, policy_changed),),
+        take_snapshot=take_snapshot,
+        decide=decide,
+        user=f"system:serviceaccount:kube-system:{NAME}-controller",
+        field_manager=NAME,
     ),
-)  # fmt: skip
+)

@@ -71,9 +71,12 @@ def _variable_types(spec: Obj, kind: APIResource) -> "Mapping[str, Type]":
 
     object_type = type_of(kind.type)
     types: dict[str, Type] = {
-        "object": object_type, "oldObject": object_type, "request": request_type(), "namespaceObject": namespace_type(),
+        "object": object_type,
+        "oldObject": object_type,
+        "request": request_type(),
+        "namespaceObject": namespace_type(),
         **VARIABLES,
-    }  # fmt: skip
+    }
     param_kind = spec.get("paramKind")
     if param_kind:
         params = by_kind(param_kind.get("apiVersion") or "", param_kind.get("kind") or "")

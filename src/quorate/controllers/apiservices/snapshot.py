@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_services import API_SERVICES
 
 SERVICES = "services"

@@ -10,10 +10,19 @@ USER = "system:serviceaccount:kube-system:attachdetach-controller"
 
 CONTROLLERS = (
     Controller(
-        name="attachdetach-controller", watches=WATCHES, take_snapshot=take_snapshot, decide=decide, indexes=INDEXES, user=USER
+        name="attachdetach-controller",
+        watches=WATCHES,
+        take_snapshot=take_snapshot,
+        decide=decide,
+        indexes=INDEXES,
+        user=USER,
     ),
     Controller(
-        name="attachdetach-controller-nodes", watches=nodes.WATCHES, take_snapshot=nodes.take_snapshot, decide=nodes.decide,
-        indexes=INDEXES, user=USER,
+        name="attachdetach-controller-nodes",
+        watches=nodes.WATCHES,
+        take_snapshot=nodes.take_snapshot,
+        decide=nodes.decide,
+        indexes=INDEXES,
+        user=USER,
     ),
-)  # fmt: skip
+)

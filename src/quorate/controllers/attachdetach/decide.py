@@ -4,7 +4,7 @@ from quorate.contract.plan import IGNORE_EXISTING, IGNORE_NOT_FOUND, NOTHING, Ac
 from quorate.controllers.attachdetach import events
 from quorate.controllers.attachdetach.snapshot import Memory, NodeTime, Snapshot
 from quorate.kernel.clock import MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.attachments import VOLUME_ATTACHMENTS, allows_multi_attach, attachment_name, is_attached, node_of
 from quorate.objects.pod import is_ready
 from quorate.objects.taints import is_out_of_service
@@ -48,8 +48,9 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     memory = Memory(
         tuple(NodeTime(*entry) for entry in context.attaching.items()),
         tuple(NodeTime(*entry) for entry in context.detaching.items()),
-        frozenset(context.multi_attach_errors), frozenset(context.attach_errors),
-    )  # fmt: skip
+        frozenset(context.multi_attach_errors),
+        frozenset(context.attach_errors),
+    )
     due_times = [at for at in context.due_times if at > now]
     if not context.actions and not due_times and memory == Memory():
         return NOTHING
@@ -77,9 +78,11 @@ def _new_attachment(volume: Obj, node: str) -> Create:
     csi, name = volume["spec"]["csi"], volume["metadata"]["name"]
     spec = {"attacher": csi["driver"], "nodeName": node, "source": {"persistentVolumeName": name}}
     attachment = {
-        "apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttachment",
-        "metadata": {"name": attachment_name(csi["driver"], csi["volumeHandle"], node)}, "spec": spec,
-    }  # fmt: skip
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "VolumeAttachment",
+        "metadata": {"name": attachment_name(csi["driver"], csi["volumeHandle"], node)},
+        "spec": spec,
+    }
     return Create(VOLUME_ATTACHMENTS, attachment, IGNORE_EXISTING)
 
 

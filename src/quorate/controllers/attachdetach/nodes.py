@@ -8,7 +8,7 @@ from quorate.contract.plan import NOTHING, Key, Obj, Patch, Plan, Ref
 from quorate.contract.ports import Reader
 from quorate.controllers.attachdetach.snapshot import VOLUMES
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.attachments import (
     ATTACHMENTS_BY_NODE,
     VOLUME_ATTACHMENTS,

@@ -7,7 +7,7 @@ from quorate.contract.controller import Index
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.attachments import (
     ATTACHMENTS_BY_NODE,
     ATTACHMENTS_BY_VOLUME,

@@ -63,6 +63,8 @@ def _relevant_fields(node: Obj) -> tuple[bool, bool, list[str]]:
 
 
 WATCHES = (
-    Watch("pods", pod_changed, only_with=CLAIMS), Watch(CLAIMS, claim_changed),
-    Watch(VOLUME_ATTACHMENTS, attachment_changed), Watch("nodes", node_changed, only_with=VOLUME_ATTACHMENTS),
-)  # fmt: skip
+    Watch("pods", pod_changed, only_with=CLAIMS),
+    Watch(CLAIMS, claim_changed),
+    Watch(VOLUME_ATTACHMENTS, attachment_changed),
+    Watch("nodes", node_changed, only_with=VOLUME_ATTACHMENTS),
+)

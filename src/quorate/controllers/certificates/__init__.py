@@ -8,11 +8,17 @@ _USER = "system:serviceaccount:kube-system:certificate-controller"
 
 CONTROLLERS = (
     Controller(
-        name="certificatesigningrequest-signing-controller", watches=(Watch(RESOURCE, own_key),),
-        take_snapshot=signing.take_snapshot, decide=signing.decide, user=_USER,
+        name="certificatesigningrequest-signing-controller",
+        watches=(Watch(RESOURCE, own_key),),
+        take_snapshot=signing.take_snapshot,
+        decide=signing.decide,
+        user=_USER,
     ),
     Controller(
-        name="certificatesigningrequest-cleaner-controller", watches=(Watch(RESOURCE, own_key),),
-        take_snapshot=cleaning.take_snapshot, decide=cleaning.decide, user=_USER,
+        name="certificatesigningrequest-cleaner-controller",
+        watches=(Watch(RESOURCE, own_key),),
+        take_snapshot=cleaning.take_snapshot,
+        decide=cleaning.decide,
+        user=_USER,
     ),
-)  # fmt: skip
+)

@@ -5,7 +5,7 @@ from typing import Any
 from quorate.contract.plan import IGNORE_MISSING_OR_CHANGED, Delete, Key, Obj, Plan, Ref
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import HOUR, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.certificate_request import RESOURCE
 from quorate.objects.times import parse_time
 

@@ -38,9 +38,12 @@ def decide(snapshot: Obj, now: Instant) -> Plan:
     if not problem:
         return Plan((SignCertificate(snapshot, IGNORE_MISSING_OR_CHANGED),))
     failed = {
-        "type": "Failed", "status": "True", "reason": "SignerValidationFailure", "message": problem,
+        "type": "Failed",
+        "status": "True",
+        "reason": "SignerValidationFailure",
+        "message": problem,
         "lastUpdateTime": time_text(now),
-    }  # fmt: skip
+    }
     changed = {**snapshot, "status": {**status, "conditions": [*status["conditions"], failed]}}
     return Plan((Update(RESOURCE, changed, "status", IGNORE_MISSING_OR_CHANGED),))
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.selectors import matches
 
 ROLES = "clusterroles.rbac.authorization.k8s.io"
@@ -33,7 +33,9 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> Snapshot | None:
     if role is None or not aggregation_selectors(role):
         return None
     sources = [
-        other for selector in aggregation_selectors(role) for other in reader.list(ROLES)
+        other
+        for selector in aggregation_selectors(role)
+        for other in reader.list(ROLES)
         if other is not role and matches(selector, other["metadata"].get("labels") or {})
-    ]  # fmt: skip
+    ]
     return Snapshot(role, tuple(sources))

@@ -6,7 +6,7 @@ from typing import Any
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.controllers.resources import CRDS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
 

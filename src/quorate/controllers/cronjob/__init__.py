@@ -17,7 +17,11 @@ def _decide(snapshot: Any, now: Instant) -> Plan:
 
 CONTROLLERS = (
     Controller(
-        name="cronjob-controller", watches=WATCHES, take_snapshot=take_snapshot, decide=_decide, indexes=INDEXES,
+        name="cronjob-controller",
+        watches=WATCHES,
+        take_snapshot=take_snapshot,
+        decide=_decide,
+        indexes=INDEXES,
         user="system:serviceaccount:kube-system:cronjob-controller",
     ),
-)  # fmt: skip
+)

@@ -12,7 +12,7 @@ from quorate.controllers.cronjob.schedule import NeverDueError
 from quorate.controllers.cronjob.snapshot import CreatedJob, Memory, Snapshot
 from quorate.controllers.job.names import finished
 from quorate.kernel.clock import SECOND, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects import cron
 from quorate.objects.cron import ConstantDelaySchedule, Schedule, ScheduleError
 from quorate.objects.owners import is_controlled_by
@@ -77,8 +77,10 @@ def _update_schedule(cron_job: Obj, memory: Memory, schedule_text: str, zone: st
     except ScheduleError:
         message = f"unparseable schedule for cronjob: {schedule_text}"
         return Plan(
-            (RecordEvent(cron_job, "Warning", "UnParseableCronJobSchedule", message),), requeue_at=memory.requeue_at, memory=memory
-        )  # fmt: skip
+            (RecordEvent(cron_job, "Warning", "UnParseableCronJobSchedule", message),),
+            requeue_at=memory.requeue_at,
+            memory=memory,
+        )
     requeue_at = due if memory.requeue_at is None else min(due, memory.requeue_at)
     return Plan(requeue_at=requeue_at, memory=memory._replace(requeue_at=requeue_at))
 
@@ -90,8 +92,10 @@ def _parse_schedule(cron_job: Obj) -> Schedule | ConstantDelaySchedule:
 def _status_update(context: _SyncContext) -> Update | None:
     old_status = context.cron_job.get("status") or {}
     values = {
-        "active": context.active, "lastScheduleTime": context.last_scheduled, "lastSuccessfulTime": context.last_successful
-    }  # fmt: skip
+        "active": context.active,
+        "lastScheduleTime": context.last_scheduled,
+        "lastSuccessfulTime": context.last_successful,
+    }
     if all((old_status.get(f) or None) == (value or None) for f, value in values.items()):
         return None
     status = {k: v for k, v in old_status.items() if k not in values} | {k: v for k, v in values.items() if v}

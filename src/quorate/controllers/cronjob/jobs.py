@@ -34,9 +34,13 @@ def reference(job: Obj) -> Obj:
     """Return the reference to a Job in status.active."""
     meta = job["metadata"]
     return {
-        "kind": "Job", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"],
-        "apiVersion": "batch/v1", "resourceVersion": meta["resourceVersion"],
-    }  # fmt: skip
+        "kind": "Job",
+        "namespace": meta["namespace"],
+        "name": meta["name"],
+        "uid": meta["uid"],
+        "apiVersion": "batch/v1",
+        "resourceVersion": meta["resourceVersion"],
+    }
 
 
 def delete(cron_job: Obj, name: str) -> Delete:

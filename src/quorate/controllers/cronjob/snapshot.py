@@ -9,7 +9,7 @@ from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.controllers.cronjob.names import CRON_JOBS, JOBS
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 
 BY_OWNER_NAME = "cronjob-name"

@@ -51,10 +51,13 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     available_at = next_available(live, daemon_set["spec"].get("minReadySeconds") or 0, now)
     times = [at for at in (changes.retry_at, available_at) if at is not None and at > now]
     return Plan(
-        tuple(actions), status_update, min(times, default=None), changes.memory(),
+        tuple(actions),
+        status_update,
+        min(times, default=None),
+        changes.memory(),
         on_error="continue",  # Pods are deleted even if creating others fails.
         batches=((tuple(changes.events),), *creations),
-    )  # fmt: skip
+    )
 
 
 def _memory(snapshot: Snapshot) -> Memory | None:

@@ -67,10 +67,7 @@ class PodChanges:
                 return False
             self.events.append(
                 RecordEvent(
-                    self._daemon_set,
-                    "Warning",
-                    "FailedDaemonPod",
-                    f"Found failed {description}, will try to kill it",
+                    self._daemon_set, "Warning", "FailedDaemonPod", f"Found failed {description}, will try to kill it"
                 )
             )
         elif state == "Succeeded":

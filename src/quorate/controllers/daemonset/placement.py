@@ -9,9 +9,13 @@ from quorate.objects.taints import untolerated
 
 _PREFIX = "node.kubernetes.io/"
 _DAEMON_TOLERATIONS = (
-    ("not-ready", "NoExecute"), ("unreachable", "NoExecute"), ("disk-pressure", "NoSchedule"),
-    ("memory-pressure", "NoSchedule"), ("pid-pressure", "NoSchedule"), ("unschedulable", "NoSchedule"),
-)  # fmt: skip
+    ("not-ready", "NoExecute"),
+    ("unreachable", "NoExecute"),
+    ("disk-pressure", "NoSchedule"),
+    ("memory-pressure", "NoSchedule"),
+    ("pid-pressure", "NoSchedule"),
+    ("unschedulable", "NoSchedule"),
+)
 _HOST_NETWORK_TOLERATION = ("network-unavailable", "NoSchedule")
 
 

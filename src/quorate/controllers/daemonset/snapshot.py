@@ -12,7 +12,7 @@ from quorate.controllers.daemonset.node_pods import DaemonSetIndex, DaemonSetNod
 from quorate.controllers.daemonset.revisions import revision_name
 from quorate.controllers.history import REVISIONS
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import selectors
 from quorate.objects.pod import is_terminating
 
@@ -65,8 +65,9 @@ def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot |
     selector = selectors.selector(daemon_set["spec"].get("selector"))
     orphans = orphan_pods(reader, namespace, selector)
     owned, orphan_revisions = (
-        reader.indexed(REVISIONS, "owner", daemon_set["metadata"]["uid"]), reader.indexed(REVISIONS, ORPHAN_REVISIONS, namespace)
-    )  # fmt: skip
+        reader.indexed(REVISIONS, "owner", daemon_set["metadata"]["uid"]),
+        reader.indexed(REVISIONS, ORPHAN_REVISIONS, namespace),
+    )
     name_conflict = reader.get(REVISIONS, namespace, revision_name(daemon_set)[0])
     return Snapshot(
         daemon_set,

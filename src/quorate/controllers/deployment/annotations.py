@@ -14,10 +14,14 @@ DESIRED = "deployment.kubernetes.io/desired-replicas"
 MAX_REPLICAS = "deployment.kubernetes.io/max-replicas"
 _NOT_COPIED = frozenset(
     {
-        "kubectl.kubernetes.io/last-applied-configuration", REVISION, HISTORY, DESIRED, MAX_REPLICAS,
+        "kubectl.kubernetes.io/last-applied-configuration",
+        REVISION,
+        HISTORY,
+        DESIRED,
+        MAX_REPLICAS,
         "deprecated.deployment.rollback.to",
     }
-)  # fmt: skip
+)
 _MAX_HISTORY_LENGTH = 2000
 """In characters."""
 

@@ -74,7 +74,7 @@ def _reject_empty_selector(deployment: Obj) -> Plan:
     if old_status.get("observedGeneration", 0) < generation:
         status_update = Update(
             status.DEPLOYMENTS, {**deployment, "status": {**old_status, "observedGeneration": generation}}, "status"
-        )  # fmt: skip
+        )
     return Plan((RecordEvent(deployment, "Warning", "SelectingAll", message),), status_update)
 
 
@@ -192,9 +192,7 @@ def _rollout_recreate(snapshot: Snapshot, old: Sequence[Obj], new: Obj | None, n
     return _sync_rollout_status(deployment, replica_sets, new, now, [*scale_up, *_cleanup_if_complete(deployment, old)])
 
 
-def _sync_scale(
-    deployment: Obj, old: Sequence[Obj], new: Obj | None, now: Instant, cleanup: list[Action]
-) -> Plan:  # fmt: skip
+def _sync_scale(deployment: Obj, old: Sequence[Obj], new: Obj | None, now: Instant, cleanup: list[Action]) -> Plan:
     """Scale all ReplicaSets and update the status, except its Progressing condition."""
     replica_sets = [*old, *([new] if new is not None else [])]
     actions = [*scaling.scale(deployment, new, old), *cleanup]

@@ -8,12 +8,7 @@ from collections.abc import Sequence
 from quorate.contract.plan import Obj
 from quorate.controllers.deployment import conditions
 from quorate.controllers.deployment.amounts import replicas_of
-from quorate.controllers.deployment.conditions import (
-    FAILURE,
-    PROGRESSING,
-    Condition,
-    has_progress_deadline,
-)
+from quorate.controllers.deployment.conditions import FAILURE, PROGRESSING, Condition, has_progress_deadline
 from quorate.kernel.clock import MILLISECOND, SECOND, Instant
 from quorate.objects.conditions import find_condition
 from quorate.objects.pod import condition

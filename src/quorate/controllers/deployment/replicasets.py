@@ -69,21 +69,26 @@ def new_replica_set(deployment: Obj, old: Sequence[Obj]) -> Obj:
         "replicas": 0,
         "selector": {**selector, "matchLabels": {**(selector.get("matchLabels") or {}), HASH_LABEL: pod_template_hash}},
         "template": {**template, "metadata": {**template_meta, "labels": labels}},
-    }  # fmt: skip
+    }
     if spec.get("minReadySeconds"):
         body["minReadySeconds"] = spec["minReadySeconds"]
     replica_set: Obj = {
-        "apiVersion": "apps/v1", "kind": "ReplicaSet",
+        "apiVersion": "apps/v1",
+        "kind": "ReplicaSet",
         "metadata": {
-            "name": name, "namespace": meta["namespace"], "labels": labels,
+            "name": name,
+            "namespace": meta["namespace"],
+            "labels": labels,
             "annotations": {
                 **annotations.new_replica_set_annotations(deployment, {}, annotations.max_revision(old) + 1),
-                **annotations.replicas_annotations(replicas_of(deployment), replicas_of(deployment) + max_surge(deployment)),
+                **annotations.replicas_annotations(
+                    replicas_of(deployment), replicas_of(deployment) + max_surge(deployment)
+                ),
             },
             "ownerReferences": [controller_reference(deployment)],
         },
         "spec": body,
-    }  # fmt: skip
+    }
     return {**replica_set, "spec": {**body, "replicas": new_replicas(deployment, [*old, replica_set], replica_set)}}
 
 

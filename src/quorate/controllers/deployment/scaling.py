@@ -5,12 +5,7 @@ from collections.abc import Mapping, Sequence
 from quorate.contract.plan import Action, ActionEvents, Obj, RecordEvent, Update
 from quorate.controllers.deployment import annotations
 from quorate.controllers.deployment.amounts import is_rolling, max_surge, proportion, replicas_of, total_replicas
-from quorate.controllers.deployment.replicasets import (
-    active,
-    find_active_or_latest,
-    is_saturated,
-    oldest_first,
-)  # fmt: skip
+from quorate.controllers.deployment.replicasets import active, find_active_or_latest, is_saturated, oldest_first
 
 REPLICA_SETS = "replicasets.apps"
 

@@ -10,7 +10,7 @@ from quorate.controllers.adoption import orphan_namespace
 from quorate.controllers.deployment.amounts import is_rolling
 from quorate.controllers.deployment.replicasets import new_replica_set_name
 from quorate.controllers.deployment.status import DEPLOYMENTS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 REPLICA_SETS, PODS = "replicasets.apps", "pods"
 ORPHANS = "deployment-orphan-replicasets"

@@ -10,7 +10,7 @@ from quorate.controllers.disruption.scale import UnknownScaleError, expected_pod
 from quorate.controllers.disruption.status import failed_status, new_status
 from quorate.controllers.selecting import PodsByLabel, Selectors, selected_pods, selecting_keys
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.objects.int_or_percent import scaled_value
 from quorate.objects.pod import is_ready, is_terminating

@@ -8,7 +8,7 @@ from quorate.contract.plan import Action, Key, Obj, Plan, RecordEvent, Update
 from quorate.contract.ports import Reader
 from quorate.controllers.disruption.budget import COMPONENT, BudgetSelectors
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.conditions import set_condition
 from quorate.objects.pod import condition, is_finished, is_terminating
 from quorate.objects.times import parse_time

@@ -17,18 +17,26 @@ def new_status(
     generation = budget["metadata"].get("generation", 0)
     old = budget.get("status") or {}
     counts: Obj = {
-        "disruptionsAllowed": allowed, "currentHealthy": healthy, "desiredHealthy": desired, "expectedPods": expected,
+        "disruptionsAllowed": allowed,
+        "currentHealthy": healthy,
+        "desiredHealthy": desired,
+        "expectedPods": expected,
         "observedGeneration": generation,
-    }  # fmt: skip
+    }
     is_allowed = "True" if allowed else "False"
     if counts.items() <= old.items() and (old.get("disruptedPods") or {}) == disrupted:
         old_condition = condition(budget, "DisruptionAllowed")
         if old_condition is not None and old_condition["status"] == is_allowed:
             return None
     conditions = set_condition(
-        old.get("conditions") or (), "DisruptionAllowed", is_allowed, now,
-        reason="SufficientPods" if allowed else "InsufficientPods", message="", observedGeneration=generation,
-    )  # fmt: skip
+        old.get("conditions") or (),
+        "DisruptionAllowed",
+        is_allowed,
+        now,
+        reason="SufficientPods" if allowed else "InsufficientPods",
+        message="",
+        observedGeneration=generation,
+    )
     return {**counts, "conditions": conditions, **({"disruptedPods": disrupted} if disrupted else {})}
 
 

@@ -158,14 +158,19 @@ def _new_slice(snapshot: Snapshot, family: str, port_set: Ports, endpoints: list
     service = snapshot.service
     meta = service["metadata"]
     return {
-        "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice",
+        "apiVersion": "discovery.k8s.io/v1",
+        "kind": "EndpointSlice",
         "metadata": {
-            "generateName": f"{meta['name']}-", "namespace": meta["namespace"], "labels": _labels(service),
+            "generateName": f"{meta['name']}-",
+            "namespace": meta["namespace"],
+            "labels": _labels(service),
             "ownerReferences": [controller_reference(service)],
             "annotations": {LAST_CHANGE_TRIGGER_TIME: last_change_trigger_time(snapshot)},
         },
-        "addressType": family, "endpoints": endpoints, "ports": port_objects(port_set),
-    }  # fmt: skip
+        "addressType": family,
+        "endpoints": endpoints,
+        "ports": port_objects(port_set),
+    }
 
 
 def last_change_trigger_time(snapshot: Snapshot) -> str:

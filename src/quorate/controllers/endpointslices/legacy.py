@@ -10,7 +10,7 @@ from quorate.controllers.endpointslices.endpoint import Port, ServicePorts, pod_
 from quorate.controllers.endpointslices.snapshot import needs_endpoints, pod_changed
 from quorate.controllers.selecting import selected_pods
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_ready, is_terminating
 from quorate.objects.selectors import of_labels
@@ -56,9 +56,10 @@ def decide(snapshot: Snapshot, _: Instant) -> Plan:
         labels[HEADLESS] = ""
     if old is None:
         endpoints: Obj = {
-            "apiVersion": "v1", "kind": "Endpoints",
+            "apiVersion": "v1",
+            "kind": "Endpoints",
             "metadata": {"name": meta["name"], "namespace": meta["namespace"], "labels": labels},
-        }  # fmt: skip
+        }
     elif (old.get("subsets") or []) == subsets and (old["metadata"].get("labels") or {}) == labels:
         return NOTHING
     else:

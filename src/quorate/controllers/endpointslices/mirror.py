@@ -19,7 +19,7 @@ from quorate.controllers.endpointslices.snapshot import (
     services_of_slice,
 )
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.objects.owners import controller_reference
 
@@ -107,16 +107,20 @@ def endpoints_by_ports(endpoints: Obj) -> dict[Group, list[Obj]]:
 def _write_slice(endpoints: Obj, endpoint_slice: Obj | None, group: Group, slice_endpoints: list[Obj]) -> Action:
     meta = endpoints["metadata"]
     metadata: Obj = {
-        "namespace": meta["namespace"], "ownerReferences": [controller_reference(endpoints)],
+        "namespace": meta["namespace"],
+        "ownerReferences": [controller_reference(endpoints)],
         "labels": {**(meta.get("labels") or {}), SERVICE_NAME: meta["name"], MANAGED_BY: MANAGER},
-    }  # fmt: skip
+    }
     annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if k not in NOT_COPIED}
     if annotations:
         metadata["annotations"] = annotations
     body: Obj = {
-        "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": group[0], "endpoints": slice_endpoints,
+        "apiVersion": "discovery.k8s.io/v1",
+        "kind": "EndpointSlice",
+        "addressType": group[0],
+        "endpoints": slice_endpoints,
         "ports": port_objects(group[1]),
-    }  # fmt: skip
+    }
     if endpoint_slice is None:
         return Create(SLICES, {**body, "metadata": {"generateName": f"{meta['name']}-", **metadata}})
     return Update(SLICES, {**endpoint_slice, **body, "metadata": {**endpoint_slice["metadata"], **metadata}})

@@ -9,7 +9,7 @@ from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.controllers.endpointslices.endpoint import Ports
 from quorate.controllers.selecting import Selectors, selected_pods
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.objects.node_labels import ZONE
 from quorate.objects.pod import is_finished, is_ready
@@ -143,6 +143,7 @@ def services_of_slice(manager: str, _: Reader, old: Obj | None, new: Obj | None)
 
 
 WATCHES = (
-    Watch("services", service_changed), Watch("pods", pod_changed, only_with="services"),
+    Watch("services", service_changed),
+    Watch("pods", pod_changed, only_with="services"),
     Watch(SLICES, partial(services_of_slice, MANAGER)),
-)  # fmt: skip
+)

@@ -6,7 +6,7 @@ from typing import Any, Literal
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.controllers.resources import resource_of
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 FOREGROUND, ORPHAN = "foregroundDeletion", "orphan"
 

@@ -17,7 +17,11 @@ def _decide(snapshot: Any, now: Instant) -> Plan:
 
 CONTROLLERS = (
     Controller(
-        name="horizontal-pod-autoscaler", watches=(Watch(AUTOSCALERS, own_key),), take_snapshot=take_snapshot, decide=_decide,
-        views=(PodsByLabel,), user="system:serviceaccount:kube-system:horizontal-pod-autoscaler",
+        name="horizontal-pod-autoscaler",
+        watches=(Watch(AUTOSCALERS, own_key),),
+        take_snapshot=take_snapshot,
+        decide=_decide,
+        views=(PodsByLabel,),
+        user="system:serviceaccount:kube-system:horizontal-pod-autoscaler",
     ),
-)  # fmt: skip
+)

@@ -9,7 +9,7 @@ from quorate.controllers.horizontalpodautoscaler.limits import ScalingHistory, T
 from quorate.controllers.horizontalpodautoscaler.metrics import InvalidMetric
 from quorate.controllers.horizontalpodautoscaler.snapshot import AUTOSCALERS, Memory, Snapshot
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.conditions import set_condition
 from quorate.objects.times import time_text
 
@@ -56,9 +56,13 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     memory = memory._replace(next_sync=now + PERIOD)
     old_status = hpa.get("status") or {}
     context = _SyncContext(
-        hpa, now, list(old_status.get("conditions") or ()), old_status.get("currentReplicas", 0),
-        old_status.get("desiredReplicas", 0), old_status.get("currentMetrics"),
-    )  # fmt: skip
+        hpa,
+        now,
+        list(old_status.get("conditions") or ()),
+        old_status.get("currentReplicas", 0),
+        old_status.get("desiredReplicas", 0),
+        old_status.get("currentMetrics"),
+    )
     history = memory.history
     if (
         memory.last_scaling is not None

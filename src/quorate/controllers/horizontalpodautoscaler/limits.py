@@ -44,8 +44,9 @@ _TOO_FEW = ("TooFewReplicas", "the desired replica count is less than the minimu
 _SCALE_UP_LIMIT = ("ScaleUpLimit", "the desired replica count is increasing faster than the maximum scale rate")
 _SCALE_DOWN_LIMIT = ("ScaleDownLimit", "the desired replica count is decreasing faster than the maximum scale rate")
 _SCALE_UP_STABILIZED = (
-    "ScaleUpStabilized", "recent recommendations were lower than current one, applying the lowest recent recommendation"
-)  # fmt: skip
+    "ScaleUpStabilized",
+    "recent recommendations were lower than current one, applying the lowest recent recommendation",
+)
 _SCALE_DOWN_STABILIZED = (
     "ScaleDownStabilized",
     "recent recommendations were higher than current one, applying the highest recent recommendation",
@@ -121,8 +122,15 @@ def _stabilize(
 
 
 def _limit_rate(
-    up: Obj, down: Obj, history: ScalingHistory, current: int, desired: int, min_replicas: int, max_replicas: int, now: Instant
-) -> tuple[int, tuple[str, str]]:  # fmt: skip
+    up: Obj,
+    down: Obj,
+    history: ScalingHistory,
+    current: int,
+    desired: int,
+    min_replicas: int,
+    max_replicas: int,
+    now: Instant,
+) -> tuple[int, tuple[str, str]]:
     if desired > current:
         rate_limit = max(current, _scale_limit(up, history, current, now, scale_up=True))
         upper_limit, reason = (rate_limit, _SCALE_UP_LIMIT) if max_replicas > rate_limit else (max_replicas, _TOO_MANY)

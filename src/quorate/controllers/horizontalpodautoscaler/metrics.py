@@ -32,9 +32,7 @@ class MetricReplicas(NamedTuple):
 def tolerance_of(hpa: Obj) -> Tolerance:
     """Return the tolerance of `behavior`; 10 % each way by default."""
     behavior = hpa["spec"].get("behavior") or {}
-    down, up = (
-        (behavior.get(field) or {}).get("tolerance") for field in ("scaleDown", "scaleUp")
-    )  # fmt: skip
+    down, up = ((behavior.get(field) or {}).get("tolerance") for field in ("scaleDown", "scaleUp"))
     default = Tolerance()
     return Tolerance(_number(down, default.down), _number(up, default.up))
 

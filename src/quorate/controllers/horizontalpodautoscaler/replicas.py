@@ -7,7 +7,7 @@ from typing import NamedTuple
 from quorate.contract.plan import Obj
 from quorate.controllers.horizontalpodautoscaler.usage import WINDOW, MetricsError, Usage, of_pods
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import quantity
 from quorate.objects.pod import condition, is_terminating, phase
 from quorate.objects.times import parse_time
@@ -76,7 +76,7 @@ def _is_initializing(pod: Obj, now: Instant) -> bool:
 
 def by_utilization(
     pods: Sequence[Obj], resource: str, container: str, target: int, current: int, tolerance: Tolerance, now: Instant
-) -> Proposal:  # fmt: skip
+) -> Proposal:
     """Calculate replicas for a target in percent of the requests. Raises MetricsError."""
     usage, groups = _usage_and_groups(pods, resource, container, now)
     requests = _requests(pods, resource, container)
@@ -97,7 +97,7 @@ def by_utilization(
 
 def by_value(
     pods: Sequence[Obj], resource: str, container: str, target: int, current: int, tolerance: Tolerance, now: Instant
-) -> Proposal:  # fmt: skip
+) -> Proposal:
     """Calculate replicas for a target in thousandths per pod. Raises MetricsError."""
     usage, groups = _usage_and_groups(pods, resource, container, now)
 
@@ -127,9 +127,14 @@ def _usage_and_groups(pods: Sequence[Obj], resource: str, container: str, now: I
 
 
 def _replicas(
-    usage: Usage, groups: Groups, ratio: float, usage_ratio: Callable[[Usage], tuple[float, int, int]],
-    default_usage: Callable[[str], int], current: int, tolerance: Tolerance,
-) -> int:  # fmt: skip
+    usage: Usage,
+    groups: Groups,
+    ratio: float,
+    usage_ratio: Callable[[Usage], tuple[float, int, int]],
+    default_usage: Callable[[str], int],
+    current: int,
+    tolerance: Tolerance,
+) -> int:
     """Assume for missing samples the usage that dampens the scaling. If that reverses its direction, do not scale."""
     count_unready = bool(groups.unready) and ratio > 1.0
     if not count_unready and not groups.missing:

@@ -9,7 +9,7 @@ from quorate.controllers.horizontalpodautoscaler.limits import ScalingHistory
 from quorate.controllers.resources import Resource, resource_of
 from quorate.controllers.selecting import selected_pods
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import selectors
 from quorate.objects.selectors import Selector
 

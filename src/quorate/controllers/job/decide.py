@@ -158,9 +158,15 @@ def _plan(result: _SyncResult, memory: Memory, now: Instant) -> Plan:
         last = None
     status_on_error = result.step_without_new_pods.status if changes.creations else None
     return Plan(
-        (*changes.deletions, *status_writes), last, memory.timer, memory, batches=batches,
-        status_on_error=Update(JOBS, {**job, "status": status_on_error}, "status") if status_on_error is not None else "none",
-    )  # fmt: skip
+        (*changes.deletions, *status_writes),
+        last,
+        memory.timer,
+        memory,
+        batches=batches,
+        status_on_error=Update(JOBS, {**job, "status": status_on_error}, "status")
+        if status_on_error is not None
+        else "none",
+    )
 
 
 def _status_writes(job: Obj, step: StatusStep) -> list[Action]:

@@ -37,9 +37,7 @@ class Indexes:
         return Indexes(out)
 
     def __and__(self, other: "Indexes") -> "Indexes":
-        pairs = (
-            (max(a[0], b[0]), min(a[1], b[1])) for a in self.intervals for b in other.intervals
-        )  # fmt: skip
+        pairs = ((max(a[0], b[0]), min(a[1], b[1])) for a in self.intervals for b in other.intervals)
         return Indexes(sorted(pair for pair in pairs if pair[0] <= pair[1]))
 
     def __repr__(self) -> str:

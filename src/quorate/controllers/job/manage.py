@@ -10,7 +10,7 @@ from quorate.controllers.job.indexes import Indexes, of
 from quorate.controllers.job.names import index_of, is_indexed, is_per_index, is_suspended
 from quorate.controllers.job.sync_context import SyncContext
 from quorate.kernel.clock import SECOND, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_ready
 
 MAX_PODS_PER_SYNC = 500

@@ -10,7 +10,7 @@ from quorate.controllers.job.names import JOBS, PODS, finished, is_managed_exter
 from quorate.controllers.job.pods import remove_tracking_finalizer
 from quorate.controllers.job.watches import ORPHAN_WATCHES
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 
 
@@ -38,6 +38,9 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 
 CONTROLLER = Controller(
-    name="job-controller-orphans", watches=ORPHAN_WATCHES, take_snapshot=take_snapshot, decide=decide,
+    name="job-controller-orphans",
+    watches=ORPHAN_WATCHES,
+    take_snapshot=take_snapshot,
+    decide=decide,
     user="system:serviceaccount:kube-system:job-controller",
-)  # fmt: skip
+)

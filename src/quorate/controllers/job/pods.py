@@ -15,7 +15,7 @@ from quorate.controllers.job.names import (
     is_per_index,
     is_tracked,
     pod_prefix,
-)  # fmt: skip
+)
 from quorate.controllers.pod_control import create_pod, delete_pod
 from quorate.objects.owners import controller_references
 from quorate.objects.pod import condition, is_ready, phase

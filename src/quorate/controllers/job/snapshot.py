@@ -10,7 +10,7 @@ from quorate.controllers.adoption import orphan_pods
 from quorate.controllers.job.backoff import BackoffRecord
 from quorate.controllers.job.names import JOBS, PODS, finished, is_managed_externally
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import selectors
 
 

@@ -90,7 +90,7 @@ def track_job_status(
 
 def _count_untracked(
     status: Obj, succeeded: list[str], failed: list[str], tracked: set[str]
-) -> tuple[Obj, list[str], list[str], bool]:  # fmt: skip
+) -> tuple[Obj, list[str], list[str], bool]:
     """Count recorded pods without finalizer. Return (status, succeeded and failed uids still recorded, whether it changed)."""
     still_tracked = [uid for uid in succeeded if uid in tracked], [uid for uid in failed if uid in tracked]
     out = {**status}

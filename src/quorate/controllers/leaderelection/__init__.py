@@ -25,9 +25,15 @@ _PROCESSES = (("kube-controller-manager", "kube-controller-manager"), ("kube-sch
 CONTROLLERS = tuple(
     Controller(
         name=f"lease-of-{process}",  # faults select all controllers of a process by the process's name
-        watches=(Watch("namespaces", partial(namespace_created, process)), Watch(LEASES, partial(leader_changed, process))),
-        take_snapshot=take_snapshot, decide=partial(decide, source), backoff=Backoff(RETRY_PERIOD, RETRY_PERIOD),
-        user=f"system:{process}", field_manager=process,
+        watches=(
+            Watch("namespaces", partial(namespace_created, process)),
+            Watch(LEASES, partial(leader_changed, process)),
+        ),
+        take_snapshot=take_snapshot,
+        decide=partial(decide, source),
+        backoff=Backoff(RETRY_PERIOD, RETRY_PERIOD),
+        user=f"system:{process}",
+        field_manager=process,
     )
     for process, source in _PROCESSES
-)  # fmt: skip
+)

@@ -7,7 +7,7 @@ from typing import Any, Final
 from quorate.contract.plan import Action, Create, Key, Obj, Plan, RecordEvent, Update
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.times import micro_time_text
 
 LEASES, NAMESPACE = "leases.coordination.k8s.io", "kube-system"

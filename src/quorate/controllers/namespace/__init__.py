@@ -6,9 +6,6 @@ from quorate.controllers.namespace.snapshot import take_snapshot
 
 CONTROLLERS = (
     Controller(
-        name="namespace-controller",
-        watches=(Watch("namespaces", own_key),),
-        take_snapshot=take_snapshot,
-        decide=decide,
+        name="namespace-controller", watches=(Watch("namespaces", own_key),), take_snapshot=take_snapshot, decide=decide
     ),
 )

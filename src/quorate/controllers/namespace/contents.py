@@ -5,7 +5,7 @@ from functools import lru_cache
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
 from quorate.controllers.resources import CRDS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import built_in_resources
 
 

@@ -62,12 +62,9 @@ def _pods_first(contents: tuple[ResourceObjects, ...]) -> tuple[ResourceObjects,
 
 def _delete_actions(to_delete: list[tuple[str, Obj]]) -> tuple[Action, ...]:
     return tuple(
-        Delete(
-            Ref.of(resource, obj), uid=obj["metadata"]["uid"],
-            propagation="Background", events=IGNORE_NOT_FOUND,
-        )
+        Delete(Ref.of(resource, obj), uid=obj["metadata"]["uid"], propagation="Background", events=IGNORE_NOT_FOUND)
         for resource, obj in to_delete
-    )  # fmt: skip
+    )
 
 
 def _retry_delay(remaining: tuple[ResourceObjects, ...], namespace: Obj, now: Instant) -> Duration:

@@ -6,7 +6,7 @@ from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.controllers.namespace.contents import ResourceObjects, namespace_contents
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_services import API_SERVICES, stale_versions
 
 FINALIZER = "kubernetes"

@@ -9,14 +9,18 @@ _REMOVED = ("False", "ContentRemoved", "All content successfully removed")
 _NO_FAILURE: dict[str, tuple[str, str, str]] = {
     "NamespaceDeletionDiscoveryFailure": ("False", "ResourcesDiscovered", "All resources successfully discovered"),
     "NamespaceDeletionGroupVersionParsingFailure": (
-        "False", "ParsedGroupVersions", "All legacy kube types successfully parsed",
+        "False",
+        "ParsedGroupVersions",
+        "All legacy kube types successfully parsed",
     ),
     "NamespaceDeletionContentFailure": (
-        "False", "ContentDeleted", "All content successfully deleted, may be waiting on finalization",
+        "False",
+        "ContentDeleted",
+        "All content successfully deleted, may be waiting on finalization",
     ),
     "NamespaceContentRemaining": _REMOVED,
     "NamespaceFinalizersRemaining": _REMOVED,
-}  # fmt: skip
+}
 """(status, reason, message) of each condition if nothing prevents the deletion."""
 
 

@@ -10,9 +10,10 @@ from quorate.kernel.clock import SECOND, Duration
 def controllers(grace: Duration = 40 * SECOND, period: Duration = 5 * SECOND) -> tuple[Controller, ...]:
     """`grace` and `period` are kube-controller-manager's --node-monitor-grace-period and --node-monitor-period."""
     lifecycle = Controller(
-        name="node-lifecycle-controller", take_snapshot=monitor.take_snapshot,
+        name="node-lifecycle-controller",
+        take_snapshot=monitor.take_snapshot,
         watches=(Watch("nodes", monitor.node_changed), Watch(monitor.LEASES, monitor.lease_set_back)),
         decide=partial(monitor.decide, grace=grace, period=period),
         user="system:serviceaccount:kube-system:node-controller",
-    )  # fmt: skip
+    )
     return (lifecycle, conditions.CONTROLLER, eviction.CONTROLLER)

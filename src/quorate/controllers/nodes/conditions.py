@@ -11,7 +11,7 @@ from quorate.contract.plan import Action, ActionEvents, Key, Obj, Patch, Plan, R
 from quorate.contract.ports import Reader
 from quorate.controllers.nodes.taints import BY_CONDITION, OWN_KEYS, UNSCHEDULABLE, ready_status, taint_patch, taints_of
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_ready
 from quorate.objects.times import time_text
 
@@ -85,9 +85,11 @@ def _relevant_fields(node: Obj) -> tuple[object, ...]:
     conditions = [(c["type"], c["status"]) for c in (node.get("status") or {}).get("conditions") or ()]
     labels = node["metadata"].get("labels") or {}
     return (
-        conditions, bool(node["spec"].get("unschedulable")), [(t["key"], t["effect"]) for t in taints_of(node)],
+        conditions,
+        bool(node["spec"].get("unschedulable")),
+        [(t["key"], t["effect"]) for t in taints_of(node)],
         [labels.get(name) for pair in RECONCILED_LABELS for name in pair],
-    )  # fmt: skip
+    )
 
 
 def _same_relevant_fields(old: Obj, new: Obj) -> bool:
@@ -108,6 +110,9 @@ def _node_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 
 CONTROLLER = Controller(
-    name="node-lifecycle-conditions", watches=(Watch("nodes", _node_changed),), take_snapshot=take_snapshot, decide=decide,
+    name="node-lifecycle-conditions",
+    watches=(Watch("nodes", _node_changed),),
+    take_snapshot=take_snapshot,
+    decide=decide,
     user="system:serviceaccount:kube-system:node-controller",
-)  # fmt: skip
+)

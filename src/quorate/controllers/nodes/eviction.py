@@ -11,7 +11,7 @@ from quorate.contract.plan import IGNORE_NOT_FOUND, Action, Delete, Key, Obj, Pa
 from quorate.contract.ports import Reader
 from quorate.controllers.nodes.taints import no_execute
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.conditions import updated_pod_condition
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_terminating

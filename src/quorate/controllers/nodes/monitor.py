@@ -15,7 +15,7 @@ from quorate.controllers.nodes.conditions import COMPONENT
 from quorate.controllers.nodes.taints import NOT_READY, UNREACHABLE, has_taint, no_execute, ready_status, taint_patch
 from quorate.controllers.nodes.zones import Zone, handle_disruption
 from quorate.kernel.clock import MILLISECOND, MINUTE, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.conditions import new_condition
 from quorate.objects.node_labels import REGION, ZONE
 from quorate.objects.pod import condition
@@ -223,11 +223,15 @@ def mark_unknown(node: Obj, now: Instant) -> Update:
         conditions.append(posted)
     conditions += [
         new_condition(
-            kind, "Unknown", now, lastHeartbeatTime=meta["creationTimestamp"],
-            reason="NodeStatusNeverUpdated", message="Kubelet never posted node status.",
+            kind,
+            "Unknown",
+            now,
+            lastHeartbeatTime=meta["creationTimestamp"],
+            reason="NodeStatusNeverUpdated",
+            message="Kubelet never posted node status.",
         )
         for kind in missing
-    ]  # fmt: skip
+    ]
     return Update("nodes", {**node, "status": {**status, "conditions": conditions}}, "status")
 
 

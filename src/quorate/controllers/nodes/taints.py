@@ -11,12 +11,13 @@ NOT_READY, UNREACHABLE = "node.kubernetes.io/not-ready", "node.kubernetes.io/unr
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 
 BY_CONDITION = {
-    ("Ready", "False"): NOT_READY, ("Ready", "Unknown"): UNREACHABLE,
+    ("Ready", "False"): NOT_READY,
+    ("Ready", "Unknown"): UNREACHABLE,
     ("MemoryPressure", "True"): "node.kubernetes.io/memory-pressure",
     ("DiskPressure", "True"): "node.kubernetes.io/disk-pressure",
     ("NetworkUnavailable", "True"): "node.kubernetes.io/network-unavailable",
     ("PIDPressure", "True"): "node.kubernetes.io/pid-pressure",
-}  # fmt: skip
+}
 """(type, status) of a node condition -> taint key."""
 OWN_KEYS = frozenset({*BY_CONDITION.values(), UNSCHEDULABLE})
 

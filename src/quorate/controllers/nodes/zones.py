@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Literal
 
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 
 State = Literal["Initial", "Normal", "PartialDisruption", "FullDisruption"]
 

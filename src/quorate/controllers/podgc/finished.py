@@ -8,7 +8,7 @@ from quorate.contract.plan import Action, Key, Obj, Plan
 from quorate.contract.ports import Reader
 from quorate.controllers.podgc.removal import USER, mark_failed_and_delete, next_sync
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_finished
 
 THRESHOLD = 12_500
@@ -64,6 +64,10 @@ def _pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[K
 
 
 CONTROLLER = Controller(
-    name="pod-garbage-collector-finished", watches=(Watch("pods", _pod_changed),), take_snapshot=take_snapshot, decide=decide,
-    views=(FinishedPods,), user=USER,
-)  # fmt: skip
+    name="pod-garbage-collector-finished",
+    watches=(Watch("pods", _pod_changed),),
+    take_snapshot=take_snapshot,
+    decide=decide,
+    views=(FinishedPods,),
+    user=USER,
+)

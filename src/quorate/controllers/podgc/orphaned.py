@@ -8,7 +8,7 @@ from quorate.contract.plan import Action, Key, Obj, Plan
 from quorate.contract.ports import Reader
 from quorate.controllers.podgc.removal import PERIOD, USER, mark_failed_and_delete, next_sync
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_ready, is_terminating
 from quorate.objects.taints import is_out_of_service
 
@@ -84,6 +84,9 @@ def _pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[K
 
 
 CONTROLLER = Controller(
-    name="pod-garbage-collector-controller", watches=(Watch("nodes", _node_changed), Watch("pods", _pod_changed)),
-    take_snapshot=take_snapshot, decide=decide, user=USER,
-)  # fmt: skip
+    name="pod-garbage-collector-controller",
+    watches=(Watch("nodes", _node_changed), Watch("pods", _pod_changed)),
+    take_snapshot=take_snapshot,
+    decide=decide,
+    user=USER,
+)

@@ -8,7 +8,7 @@ from quorate.contract.plan import Key, Obj, Plan
 from quorate.contract.ports import Reader
 from quorate.controllers.podgc.removal import PERIOD, USER, mark_failed_and_delete, next_sync
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import is_terminating
 

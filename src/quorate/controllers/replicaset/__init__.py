@@ -12,9 +12,13 @@ from quorate.controllers.replicaset.watches import index, watches
 
 def controller(name: str, workload: WorkloadKind, user: str) -> Controller:
     return Controller(
-        name=name, watches=watches(workload), take_snapshot=partial(take_snapshot, workload), decide=decide,
-        indexes=(ORPHAN_PODS, index(workload)), user=f"system:serviceaccount:kube-system:{user}",
-    )  # fmt: skip
+        name=name,
+        watches=watches(workload),
+        take_snapshot=partial(take_snapshot, workload),
+        decide=decide,
+        indexes=(ORPHAN_PODS, index(workload)),
+        user=f"system:serviceaccount:kube-system:{user}",
+    )
 
 
 CONTROLLERS = (controller("replicaset-controller", REPLICA_SET, "replicaset-controller"),)

@@ -1,7 +1,7 @@
 """The differences between ReplicaSets and ReplicationControllers; both share one controller."""
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import selectors
 from quorate.objects.selectors import Selector
 

@@ -61,10 +61,7 @@ def compare(now: Instant, left: RankedPod, right: RankedPod) -> int:
 
 def _rank(pods_by_node: Counter[str], pod: Obj) -> tuple[bool, int, bool, int, int]:
     node = pod["spec"].get("nodeName") or ""
-    return (
-        bool(node), _PHASES.get(phase(pod), 0), is_ready(pod), _deletion_cost(pod),
-        -pods_by_node[node],
-    )  # fmt: skip
+    return (bool(node), _PHASES.get(phase(pod), 0), is_ready(pod), _deletion_cost(pod), -pods_by_node[node])
 
 
 def _deletion_cost(pod: Obj) -> int:

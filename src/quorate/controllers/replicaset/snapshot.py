@@ -7,7 +7,7 @@ from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
 from quorate.controllers.adoption import orphan_pods
 from quorate.controllers.replicaset.kinds import WorkloadKind
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import is_finished, is_terminating
 

@@ -14,7 +14,7 @@ _COMPARED = ("replicas", "observedGeneration", "fullyLabeledReplicas", "readyRep
 
 def status_of(
     workload: WorkloadKind, replica_set: Obj, active: Sequence[Obj], terminating: int, failed: bool, now: Instant
-) -> Obj:  # fmt: skip
+) -> Obj:
     """Return the new status. Optional fields that are 0 are left out, as in Kubernetes.
 
     With `failed` it has a ReplicaFailure condition whose message "{error}" is replaced by the error of the request.

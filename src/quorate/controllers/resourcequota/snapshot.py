@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_finished
 from quorate.objects.pod_resources import ResourceList
 from quorate.objects.quota import COUNTED_BY_NAME, matches_scopes, matching_resources, scopes_of

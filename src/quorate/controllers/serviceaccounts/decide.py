@@ -20,8 +20,10 @@ def decide_account(snapshot: Snapshot, now: Instant) -> Plan:
     if snapshot.existing is not None:
         return NOTHING
     account = {
-        "apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": DEFAULT_ACCOUNT, "namespace": snapshot.namespace},
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "ServiceAccount",
+        "metadata": {"name": DEFAULT_ACCOUNT, "namespace": snapshot.namespace},
+    }
     return Plan((Create("serviceaccounts", account, _IGNORE_EXISTING_OR_MISSING),))
 
 

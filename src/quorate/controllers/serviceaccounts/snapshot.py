@@ -5,7 +5,7 @@ from typing import Any
 
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 DEFAULT_ACCOUNT = "default"
 ROOT_CA_CONFIG_MAP = "kube-root-ca.crt"

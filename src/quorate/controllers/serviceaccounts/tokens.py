@@ -22,7 +22,7 @@ from quorate.contract.plan import (
 from quorate.contract.ports import Reader
 from quorate.controllers.serviceaccounts.snapshot import CA_SOURCE, root_ca_of
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 
 SECRETS, ACCOUNTS = "secrets", "serviceaccounts"
@@ -96,10 +96,13 @@ def _claims(secret: Obj, account: Obj) -> dict[str, Any]:
     """Return the claims. The token has no expiry: it is valid until its Secret or ServiceAccount is deleted."""
     namespace, meta = secret["namespace"], account["metadata"]
     return {
-        "iss": ISSUER, f"{CLAIM}/namespace": namespace, f"{CLAIM}/secret.name": secret["name"],
-        f"{CLAIM}/service-account.name": meta["name"], f"{CLAIM}/service-account.uid": meta["uid"],
+        "iss": ISSUER,
+        f"{CLAIM}/namespace": namespace,
+        f"{CLAIM}/secret.name": secret["name"],
+        f"{CLAIM}/service-account.name": meta["name"],
+        f"{CLAIM}/service-account.uid": meta["uid"],
         "sub": f"system:serviceaccount:{namespace}:{meta['name']}",
-    }  # fmt: skip
+    }
 
 
 def _base64(text: str) -> str:

@@ -204,5 +204,10 @@ def _desired_references(claim: Obj, owners: ClaimOwners) -> list[Obj]:
 
 def _controller_reference(version: str, kind: str, name: str, uid: str) -> Obj:
     return {
-        "apiVersion": version, "kind": kind, "name": name, "uid": uid, "controller": True, "blockOwnerDeletion": True
-    }  # fmt: skip
+        "apiVersion": version,
+        "kind": kind,
+        "name": name,
+        "uid": uid,
+        "controller": True,
+        "blockOwnerDeletion": True,
+    }

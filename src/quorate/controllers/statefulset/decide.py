@@ -79,9 +79,13 @@ def _update_stateful_set(
 ) -> Plan:
     stateful_set = snapshot.stateful_set
     context = SyncContext(
-        stateful_set, snapshot.observed.claims, snapshot.foreign_pods, partial(_build_pod, stateful_set, history),
-        desired_ordinals(stateful_set), stateful_set["spec"].get("podManagementPolicy") != "Parallel",
-    )  # fmt: skip
+        stateful_set,
+        snapshot.observed.claims,
+        snapshot.foreign_pods,
+        partial(_build_pod, stateful_set, history),
+        desired_ordinals(stateful_set),
+        stateful_set["spec"].get("podManagementPolicy") != "Parallel",
+    )
     desired, condemned = _desired_and_condemned(context, replicas, history)
     batches, failed, outdated = _process(context, desired, condemned, history)
     new_status = _new_status(stateful_set, history, desired + condemned, len(outdated))
@@ -97,9 +101,13 @@ def _update_stateful_set(
     # After an error the remaining pods still count as current.
     status_on_error = status.write(stateful_set, _new_status(stateful_set, history, desired + condemned, 0))
     return Plan(
-        tuple(delete(stateful_set, replica) for replica in outdated), status_update, requeue_at, memory,
-        batches=tuple(batches), status_on_error=status_on_error or "none",
-    )  # fmt: skip
+        tuple(delete(stateful_set, replica) for replica in outdated),
+        status_update,
+        requeue_at,
+        memory,
+        batches=tuple(batches),
+        status_on_error=status_on_error or "none",
+    )
 
 
 def _stays_idle(context: SyncContext, desired: Sequence[Replica]) -> bool:
@@ -165,7 +173,7 @@ def _build_pod(stateful_set: Obj, history: History, replica: Replica) -> Obj:
 
 def _process(
     context: SyncContext, desired: Sequence[Replica], condemned: Sequence[Replica], history: History
-) -> tuple[list[Batch], bool, list[Replica]]:  # fmt: skip
+) -> tuple[list[Batch], bool, list[Replica]]:
     """Return the changes of replicas, whether one failed, and the pods that the rolling update deletes after them."""
     batches, last = replicas.run_for_all(context, desired, replicas.process_replica)
     if last is not None:
@@ -190,7 +198,7 @@ def _new_status(stateful_set: Obj, history: History, replicas: Sequence[Replica]
     if deleted:
         counts = status.Counts(
             counts.replicas, counts.ready, counts.available, counts.current - deleted, counts.updated
-        )  # fmt: skip
+        )
     return status.status_of(stateful_set, counts, current, update, history.collisions)
 
 

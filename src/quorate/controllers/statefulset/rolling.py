@@ -56,7 +56,7 @@ def max_unavailable(value: int | str, replicas: int) -> int:
 
 def _within_max_unavailable(
     replicas: Sequence[Replica], update: str, partition: int, at_most: int, parallel: bool
-) -> list[Replica]:  # fmt: skip
+) -> list[Replica]:
     """Return the pods to delete so that at most `at_most` pods are unavailable, wherever in the set they are.
 
     With Parallel, outdated pods that are unavailable already are all deleted first. Otherwise a broken revision could use up

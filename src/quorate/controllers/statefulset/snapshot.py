@@ -61,9 +61,12 @@ class Memory:
     __slots__ = ("collisions", "history", "idle_status", "snapshot")
 
     def __init__(
-        self, collisions: int, snapshot: Snapshot | None = None, history: History | None = None,
+        self,
+        collisions: int,
+        snapshot: Snapshot | None = None,
+        history: History | None = None,
         idle_status: Obj | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         self.collisions, self.snapshot, self.history, self.idle_status = collisions, snapshot, history, idle_status
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from quorate.contract.plan import Obj, Update
 from quorate.controllers.statefulset.names import STATEFULSETS
 from quorate.controllers.statefulset.pods import Replica
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,9 +65,14 @@ def status_of(stateful_set: Obj, counts: Counts, current: str, update: str, coll
 
 
 _COMPARED = (
-    "replicas", "currentReplicas", "readyReplicas", "updatedReplicas", "availableReplicas",
-    "currentRevision", "updateRevision",
-)  # fmt: skip
+    "replicas",
+    "currentReplicas",
+    "readyReplicas",
+    "updatedReplicas",
+    "availableReplicas",
+    "currentRevision",
+    "updateRevision",
+)
 
 
 def write(stateful_set: Obj, status: Obj) -> Update | None:

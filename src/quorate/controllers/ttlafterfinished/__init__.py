@@ -7,7 +7,7 @@ from quorate.contract.plan import IGNORE_MISSING_OR_CHANGED, Delete, Key, Obj, P
 from quorate.contract.ports import Reader
 from quorate.controllers.job.names import JOBS, finished
 from quorate.kernel.clock import SECOND, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_terminating
 from quorate.objects.times import parse_time
 
@@ -40,7 +40,10 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
 
 CONTROLLERS = (
     Controller(
-        name="ttl-after-finished-controller", watches=(Watch(JOBS, own_key),), take_snapshot=take_snapshot, decide=decide,
+        name="ttl-after-finished-controller",
+        watches=(Watch(JOBS, own_key),),
+        take_snapshot=take_snapshot,
+        decide=decide,
         user="system:serviceaccount:kube-system:ttl-after-finished-controller",
     ),
-)  # fmt: skip
+)

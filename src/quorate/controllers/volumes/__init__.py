@@ -4,6 +4,10 @@ from quorate.contract.controller import Controller
 from quorate.controllers.volumes import binding, class_protection, ephemeral, expansion, protection
 
 CONTROLLERS: tuple[Controller, ...] = (
-    binding.CONTROLLER, protection.CLAIMS, protection.VOLUMES, class_protection.CONTROLLER, expansion.CONTROLLER,
+    binding.CONTROLLER,
+    protection.CLAIMS,
+    protection.VOLUMES,
+    class_protection.CONTROLLER,
+    expansion.CONTROLLER,
     ephemeral.CONTROLLER,
-)  # fmt: skip
+)

@@ -14,7 +14,7 @@ from quorate.controllers.volumes.writes import (
     unbind,
     update_claim_status,
     update_volume_phase,
-)  # fmt: skip
+)
 from quorate.kernel.clock import SECOND, Instant
 from quorate.objects.claims import (
     BETA_STORAGE_PROVISIONER,
@@ -28,7 +28,7 @@ from quorate.objects.claims import (
     storage_class_name,
     volume_mode,
     waits_for_consumer,
-)  # fmt: skip
+)
 
 RESYNC_PERIOD = 15 * SECOND
 """How often a waiting claim is synced: the controller has no watch for new volumes or classes that would fit."""

@@ -7,7 +7,7 @@ from quorate.contract.controller import Controller, Watch
 from quorate.contract.plan import Create, Key, Obj, Plan
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import key_of
 from quorate.objects.owners import controller_reference
 from quorate.objects.pod import is_terminating
@@ -61,9 +61,10 @@ def decide(snapshot: Snapshot, _: Instant) -> Plan:
         template_meta = template.get("metadata") or {}
         meta: Obj = {field: template_meta[field] for field in ("labels", "annotations") if template_meta.get(field)}
         meta |= {
-            "name": claim_name(snapshot.pod, volume), "namespace": snapshot.pod["metadata"]["namespace"],
+            "name": claim_name(snapshot.pod, volume),
+            "namespace": snapshot.pod["metadata"]["namespace"],
             "ownerReferences": [controller_reference(snapshot.pod)],
-        }  # fmt: skip
+        }
         claim = {
             "apiVersion": "v1",
             "kind": "PersistentVolumeClaim",

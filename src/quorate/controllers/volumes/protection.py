@@ -7,7 +7,7 @@ from quorate.contract.controller import Controller, Watch
 from quorate.contract.plan import NOTHING, Key, Obj, Plan, Update
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import CLAIM_PROTECTION, VOLUME_PROTECTION
 from quorate.objects.indexer import key_of
 from quorate.objects.pod import claim_names, is_finished

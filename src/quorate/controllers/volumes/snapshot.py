@@ -6,13 +6,7 @@ from typing import Any, NamedTuple
 from quorate.contract.controller import Index, Watch
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
-from quorate.objects.claims import (
-    BIND_COMPLETED,
-    default_class,
-    has_class,
-    storage_class_name,
-    waits_for_consumer,
-)
+from quorate.objects.claims import BIND_COMPLETED, default_class, has_class, storage_class_name, waits_for_consumer
 from quorate.objects.pod import is_finished
 
 LastEvent = tuple[str, str, int]

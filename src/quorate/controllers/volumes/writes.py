@@ -5,13 +5,7 @@ from typing import Any
 
 from quorate.contract.plan import NO_EVENTS, Action, ActionEvents, Obj, Patch, RecordEvent, Ref, Update
 from quorate.kernel.clock import Instant
-from quorate.objects.claims import (
-    BIND_COMPLETED,
-    BOUND_BY_CONTROLLER,
-    annotation,
-    capacity,
-    with_claim_ref,
-)
+from quorate.objects.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER, annotation, capacity, with_claim_ref
 from quorate.objects.quantity import compare
 from quorate.objects.times import time_text
 

@@ -17,7 +17,7 @@ from pathlib import Path
 
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.finding import Finding
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,10 +41,15 @@ def load() -> tuple[Cause, ...]:
         module = import_module(f"{__name__}.{stem}")
         out.append(
             Cause(
-                module.ID, module.TITLE, (module.__doc__ or "").strip(), tuple(module.NEEDS),
-                frozenset(getattr(module, "EXPLAINS", ())), getattr(module, "TELLS_WHY", True), module.detect,
+                module.ID,
+                module.TITLE,
+                (module.__doc__ or "").strip(),
+                tuple(module.NEEDS),
+                frozenset(getattr(module, "EXPLAINS", ())),
+                getattr(module, "TELLS_WHY", True),
+                module.detect,
             )
-        )  # fmt: skip
+        )
     return tuple(out)
 
 

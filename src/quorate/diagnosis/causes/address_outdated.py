@@ -18,9 +18,16 @@ ID = "address-outdated"
 TITLE = "It calls an IP address that its server does not have"
 NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "logged-error",
+)
 
 
 def detect(case: Case) -> Finding | None:

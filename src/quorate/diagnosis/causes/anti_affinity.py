@@ -9,7 +9,7 @@ from quorate.diagnosis.placement import anti_terms, domains, term_for_own_pods, 
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.scheduling import SchedulingFailure, assess, find_unschedulable
 from quorate.kernel.clock import SECOND, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ID = "anti-affinity"
 TITLE = "Anti-affinity excludes every node"

@@ -21,9 +21,15 @@ ID = "api-access-refused"
 TITLE = "Its service account may not do what it needs to"
 NEEDS = ("pods", "rolebindings.rbac.authorization.k8s.io", "roles.rbac.authorization.k8s.io")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
     "logged-error",
-)  # fmt: skip
+)
 
 FORBIDDEN_BEFORE = lazy_regex(
     r'cannot (\w+) ([\w/-]+)\.?([\w.-]*) (?:at the cluster scope|in the namespace "([\w-]+)")'
@@ -71,9 +77,12 @@ def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> F
     command = f"kubectl get clusterrolebindings,rolebindings -A -o wide | grep {role}"
     sentence = f"{state_of_pods(problem)}: its service account is bound to {kind} {role}, which does not exist, so it may do nothing: {problem.message.text}"
     return assessment.finding(
-        ID, f"{kind} {role} does not exist", sentence, objects=[f"{kind}/{role}", *problem.labels, case.label],
+        ID,
+        f"{kind} {role} does not exist",
+        sentence,
+        objects=[f"{kind}/{role}", *problem.labels, case.label],
         advice=Advice(summary, (command,), "grant no more than it needs: not cluster-admin"),
-    )  # fmt: skip
+    )
 
 
 def _correct(case: Case, problem: LoggedProblem, fault: AccessFault, what: str) -> Finding | None:

@@ -19,15 +19,18 @@ _GROUP = lazy_regex(r"\b((?:custom\.|external\.)?metrics\.k8s\.io)|from (resourc
 _UNKNOWN = lazy_regex(r"could not find the metric (\S+)|unable to get (?:external |pods |object )?metric (\S+?):? ")
 _GROUPS = {"resource": "metrics.k8s.io", "custom": "custom.metrics.k8s.io", "external": "external.metrics.k8s.io"}
 SERVED_BY = {
-    "metrics.k8s.io": "metrics-server", "custom.metrics.k8s.io": "an adapter, such as prometheus-adapter",
+    "metrics.k8s.io": "metrics-server",
+    "custom.metrics.k8s.io": "an adapter, such as prometheus-adapter",
     "external.metrics.k8s.io": "an adapter, such as KEDA's metrics server",
-}  # fmt: skip
+}
 _OF_PODS = lazy_regex(r"-[a-z0-9]{8,10}-[a-z0-9]{5}$|-\d+$")
 """What the names of the pods of a Deployment or StatefulSet have behind its own."""
 PROXIES = {
-    "linkerd-proxy": "config.linkerd.io/proxy-cpu-request", "istio-proxy": "sidecar.istio.io/proxyCPU",
-    "daprd": "dapr.io/sidecar-cpu-request", "vault-agent": "vault.hashicorp.com/agent-requests-cpu",
-}  # fmt: skip
+    "linkerd-proxy": "config.linkerd.io/proxy-cpu-request",
+    "istio-proxy": "sidecar.istio.io/proxyCPU",
+    "daprd": "dapr.io/sidecar-cpu-request",
+    "vault-agent": "vault.hashicorp.com/agent-requests-cpu",
+}
 """Containers that a webhook injects, and the annotations of pods that set the CPU that they request."""
 FIRST_REQUEST = {"cpu": "100m", "memory": "128Mi"}
 

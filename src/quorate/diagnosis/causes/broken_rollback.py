@@ -15,14 +15,53 @@ ID = "broken-rollback"
 TITLE = "A pod of a bad revision blocks the rollback"
 NEEDS = ("pods", "controllerrevisions.apps")
 EXPLAINS = (
-    "not-ready", "crash-application", "crash-command", "crash-out-of-memory", "crash-signal", "image-not-found", "image-name-invalid",
-    "registry-refused", "registry-unreachable", "config-error", "config-map-missing", "secret-missing", "config-key-missing",
-    "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "insufficient-cpu", "insufficient-memory", "node-selector-unmatched",
-    "insufficient-other", "slow-start", "pull-secret-missing", "node-affinity-unmatched", "bootstrap-deadlock", "taints-untolerated",
-    "on-delete-drift", "image-never-pulled", "mount-failed", "file-missing", "setting-wrong", "logged-error", "wrong-architecture", "image-platform",
-    "volume-permission", "read-only-root", "heap-exhausted", "variable-unexpanded", "port-taken", "privilege-missing", "file-too-open",
-    "startup-probe-wrong", "memory-limit-too-low", "mount-path-wrong", "localhost-refused", "host-port-taken", "data-version",
-)  # fmt: skip
+    "not-ready",
+    "crash-application",
+    "crash-command",
+    "crash-out-of-memory",
+    "crash-signal",
+    "image-not-found",
+    "image-name-invalid",
+    "registry-refused",
+    "registry-unreachable",
+    "config-error",
+    "config-map-missing",
+    "secret-missing",
+    "config-key-missing",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "insufficient-cpu",
+    "insufficient-memory",
+    "node-selector-unmatched",
+    "insufficient-other",
+    "slow-start",
+    "pull-secret-missing",
+    "node-affinity-unmatched",
+    "bootstrap-deadlock",
+    "taints-untolerated",
+    "on-delete-drift",
+    "image-never-pulled",
+    "mount-failed",
+    "file-missing",
+    "setting-wrong",
+    "logged-error",
+    "wrong-architecture",
+    "image-platform",
+    "volume-permission",
+    "read-only-root",
+    "heap-exhausted",
+    "variable-unexpanded",
+    "port-taken",
+    "privilege-missing",
+    "file-too-open",
+    "startup-probe-wrong",
+    "memory-limit-too-low",
+    "mount-path-wrong",
+    "localhost-refused",
+    "host-port-taken",
+    "data-version",
+)
 
 
 def detect(case: Case) -> Finding | None:
@@ -44,9 +83,7 @@ def detect(case: Case) -> Finding | None:
         pod.since,
     )
     assessment.supports(
-        0.4,
-        "the controller replaces no pod before this one is ready",
-        f"{case.label} spec.podManagementPolicy",
+        0.4, "the controller replaces no pod before this one is ready", f"{case.label} spec.podManagementPolicy"
     )
     template_changed_at, created = case.spec_changed_at, instant(pod.pod["metadata"].get("creationTimestamp"))
     if template_changed_at is not None and created is not None and template_changed_at >= created:

@@ -9,7 +9,7 @@ from quorate.diagnosis.events import REFUSED
 from quorate.diagnosis.finding import Advice, Assessment, Finding, RemedyRef, Severity, Subject
 from quorate.diagnosis.node_states import node_states
 from quorate.diagnosis.pod_state import state_of
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 ID = "budget-blocks"
 TITLE = "A disruption budget blocks every drain"

@@ -19,23 +19,46 @@ ID = "certificate-refused"
 TITLE = "A certificate is not accepted"
 NEEDS = ("pods", "services")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
     "logged-error",
-)  # fmt: skip
+)
 
 REASONS = (
-    (lazy_regex(r"current time \S+ is before"), "is not valid yet", "Compare the clocks of the nodes, and see when it was issued"),
+    (
+        lazy_regex(r"current time \S+ is before"),
+        "is not valid yet",
+        "Compare the clocks of the nodes, and see when it was issued",
+    ),
     (lazy_regex(r"expired|NotAfter", re.I), "has expired", "Renew it, and let the server read it again"),
-    (lazy_regex(r"not yet valid|NotBefore", re.I), "is not valid yet", "Compare the clocks of the nodes, and see when it was issued"),
+    (
+        lazy_regex(r"not yet valid|NotBefore", re.I),
+        "is not valid yet",
+        "Compare the clocks of the nodes, and see when it was issued",
+    ),
     (
         lazy_regex(r"valid for|not match|altname|IP SANs|Common Name|subject alternative", re.I),
         "is for another name",
         "Call the server by a name that is in the certificate, or have one issued for the name that is called",
     ),
-    (lazy_regex(""), "comes from an authority that it does not know", "Give it the certificate of the authority that signed the server's, as a mounted file"),
-)  # fmt: skip
+    (
+        lazy_regex(""),
+        "comes from an authority that it does not know",
+        "Give it the certificate of the authority that signed the server's, as a mounted file",
+    ),
+)
 
-STARTTLS = {"PostgreSQL": " -starttls postgres", "5432": " -starttls postgres", "MySQL": " -starttls mysql", "3306": " -starttls mysql"}  # fmt: skip
+STARTTLS = {
+    "PostgreSQL": " -starttls postgres",
+    "5432": " -starttls postgres",
+    "MySQL": " -starttls mysql",
+    "3306": " -starttls mysql",
+}
 """By software or port: how a client begins to speak TLS with a server that first wants to be asked for it."""
 RISK = "do not turn the verification off: then anybody can answer in the server's place"
 

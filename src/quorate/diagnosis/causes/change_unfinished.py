@@ -28,7 +28,11 @@ def detect(case: Case) -> Finding | None:
     if change.kind == "rollout" and case.strategy == "OnDelete" and case.outdated:
         summary += f". Until then lost members come back with the new template; to end that: {change.go_on.replace(' promote ', ' pause ', 1)}"
     return assessment.finding(
-        ID, TITLE, f"a {change.kind} of {change.label} is under way or was interrupted{age}", objects=[case.label],
+        ID,
+        TITLE,
+        f"a {change.kind} of {change.label} is under way or was interrupted{age}",
+        objects=[case.label],
         # Beside a problem only notices are shown.
-        severity="notice" if case.unhealthy_pods else "progress", advice=Advice(summary, (go_on,)),
-    )  # fmt: skip
+        severity="notice" if case.unhealthy_pods else "progress",
+        advice=Advice(summary, (go_on,)),
+    )

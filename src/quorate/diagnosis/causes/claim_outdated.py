@@ -14,9 +14,15 @@ ID = "claim-outdated"
 TITLE = "The claim asks for what no longer holds"
 NEEDS = ("persistentvolumeclaims", "storageclasses.storage.k8s.io", "nodes")
 EXPLAINS = (
-    "claim-pending", "storage-class-unset", "storage-class-missing", "provisioner-silent", "provisioning-failed", "no-matching-volume",
-    "progress-deadline", "bootstrap-deadlock",
-)  # fmt: skip
+    "claim-pending",
+    "storage-class-unset",
+    "storage-class-missing",
+    "provisioner-silent",
+    "provisioning-failed",
+    "no-matching-volume",
+    "progress-deadline",
+    "bootstrap-deadlock",
+)
 
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
 PATIENCE = 5 * MINUTE

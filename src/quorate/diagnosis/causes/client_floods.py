@@ -16,7 +16,7 @@ from quorate.diagnosis.scalings import scaled_up
 from quorate.diagnosis.template_changes import latest_changes
 from quorate.diagnosis.workload import ROLLED_OUT
 from quorate.kernel.clock import HOUR, MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.ages import human_duration
 
@@ -24,9 +24,20 @@ ID = "client-floods"
 TITLE = "A client floods its server with requests"
 NEEDS = ("pods", "services", "events", "replicasets.apps")
 EXPLAINS = (
-    "liveness-probe-wrong", "readiness-probe-wrong", "not-ready", "crash-signal", "crash-application", "crash-out-of-memory", "cpu-limit-low",
-    "connections-exhausted", "logged-error", "requests-fail", "server-unavailable", "service-degraded", "limit-reached",
-)  # fmt: skip
+    "liveness-probe-wrong",
+    "readiness-probe-wrong",
+    "not-ready",
+    "crash-signal",
+    "crash-application",
+    "crash-out-of-memory",
+    "cpu-limit-low",
+    "connections-exhausted",
+    "logged-error",
+    "requests-fail",
+    "server-unavailable",
+    "service-degraded",
+    "limit-reached",
+)
 
 LOAD = lazy_regex(
     r"users|clients|concurren|rate\b|rps|qps|threads|workers|connections|vus\b|requests|parallel|load|spawn|producers",

@@ -18,8 +18,15 @@ ID = "client-version-wrong"
 TITLE = "A program does not fit the version of its server"
 NEEDS = ("pods",)
 EXPLAINS = (
-    "crash-application", "job-failed", "cronjob-runs-fail", "not-ready", "init-stuck", "progress-deadline", "unhealthy-surge", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "job-failed",
+    "cronjob-runs-fail",
+    "not-ready",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "logged-error",
+)
 
 
 def detect(case: Case) -> Finding | None:

@@ -12,9 +12,19 @@ ID = "cloud-access-refused"
 TITLE = "A cloud does not let its ServiceAccount in"
 NEEDS = ("pods", "serviceaccounts")
 EXPLAINS = (
-    "archiving-fails", "volume-full", "setting-wrong", "crash-application", "not-ready", "slow-start", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "logged-error", "job-failed", "cronjob-runs-fail",
-)  # fmt: skip
+    "archiving-fails",
+    "volume-full",
+    "setting-wrong",
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "logged-error",
+    "job-failed",
+    "cronjob-runs-fail",
+)
 
 IDENTITIES = {
     "eks.amazonaws.com/role-arn": ("<ARN of the role>", "AWS_ROLE_ARN"),

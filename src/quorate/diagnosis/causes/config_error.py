@@ -21,11 +21,20 @@ _SUMMARIES = (
         r"runAsNonRoot|non-numeric user|run as root",
         "Set securityContext.runAsUser to the number of a user that the image can run as, or build the image with a numeric USER",
     ),
-    (r"subPath", "Check that the volume can be written, and that the subPath is a directory on it and no link that leads out of it"),
-    (r"no command specified", "The image names no program: set command in the template, or build the image with an ENTRYPOINT"),
-    (r"name .* is (already in use|reserved)", "A leftover container has the name: the kubelet removes it, or restart the container runtime of the node"),
+    (
+        r"subPath",
+        "Check that the volume can be written, and that the subPath is a directory on it and no link that leads out of it",
+    ),
+    (
+        r"no command specified",
+        "The image names no program: set command in the template, or build the image with an ENTRYPOINT",
+    ),
+    (
+        r"name .* is (already in use|reserved)",
+        "A leftover container has the name: the kubelet removes it, or restart the container runtime of the node",
+    ),
     (r"device|CDI|nvidia", "Check the device and its driver on the node"),
-)  # fmt: skip
+)
 """What to do, by the message of the kubelet or the container runtime."""
 
 

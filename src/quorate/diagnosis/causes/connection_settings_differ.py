@@ -29,15 +29,26 @@ ID = "connection-settings-differ"
 TITLE = "Server and client are set to different TLS or login methods"
 NEEDS = ("pods", "services", "configmaps", "replicasets.apps", "controllerrevisions.apps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "server-unavailable", "logged-error", "requests-fail", "login-refused",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+    "requests-fail",
+    "login-refused",
+)
 
 KINDS = ("tls-mismatch", "auth-method")
 DEMANDS = lazy_regex(
     r"no encryption|SSL off|insecure transport|secure_transport|only allow (?:SSL|TLS)|secure connection|HTTP request.{0,20} to (?:an )?HTTPS|"
-    r'plaintext (?:http )?traffic|x15|STARTTLS|confidentiality|strong\w* auth|SSL listener|HTTP status 400|Authentication requires', re.I
-)  # fmt: skip
+    r"plaintext (?:http )?traffic|x15|STARTTLS|confidentiality|strong\w* auth|SSL listener|HTTP status 400|Authentication requires",
+    re.I,
+)
 """The server wants TLS. Otherwise the client does."""
 WORDS = {
     "tls-mismatch": lazy_regex(r"ssl|tls|secure_transport|encrypt|security[._]protocol|hostssl|hostnossl", re.I),

@@ -25,9 +25,17 @@ ID = "connections-exhausted"
 TITLE = "A server has no connection left for it"
 NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
-    "server-unavailable", "logged-error", "login-refused",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+    "login-refused",
+)
 
 LIMIT = lazy_regex(r"max.*(conn|clients)|maxclients", re.I)
 CONNECTIONS = lazy_regex(r"\b(?:connections?|slots?|clients|sessions?)\b", re.I)

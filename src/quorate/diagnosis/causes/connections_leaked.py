@@ -11,8 +11,14 @@ ID = "connections-leaked"
 TITLE = "It does not give back its connections"
 NEEDS = ("pods",)
 EXPLAINS = (
-    "logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong", "liveness-probe-wrong", "connections-exhausted",
-)  # fmt: skip
+    "logged-error",
+    "requests-fail",
+    "service-degraded",
+    "not-ready",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "connections-exhausted",
+)
 
 
 def detect(case: Case) -> Finding | None:

@@ -101,5 +101,10 @@ def detect(case: Case) -> Finding | None:
         "when it is back, it processes everything that has waited at once",
     )
     return assessment.finding(
-        ID, TITLE, sentence, objects=[case.label, f"Lease/{MANAGER}"], advice=advice, suspect=component_down(case.evidence, MANAGER)
-    )  # fmt: skip
+        ID,
+        TITLE,
+        sentence,
+        objects=[case.label, f"Lease/{MANAGER}"],
+        advice=advice,
+        suspect=component_down(case.evidence, MANAGER),
+    )

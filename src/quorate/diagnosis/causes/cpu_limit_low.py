@@ -15,9 +15,15 @@ ID = "cpu-limit-low"
 TITLE = "The cpu limit is so low that it answers too late"
 NEEDS = ("pods", "events", "services")
 EXPLAINS = (
-    "not-ready", "slow-start", "startup-probe-wrong", "liveness-probe-wrong", "readiness-probe-wrong", "progress-deadline", "unhealthy-surge",
+    "not-ready",
+    "slow-start",
+    "startup-probe-wrong",
+    "liveness-probe-wrong",
+    "readiness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
     "crash-signal",
-)  # fmt: skip
+)
 
 LOW = "100m"
 """Runtimes such as Java need about a whole cpu for some seconds to start; with a tenth they take ten times as long."""

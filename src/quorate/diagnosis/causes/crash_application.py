@@ -55,9 +55,7 @@ def detect(case: Case) -> Finding | None:
         assessment.missing("its log was not read")
     if caused_by_update(case, [p.name for p in crash.pods]):
         assessment.supports(
-            0.3,
-            "only pods of the newest revision crash; older pods are ready",
-            f"{case.label} status.updateRevision",
+            0.3, "only pods of the newest revision crash; older pods are ready", f"{case.label} status.updateRevision"
         )
     last = f": {crash.log_lines[-1]}" if crash.log_lines else ""
     if crash.exit is not None and crash.exit.code == 0 and (command := words(pod.container_spec())):

@@ -40,8 +40,7 @@ def detect(case: Case) -> Finding | None:
             return assessment.finding(ID, title, sentence, objects=missing_pods(case), advice=advice)
         what = f"{refusal.what} {refusal.name}".strip() if refusal.name else "its pods"
         advice = Advice(
-            "Correct the template as the message says",
-            (f"kubectl describe {case.resource} -n {case.namespace}",),
+            "Correct the template as the message says", (f"kubectl describe {case.resource} -n {case.namespace}",)
         )
         sentence = f"{what} cannot be created: {refusal.message.strip()}"
         return assessment.finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)

@@ -31,8 +31,11 @@ def detect(case: Case) -> Finding | None:
         count = "more than 100 runs"  # as the message of the controller says
     since = f" since {human_duration(case.now - runs.last)} ago" if runs.last is not None else ""
     assessment = Assessment().supports(
-        0.6, f"{count} {'was' if runs.missed == 1 else 'were'} due{since}, and none started", f"{case.label} status.lastScheduleTime", runs.last
-    )  # fmt: skip
+        0.6,
+        f"{count} {'was' if runs.missed == 1 else 'were'} due{since}, and none started",
+        f"{case.label} status.lastScheduleTime",
+        runs.last,
+    )
     deadline = case.spec.get("startingDeadlineSeconds")
     events = case.events_of(case.obj, "MissSchedule", "TooManyMissedTimes", "FailedNeedsStart")
     for event in events[-1:]:

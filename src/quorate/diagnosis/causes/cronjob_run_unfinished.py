@@ -66,9 +66,15 @@ def detect(case: Case) -> Finding | None:
             assessment.supports(0.1, f"its last log line: {lines[-1]}", f"log of Pod/{pod['metadata']['name']}")
     sentence = f"run {names[0]} of {case.label} has not ended for {human_duration(age)}, and {effect}"
     return assessment.finding(
-        ID, TITLE, sentence, objects=[case.label, *(f"Job/{n}" for n in names)], severity=slow, since=started,
-        advice=_advice(case, runs, names[0], policy), suspect=Subject("Job", case.namespace, names[0]),
-    )  # fmt: skip
+        ID,
+        TITLE,
+        sentence,
+        objects=[case.label, *(f"Job/{n}" for n in names)],
+        severity=slow,
+        since=started,
+        advice=_advice(case, runs, names[0], policy),
+        suspect=Subject("Job", case.namespace, names[0]),
+    )
 
 
 def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Advice:
@@ -105,4 +111,4 @@ def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Advice:
         ),
         "a run that is ended half-way may leave its work half done: whoever knows the job decides. Two runs side by side "
         "(concurrencyPolicy Allow) are only safe if it was written for that",
-    )  # fmt: skip
+    )

@@ -28,8 +28,10 @@ def detect(case: Case) -> Finding | None:
 
 def _failed(case: Case, names: list[str]) -> Finding | None:
     assessment = Assessment().supports(
-        0.9, f"its last {'run has' if len(names) == 1 else f'{len(names)} runs have'} failed: {', '.join(names[:3])}", f"Job/{names[0]} condition Failed"
-    )  # fmt: skip
+        0.9,
+        f"its last {'run has' if len(names) == 1 else f'{len(names)} runs have'} failed: {', '.join(names[:3])}",
+        f"Job/{names[0]} condition Failed",
+    )
     advice = Advice(
         "Find out why its pods fail. The next run starts at its scheduled time, or by hand",
         (
@@ -40,8 +42,13 @@ def _failed(case: Case, names: list[str]) -> Finding | None:
     )
     sentence = f"{plural(len(names), 'run')} of {case.label} {'has' if len(names) == 1 else 'have'} failed, the last one as {names[0]}"
     return assessment.finding(
-        ID, TITLE, sentence, objects=[case.label, f"Job/{names[0]}"], advice=advice, suspect=Subject("Job", case.namespace, names[0])
-    )  # fmt: skip
+        ID,
+        TITLE,
+        sentence,
+        objects=[case.label, f"Job/{names[0]}"],
+        advice=advice,
+        suspect=Subject("Job", case.namespace, names[0]),
+    )
 
 
 def _no_success(case: Case, runs: CronRuns) -> Finding | None:
@@ -53,8 +60,11 @@ def _no_success(case: Case, runs: CronRuns) -> Finding | None:
     if succeeded is None or succeeded >= runs.last:
         return None
     assessment = Assessment().supports(
-        0.75, f"its last run began at {time_text(runs.last)}, and no run has succeeded since", f"{case.label} status.lastSuccessfulTime", runs.last
-    )  # fmt: skip
+        0.75,
+        f"its last run began at {time_text(runs.last)}, and no run has succeeded since",
+        f"{case.label} status.lastSuccessfulTime",
+        runs.last,
+    )
     assessment.missing("its Job is not there any more, with its pods and logs")
     spec = '{"spec":{"failedJobsHistoryLimit":3,"jobTemplate":{"spec":{"ttlSecondsAfterFinished":null}}}}'
     advice = Advice(

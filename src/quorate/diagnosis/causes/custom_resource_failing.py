@@ -120,9 +120,8 @@ def _reported(case: Case, group: str) -> Finding | None:
         assessment.contradicts(0.25, "its status does not say why")
         advice = Advice("Read in the log of its operator why", (*commands, _operator_command(case, group)))
     return assessment.finding(
-        ID, title, sentence, objects=objects, since=first.since, severity=severity, advice=advice,
-        suspect=troubled,
-    )  # fmt: skip
+        ID, title, sentence, objects=objects, since=first.since, severity=severity, advice=advice, suspect=troubled
+    )
 
 
 def _says_nothing(complaint: Complaint) -> bool:
@@ -204,18 +203,16 @@ def _ignored(case: Case, group: str) -> Finding | None:
     keeper = keeper_of(case.evidence, group)
     age = human_duration(case.now - changed)
     assessment = Assessment().supports(
-        0.6, f"generation is {generation}, and its operator has observed {observed}", f"{case.label} status.observedGeneration", changed
-    )  # fmt: skip
+        0.6,
+        f"generation is {generation}, and its operator has observed {observed}",
+        f"{case.label} status.observedGeneration",
+        changed,
+    )
     if keeper.down is not None:
         assessment.supports(0.7, keeper.text)
     sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {keeper.text}"
     by = keeper.down
     advice = Advice("See whether its operator runs, and what it logs", (_operator_command(case, group),))
     return assessment.finding(
-        ID,
-        "The operator of a custom resource does not work",
-        sentence,
-        objects=[case.label],
-        advice=advice,
-        suspect=by,
+        ID, "The operator of a custom resource does not work", sentence, objects=[case.label], advice=advice, suspect=by
     )

@@ -11,7 +11,7 @@ from quorate.diagnosis.logged_problems import LoggedProblem, assess_complaint, l
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.volatile_data import volatile_place
 from quorate.kernel.clock import MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.ages import human_duration
 
@@ -19,14 +19,21 @@ ID = "data-lost"
 TITLE = "A database lost its data with its pod"
 NEEDS = ("pods", "services")
 EXPLAINS = (
-    "migration-pending", "data-name-wrong", "logged-error", "requests-fail", "service-degraded", "crash-application", "not-ready",
-)  # fmt: skip
+    "migration-pending",
+    "data-name-wrong",
+    "logged-error",
+    "requests-fail",
+    "service-degraded",
+    "crash-application",
+    "not-ready",
+)
 
 MISSED = ("migration", "missing-data")
 FIRST_START = lazy_regex(
     r"initiali[sz]ing (?:new )?database|database files? initiali[sz]ed|belonging to this database system will be owned by|init process (?:done|complete)|"
-    r"initdb|creating (?:new )?(?:data directory|database)", re.I
-)  # fmt: skip
+    r"initdb|creating (?:new )?(?:data directory|database)",
+    re.I,
+)
 MIGRATES = lazy_regex(r"migrat|schema|creat\w+ tables?|seed(?:ing|ed)", re.I)
 
 

@@ -15,9 +15,16 @@ ID = "data-name-wrong"
 TITLE = "It asks a server for a database that is not there"
 NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
-    "server-unavailable", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+)
 
 KEYS = frozenset(
     {

@@ -10,16 +10,23 @@ from quorate.diagnosis.finding import Advice, Finding
 from quorate.diagnosis.logged_problems import advice_of, assess, log_command, logged, state_of_pods
 from quorate.diagnosis.unseen import is_from_text
 from quorate.diagnosis.volatile_data import volatile_place
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.pod import claim_names
 
 ID = "data-of-another-cluster"
 TITLE = "The data belongs to another cluster"
 NEEDS = ("pods", "persistentvolumeclaims", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge", "bootstrap-deadlock",
-    "logged-error", "data-version",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+    "logged-error",
+    "data-version",
+)
 
 
 def detect(case: Case) -> Finding | None:

@@ -8,16 +8,24 @@ from quorate.diagnosis.log_phrases import GENERAL
 from quorate.diagnosis.logged_problems import advice_of, assess, logged, state_of_pods, title_of
 from quorate.diagnosis.rollback import advice_with_rollback
 from quorate.diagnosis.workload import WORKLOADS
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.pod import claim_names
 
 ID = "data-version"
 TITLE = "The data is of another version of the software"
 NEEDS = ("pods", "persistentvolumeclaims", "controllerrevisions.apps")
 EXPLAINS = (
-    "crash-application", "data-corrupt", "not-ready", "slow-start", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
-    "bootstrap-deadlock", "logged-error", "setting-wrong",
-)  # fmt: skip
+    "crash-application",
+    "data-corrupt",
+    "not-ready",
+    "slow-start",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+    "logged-error",
+    "setting-wrong",
+)
 
 
 def detect(case: Case) -> Finding | None:

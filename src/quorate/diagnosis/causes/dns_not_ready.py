@@ -63,9 +63,13 @@ def detect(case: Case) -> Finding | None:
     # Why a container is not ready says less than that the DNS is down.
     server = workload_of(case.evidence, servers[0]) if states[0].stage != "unready" else None
     return assessment.finding(
-        ID, TITLE, sentence, objects=[p.label for p in affected] or [case.label], advice=advice,
+        ID,
+        TITLE,
+        sentence,
+        objects=[p.label for p in affected] or [case.label],
+        advice=advice,
         suspect=Subject(server["kind"], "kube-system", server["metadata"]["name"]) if server is not None else None,
-    )  # fmt: skip
+    )
 
 
 def _without_pods(case: Case) -> Finding | None:

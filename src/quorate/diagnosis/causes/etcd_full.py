@@ -12,9 +12,20 @@ ID = "etcd-full"
 TITLE = "The database of etcd is full"
 NEEDS = ("pods", "events")
 EXPLAINS = (
-    "server-full", "logged-error", "crash-application", "crash-signal", "not-ready", "slow-start", "creation-refused", "controller-down",
-    "controller-backlogged", "liveness-probe-wrong", "startup-probe-wrong", "readiness-probe-wrong", "progress-deadline",
-)  # fmt: skip
+    "server-full",
+    "logged-error",
+    "crash-application",
+    "crash-signal",
+    "not-ready",
+    "slow-start",
+    "creation-refused",
+    "controller-down",
+    "controller-backlogged",
+    "liveness-probe-wrong",
+    "startup-probe-wrong",
+    "readiness-probe-wrong",
+    "progress-deadline",
+)
 
 _FULL = lazy_regex(
     r"database space exceeded|alarm\W+NOSPACE|NOSPACE\W+alarm|alarm raised.*NOSPACE|quota-backend-bytes.*exceed", re.I

@@ -15,10 +15,26 @@ ID = "experiment-running"
 TITLE = "A chaos experiment disturbs pods"
 NEEDS = ("the custom resource", "events", "pods")
 EXPLAINS = (
-    "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "startup-probe-wrong", "logged-error", "requests-fail",
-    "server-unavailable", "name-unresolved", "crash-application", "crash-out-of-memory", "crash-signal", "connections-exhausted",
-    "init-stuck", "progress-deadline", "unhealthy-surge", "volume-full", "evicted", "clock-skew",
-)  # fmt: skip
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "startup-probe-wrong",
+    "logged-error",
+    "requests-fail",
+    "server-unavailable",
+    "name-unresolved",
+    "crash-application",
+    "crash-out-of-memory",
+    "crash-signal",
+    "connections-exhausted",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "volume-full",
+    "evicted",
+    "clock-skew",
+)
 
 
 def detect(case: Case) -> Finding | None:
@@ -74,6 +90,10 @@ def _finding(case: Case, experiment: Experiment, weight: float) -> Finding | Non
         )
     title = "A feature flag makes a service fail" if is_flag else TITLE
     return assessment.finding(
-        ID, title, f"{text}{on}", objects=[subject.label, case.label], advice=advice,
+        ID,
+        title,
+        f"{text}{on}",
+        objects=[subject.label, case.label],
+        advice=advice,
         caused_by=subject if is_read and subject.label != case.label else None,
-    )  # fmt: skip
+    )

@@ -24,9 +24,17 @@ ID = "file-missing"
 TITLE = "A file that it needs does not exist"
 NEEDS = ("pods", "configmaps")
 EXPLAINS = (
-    "crash-application", "crash-command", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck",
-    "progress-deadline", "unhealthy-surge", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "crash-command",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "logged-error",
+)
 
 GIVE_TOKEN = '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
 

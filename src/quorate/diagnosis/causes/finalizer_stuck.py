@@ -41,9 +41,7 @@ def _pods(case: Case) -> Finding | None:
     )
     if _ended(pod.pod):
         assessment.supports(
-            0.6,
-            "its containers have ended, so only the finalizer keeps it",
-            f"{pod.label} status.containerStatuses",
+            0.6, "its containers have ended, so only the finalizer keeps it", f"{pod.label} status.containerStatuses"
         )
     waits = f"; {case.label} creates no new {pod.name} meanwhile" if case.kind == "StatefulSet" else ""
     sentence = (
@@ -67,8 +65,11 @@ def _object(case: Case) -> Finding | None:
     finalizer, age = (own or finalizers)[0], "a while" if is_new else human_duration(case.now - since)
     keeper = keeper_of(case.evidence, finalizer)
     assessment = Assessment().supports(
-        0.9, f"it was deleted {age} ago, and has the finalizer(s) {', '.join(finalizers)}", f"{case.label} metadata.finalizers", since
-    )  # fmt: skip
+        0.9,
+        f"it was deleted {age} ago, and has the finalizer(s) {', '.join(finalizers)}",
+        f"{case.label} metadata.finalizers",
+        since,
+    )
     for event in [e for e in case.events_of(case.obj) if e.warning][-1:]:
         assessment.supports(0.4, event.message, f"event on {case.label}", event.first)
     sentence = f"{case.label} was deleted {age} ago and is kept by {finalizer}; {keeper.text}"
@@ -95,7 +96,7 @@ def _found(
     summary, commands = advice_for(finalizer, keeper)
     return assessment.finding(
         ID, TITLE, sentence, objects=objects, advice=Advice(summary, (show, *commands), RISK), suspect=keeper.down
-    )  # fmt: skip
+    )
 
 
 def _ended(pod: dict[str, object]) -> bool:

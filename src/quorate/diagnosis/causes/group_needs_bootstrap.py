@@ -13,9 +13,17 @@ ID = "group-needs-bootstrap"
 TITLE = "No member may start the group again by itself"
 NEEDS = ("pods", "persistentvolumeclaims")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "liveness-probe-wrong", "startup-probe-wrong", "progress-deadline", "unhealthy-surge",
-    "bootstrap-deadlock", "name-unresolved", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "liveness-probe-wrong",
+    "startup-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+    "name-unresolved",
+    "logged-error",
+)
 
 UNREACHED = lazy_regex("failed to open gcomm backend connection")
 POSITION = lazy_regex(r"(?:Recovered position|Found saved state|seqno\)?)\W+(?:[0-9a-f-]{36}:)?(-?\d+)", re.I)

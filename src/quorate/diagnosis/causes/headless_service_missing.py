@@ -79,12 +79,7 @@ def detect(case: Case) -> Finding | None:
         sentence += f", and {full.text}"
         advice, objects = full.before(advice), [full.label, *objects]
     return assessment.finding(
-        ID,
-        TITLE,
-        sentence,
-        objects=objects,
-        advice=advice,
-        severity="notice" if alone else "problem",
+        ID, TITLE, sentence, objects=objects, advice=advice, severity="notice" if alone else "problem"
     )
 
 

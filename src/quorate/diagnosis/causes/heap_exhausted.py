@@ -17,9 +17,16 @@ ID = "heap-exhausted"
 TITLE = "The runtime of the application is out of memory"
 NEEDS = ("pods",)
 EXPLAINS = (
-    "crash-application", "crash-signal", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline",
-    "unhealthy-surge", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "crash-signal",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "logged-error",
+)
 
 SETTING = lazy_regex(
     r"-Xmx\S+|-XX:Max\w*(?:Percentage|Size)=\S+|--max[-_]old[-_]space[-_]size=\d+|memory_limit\s*=\s*\S+|GOMEMLIMIT=\S+"
@@ -27,8 +34,10 @@ SETTING = lazy_regex(
 Obj = dict[str, Any]
 
 FLAGS = {
-    "Java": "-Xmx or -XX:MaxRAMPercentage in JAVA_TOOL_OPTIONS", "Node.js": "--max-old-space-size in NODE_OPTIONS", "PHP": "memory_limit in php.ini",
-}  # fmt: skip
+    "Java": "-Xmx or -XX:MaxRAMPercentage in JAVA_TOOL_OPTIONS",
+    "Node.js": "--max-old-space-size in NODE_OPTIONS",
+    "PHP": "memory_limit in php.ini",
+}
 
 
 _SIZE = lazy_regex(r"(\d+)([kmg]?)b?$", re.I)

@@ -38,9 +38,12 @@ def detect(case: Case) -> Finding | None:
                 commands.append(f"kubectl patch {case.resource} -n {case.namespace} -p '{body}'")
         sentence = f"{names(pull.pods)} cannot start: image {pull.image} is not published for {kind}, which {pull.first.node} is"
         return assessment.finding(
-            ID, TITLE, sentence, objects=[p.label for p in pull.pods],
+            ID,
+            TITLE,
+            sentence,
+            objects=[p.label for p in pull.pods],
             advice=Advice(summary, tuple(commands), "ask the image's makers for which architectures it is published"),
-        )  # fmt: skip
+        )
     return None
 
 

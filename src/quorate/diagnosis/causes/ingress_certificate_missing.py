@@ -62,10 +62,15 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Finding | None:
     else:
         advice = _advice(case, entry, name)
     return assessment.finding(
-        ID, ON_ITS_WAY if is_busy else TITLE, sentence, objects=[case.label, f"Secret/{name}"], since=made, advice=advice,
+        ID,
+        ON_ITS_WAY if is_busy else TITLE,
+        sentence,
+        objects=[case.label, f"Secret/{name}"],
+        since=made,
+        advice=advice,
         severity="progress" if is_busy else "problem",
         caused_by=subject_of(maker) if maker is not None and complaints(maker) else None,
-    )  # fmt: skip
+    )
 
 
 def _advice(case: Case, entry: int, name: str) -> Advice:

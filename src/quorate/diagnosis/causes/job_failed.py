@@ -33,8 +33,12 @@ def detect(case: Case) -> Finding | None:
     assessment = Assessment().supports(0.9, failure, f"{case.label} condition Failed", at)
     limit = case.spec.get("activeDeadlineSeconds" if reason == "DeadlineExceeded" else "backoffLimit")
     if limit is not None:
-        assessment.supports(0.2, f"it may {'run for' if reason == 'DeadlineExceeded' else 'fail'} {limit}"
-                     f"{' s' if reason == 'DeadlineExceeded' else ' times'}", f"{case.label} spec")  # fmt: skip
+        assessment.supports(
+            0.2,
+            f"it may {'run for' if reason == 'DeadlineExceeded' else 'fail'} {limit}"
+            f"{' s' if reason == 'DeadlineExceeded' else ' times'}",
+            f"{case.label} spec",
+        )
     if not case.pods:
         assessment.missing("none of its pods is left to show the error")
     advice = Advice(

@@ -6,15 +6,22 @@ from quorate.diagnosis.connections.correction import set_value
 from quorate.diagnosis.connections.settings import settings_of
 from quorate.diagnosis.finding import Advice, Finding
 from quorate.diagnosis.logged_problems import advice_of, assess, logged, state_of_pods
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 ID = "layout-fixed"
 TITLE = "Its data is laid out for another number"
 NEEDS = ("pods", "configmaps", "events")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "logged-error",
-    "bootstrap-deadlock", "unhealthy-surge",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "logged-error",
+    "bootstrap-deadlock",
+    "unhealthy-surge",
+)
 
 RISK = "the data is whole: delete neither volumes nor what the software notes on them about its layout"
 

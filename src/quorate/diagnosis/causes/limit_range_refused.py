@@ -52,10 +52,7 @@ def detect(case: Case) -> Finding | None:
     changes = [*_within_bounds(case)]
     advice = Advice(
         "Request what the LimitRange allows, or change the LimitRange",
-        (
-            f"kubectl describe limitrange -n {case.namespace}",
-            *changes,
-        ),
+        (f"kubectl describe limitrange -n {case.namespace}", *changes),
         "a change of the template restarts all pods. If the application needs more than the LimitRange allows, its owner decides",
         (RemedyRef("resources", case.label, to_set=as_settings(changes[0]) if len(changes) == 1 else None),),
     )

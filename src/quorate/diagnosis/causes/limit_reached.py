@@ -35,9 +35,13 @@ def detect(case: Case) -> Finding | None:
         f"{case.label}: {sign.text}{f'; the {RESOURCES[sign.kind]} limit of {container} is {limit}' if limit else ''}"
     )
     return assessment.finding(
-        ID, TITLE, sentence, objects=[case.label], advice=_advice(case, sign),
+        ID,
+        TITLE,
+        sentence,
+        objects=[case.label],
+        advice=_advice(case, sign),
         severity="notice" if harmless else "problem",
-    )  # fmt: skip
+    )
 
 
 def _advice(case: Case, sign: Sign) -> Advice:
@@ -60,9 +64,10 @@ def _advice(case: Case, sign: Sign) -> Advice:
     doubled = f"{float(number[1]) * 2:g}{number[2]}"
     command = f"kubectl set resources {case.resource} {space} -c {container} --limits={resource}={doubled}"
     return Advice(
-        f"Raise its {resource} limit, here to twice as much, or run more replicas", (command,),
+        f"Raise its {resource} limit, here to twice as much, or run more replicas",
+        (command,),
         "the change restarts all pods, one after the other",
-    )  # fmt: skip
+    )
 
 
 def _limit(case: Case, sign: Sign) -> tuple[str, str]:

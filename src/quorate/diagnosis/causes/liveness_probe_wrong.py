@@ -8,7 +8,7 @@ from quorate.diagnosis.probe_output import meaning_of_output
 from quorate.diagnosis.probing import concerns, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnosis.rollback import advice_with_rollback
 from quorate.kernel.clock import MINUTE, Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.ages import human_duration
 from quorate.objects.pod import condition
 

@@ -62,9 +62,13 @@ def detect(case: Case) -> Finding | None:
         )
         commands = ["kubectl get services -A | grep LoadBalancer", *(_describe(o) for o in pools[:1])]
     return assessment.finding(
-        ID, title, sentence, objects=[*(f"{o['kind']}/{o['metadata']['name']}" for o in pools), case.label],
-        advice=Advice(summary, tuple(commands)), suspect=component_down(case.evidence, *_CONTROLLERS),
-    )  # fmt: skip
+        ID,
+        title,
+        sentence,
+        objects=[*(f"{o['kind']}/{o['metadata']['name']}" for o in pools), case.label],
+        advice=Advice(summary, tuple(commands)),
+        suspect=component_down(case.evidence, *_CONTROLLERS),
+    )
 
 
 def _without_controller(case: Case, created: Instant | None) -> Finding | None:

@@ -45,9 +45,13 @@ def detect(case: Case) -> Finding | None:
         "what it wrote there is lost with each pod",
     )
     return assessment.finding(
-        ID, TITLE, f"{names(evicted)} {'was' if len(evicted) == 1 else 'were'} evicted: {what} grew beyond {size}",
-        objects=[case.label, *(p.label for p in evicted)], severity="notice" if is_over else "problem", advice=advice,
-    )  # fmt: skip
+        ID,
+        TITLE,
+        f"{names(evicted)} {'was' if len(evicted) == 1 else 'were'} evicted: {what} grew beyond {size}",
+        objects=[case.label, *(p.label for p in evicted)],
+        severity="notice" if is_over else "problem",
+        advice=advice,
+    )
 
 
 def _raise(case: Case, volume: str, container: str) -> tuple[str, ...]:

@@ -24,16 +24,23 @@ from quorate.diagnosis.logged_problems import (
 from quorate.diagnosis.server_software import PORTS, WITHOUT_DATA, runs_one_of
 from quorate.diagnosis.suggestions import is_respelt
 from quorate.diagnosis.workload import ROLLED_OUT
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "localhost-refused"
 TITLE = "It looks for a server in its own pod, where none listens"
 NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "logged-error",
+)
 
 VARIABLE = lazy_regex(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
 SOCKET = lazy_regex(r"(?P<mysql>mysqld?\.sock)|\.s\.PGSQL\.\d+")

@@ -32,9 +32,17 @@ ID = "lock-held"
 TITLE = "It waits for a lock that another process holds"
 NEEDS = ("pods", "jobs.batch")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "migration-pending", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "migration-pending",
+    "logged-error",
+)
 
 _OF_A_FILE = lazy_regex(r"(?i)temporarily unavailable|director|file")
 
@@ -187,9 +195,26 @@ def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Fin
 
 
 ONE_PROCESS = (
-    "mysql", "mariadb", "percona", "postgres", "postgresql", "postgis", "timescaledb", "mongo", "mongodb", "elasticsearch", "opensearch",
-    "neo4j", "influxdb", "clickhouse", "etcd", "cassandra", "rabbitmq", "zookeeper", "kafka",
-)  # fmt: skip
+    "mysql",
+    "mariadb",
+    "percona",
+    "postgres",
+    "postgresql",
+    "postgis",
+    "timescaledb",
+    "mongo",
+    "mongodb",
+    "elasticsearch",
+    "opensearch",
+    "neo4j",
+    "influxdb",
+    "clickhouse",
+    "etcd",
+    "cassandra",
+    "rabbitmq",
+    "zookeeper",
+    "kafka",
+)
 """Images of servers that lock their data directory, or damage it when two of them use it."""
 HOLDS = lazy_regex(
     r"holding the lock: (\d+)|(?:blocked|held|locked) by (?:process|pid|backend|thread|session|transaction) #?(\d+)",

@@ -34,16 +34,24 @@ from quorate.diagnosis.rollback import advice_with_rollback
 from quorate.diagnosis.secret_makers import maker_of
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.workload import ROLLED_OUT
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "login-refused"
 TITLE = "A server refuses its login"
 NEEDS = ("pods", "services")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "server-unavailable", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+)
 
 NO_NAMES = frozenset(
     [

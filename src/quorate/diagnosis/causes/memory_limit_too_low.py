@@ -7,7 +7,7 @@ from quorate.diagnosis.capacity import format_quantity
 from quorate.diagnosis.case import Case, names
 from quorate.diagnosis.finding import Advice, Assessment, Finding, RemedyRef
 from quorate.diagnosis.pod_state import PodState
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.quantity import parse
 
@@ -15,9 +15,17 @@ ID = "memory-limit-too-low"
 TITLE = "The memory limit is too low to start the container"
 NEEDS = ("pods", "events")
 EXPLAINS = (
-    "sandbox-failed", "crash-command", "crash-out-of-memory", "crash-application", "config-error", "start-silent", "init-stuck",
-    "progress-deadline", "unhealthy-surge", "bootstrap-deadlock",
-)  # fmt: skip
+    "sandbox-failed",
+    "crash-command",
+    "crash-out-of-memory",
+    "crash-application",
+    "config-error",
+    "start-silent",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+)
 
 MESSAGE = lazy_regex(
     r"memory limit too low|container init was OOM-killed|minimum memory limit allowed|memory limit .*(too low|should be at least)|"

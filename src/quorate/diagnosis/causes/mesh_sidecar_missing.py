@@ -16,9 +16,17 @@ ID = "mesh-sidecar-missing"
 TITLE = "It has no sidecar of the mesh, and the others take no connections from outside of it"
 NEEDS = ("pods", "replicasets.apps")
 EXPLAINS = (
-    "requests-fail", "logged-error", "server-unavailable", "crash-application", "not-ready", "readiness-probe-wrong", "liveness-probe-wrong",
-    "slow-start", "progress-deadline", "unhealthy-surge",
-)  # fmt: skip
+    "requests-fail",
+    "logged-error",
+    "server-unavailable",
+    "crash-application",
+    "not-ready",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "slow-start",
+    "progress-deadline",
+    "unhealthy-surge",
+)
 
 PROXIES = ("istio-proxy",)
 """Proxies that reset plain connections when mTLS is strict."""

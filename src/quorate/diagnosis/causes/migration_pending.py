@@ -20,9 +20,16 @@ ID = "migration-pending"
 TITLE = "The schema of its database is not up to date"
 NEEDS = ("pods", "jobs.batch")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "logged-error",
+)
 
 MIGRATES = lazy_regex(r"migrat|schema|upgrade|flyway|liquibase|alembic", re.I)
 WAITS = lazy_regex(r"wait|check|dependenc", re.I)

@@ -9,8 +9,13 @@ ID = "name-too-long"
 TITLE = "The workload's name is too long"
 NEEDS = ("events",)
 EXPLAINS = (
-    "creation-refused", "headless-service-missing", "controller-backlogged", "controller-down", "progress-deadline", "unhealthy-surge",
-)  # fmt: skip
+    "creation-refused",
+    "headless-service-missing",
+    "controller-backlogged",
+    "controller-down",
+    "progress-deadline",
+    "unhealthy-surge",
+)
 
 _MESSAGE = lazy_regex(r'Invalid value: "([^"]+)": must be no more than (\d+) (?:bytes|characters)')
 _HOST_NAME = lazy_regex(r'spec\.hostname: Invalid value: "([^".]+\.[^"]+)"')

@@ -42,16 +42,24 @@ from quorate.diagnosis.service_addresses import dead_address
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.unseen import is_from_text
 from quorate.diagnosis.workload import ROLLED_OUT, WORKLOADS, workload_of
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "name-unresolved"
 TITLE = "A name that it asks for has no address"
 NEEDS = ("pods", "services", "namespaces")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "server-unavailable", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+)
 
 SILENT = "A server to which the cluster's DNS forwards does not answer"
 MEMBER = lazy_regex(r"([a-z0-9][a-z0-9-]*-\d{1,3})\.([a-z][a-z0-9-]*)(?:\.[a-z0-9-]+\.svc(?:\..+)?)?")
@@ -187,9 +195,14 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
     if place is None and NO_ANSWER.search(problem.message.text):
         if (silent := silent_upstream(evidence)) is not None:
             return Reason(
-                silent.text, 0.85, "log of the cluster's DNS", silent.remedy, blamed=silent.holder, title=SILENT,
+                silent.text,
+                0.85,
+                "log of the cluster's DNS",
+                silent.remedy,
+                blamed=silent.holder,
+                title=SILENT,
                 commands=(silent.command,),
-            )  # fmt: skip
+            )
         text = "the DNS did not answer, which says nothing about the name"
         return Reason(
             text, 0, "", "See in the log of the cluster's DNS whether the servers to which it forwards answer"

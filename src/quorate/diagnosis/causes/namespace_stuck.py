@@ -73,9 +73,7 @@ def _ending(case: Case) -> Finding | None:
         0.85, f"{latest} has {left} left of its grace period of {period}", f"Pod/{latest} metadata.deletionTimestamp"
     )
     advice = Advice(
-        "Wait",
-        (f"kubectl get pods -n {case.name}",),
-        "a forced deletion may damage data that the pod still writes",
+        "Wait", (f"kubectl get pods -n {case.name}",), "a forced deletion may damage data that the pod still writes"
     )
     sentence = f"{case.label} is on its way: {latest} ends within its grace period, at most {left} from now"
     return assessment.finding(
@@ -174,8 +172,13 @@ def _content(case: Case) -> Finding | None:
     )
     sentence = f"{case.label} is not deleted: finalizer {finalizer} keeps {what}; {state}"
     return assessment.finding(
-        ID, TITLE, sentence, objects=[case.label, *labels], advice=Advice(summary, (show, *commands), RISK), suspect=keeper.down
-    )  # fmt: skip
+        ID,
+        TITLE,
+        sentence,
+        objects=[case.label, *labels],
+        advice=Advice(summary, (show, *commands), RISK),
+        suspect=keeper.down,
+    )
 
 
 def _failed_clean_up(case: Case, held: list[Obj]) -> Event | None:

@@ -14,11 +14,23 @@ Obj = dict[str, Any]
 ID = "network-policy-blocks"
 TITLE = "A NetworkPolicy keeps out what a workload needs"
 NEEDS = ("networkpolicies.networking.k8s.io", "pods", "services", "namespaces")
-EXPLAINS = ("not-ready", "readiness-probe-wrong", "liveness-probe-wrong", "slow-start", "bootstrap-deadlock", "dns-not-ready", "crash-application", "crash-command",
-    "init-stuck", "progress-deadline", "start-silent",
+EXPLAINS = (
+    "not-ready",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "slow-start",
+    "bootstrap-deadlock",
+    "dns-not-ready",
+    "crash-application",
+    "crash-command",
+    "init-stuck",
+    "progress-deadline",
+    "start-silent",
     "logged-error",
-    "outside-service-fails", "group-needs-bootstrap",
-    "name-unresolved",)  # fmt: skip
+    "outside-service-fails",
+    "group-needs-bootstrap",
+    "name-unresolved",
+)
 
 
 def detect(case: Case) -> Finding | None:
@@ -73,9 +85,11 @@ def _advice(case: Case, blocked: Blocked) -> Advice:
     assert own is not None
     selected = {"matchLabels": dict(_labels(own) or peer_of(case.evidence, own)["metadata"].get("labels") or {})}
     manifest = {
-        "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": f"{own['metadata']['name']}-{direction}", "namespace": namespace},
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "NetworkPolicy",
+        "metadata": {"name": f"{own['metadata']['name']}-{direction}", "namespace": namespace},
         "spec": {"podSelector": selected, "policyTypes": [direction.capitalize()], direction: [rule]},
-    }  # fmt: skip
+    }
     return Advice(summary, (f"kubectl apply -f - <<'EOF'\n{json.dumps(manifest)}\nEOF",))
 
 

@@ -12,9 +12,21 @@ ID = "node-faulty"
 TITLE = "A node reports a fault"
 NEEDS = ("pods", "nodes", "events")
 EXPLAINS = (
-    "not-ready", "logged-error", "name-unresolved", "server-unavailable", "crash-application", "crash-signal", "slow-start", "start-silent",
-    "readiness-probe-wrong", "liveness-probe-wrong", "startup-probe-wrong", "requests-fail", "progress-deadline", "unhealthy-surge",
-)  # fmt: skip
+    "not-ready",
+    "logged-error",
+    "name-unresolved",
+    "server-unavailable",
+    "crash-application",
+    "crash-signal",
+    "slow-start",
+    "start-silent",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "startup-probe-wrong",
+    "requests-fail",
+    "progress-deadline",
+    "unhealthy-surge",
+)
 
 STANDARD = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable")
 """Conditions that the kubelet and the network plugin write. Others come from detectors of problems."""

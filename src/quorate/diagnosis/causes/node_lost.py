@@ -18,12 +18,29 @@ from quorate.objects.pod import condition
 ID = "node-lost"
 TITLE = "A node does not answer"
 NEEDS = ("pods", "nodes", "events")
-EXPLAINS = ("start-silent", 
-    "taints-untolerated", "nodes-cordoned", "terminating-stuck", "grace-period-running", "not-ready", "volume-multi-attach",
-    "volume-attach-failed", "volume-zone", "anti-affinity", "topology-spread", "insufficient-cpu", "insufficient-memory",
-    "controller-backlogged", "progress-deadline", "unhealthy-surge", "node-selector-unmatched", "node-affinity-unmatched",
-    "finalizer-stuck", "bootstrap-deadlock", "budget-blocks",
-)  # fmt: skip
+EXPLAINS = (
+    "start-silent",
+    "taints-untolerated",
+    "nodes-cordoned",
+    "terminating-stuck",
+    "grace-period-running",
+    "not-ready",
+    "volume-multi-attach",
+    "volume-attach-failed",
+    "volume-zone",
+    "anti-affinity",
+    "topology-spread",
+    "insufficient-cpu",
+    "insufficient-memory",
+    "controller-backlogged",
+    "progress-deadline",
+    "unhealthy-surge",
+    "node-selector-unmatched",
+    "node-affinity-unmatched",
+    "finalizer-stuck",
+    "bootstrap-deadlock",
+    "budget-blocks",
+)
 
 _NETWORK = lazy_regex(r"cni|network plugin|networkready|network not ready", re.I)
 
@@ -160,10 +177,7 @@ def _not_ready(
     what = "its network plugin" if is_network else "what the kubelet names"
     advice = Advice(
         f"Bring {what} back on {nodes[0]}: the node then becomes ready by itself",
-        (
-            f"kubectl describe node {nodes[0]}",
-            f"kubectl get pods -A -o wide --field-selector spec.nodeName={nodes[0]}",
-        ),
+        (f"kubectl describe node {nodes[0]}", f"kubectl get pods -A -o wide --field-selector spec.nodeName={nodes[0]}"),
     )
     pods = f": {names(affected)} {'is' if len(affected) == 1 else 'are'} there" if affected else ""
     sentence = f"node {', '.join(nodes)} is not ready, as its kubelet reports{pods}: {message}"
@@ -219,9 +233,15 @@ def _of_node(case: Case) -> Finding | None:
     meaning = meaning_of(case.evidence, message)
     why = f": {meaning.text}" if meaning is not None else ""
     assessment = Assessment().supports(
-        0.9, f"Ready is {ready.get('status')} {message}".strip(), f"{case.label} condition Ready", instant(ready.get("lastTransitionTime"))
-    )  # fmt: skip
-    commands = (f"kubectl describe node {case.name}", f"kubectl get pods -A -o wide --field-selector spec.nodeName={case.name}")  # fmt: skip
+        0.9,
+        f"Ready is {ready.get('status')} {message}".strip(),
+        f"{case.label} condition Ready",
+        instant(ready.get("lastTransitionTime")),
+    )
+    commands = (
+        f"kubectl describe node {case.name}",
+        f"kubectl get pods -A -o wide --field-selector spec.nodeName={case.name}",
+    )
     advice = Advice(
         meaning.advice
         if meaning is not None and meaning.advice

@@ -67,10 +67,7 @@ def detect(case: Case) -> Finding | None:
         )
     elif similar:
         sentence += f"; there are nodes with {key}={similar[0]}"
-        summary, command = (
-            f"Correct {key} in the nodeSelector: {similar[0]} exists",
-            _select(case, key, similar[0]),
-        )
+        summary, command = (f"Correct {key} in the nodeSelector: {similar[0]} exists", _select(case, key, similar[0]))
     else:
         summary, command = (
             f"Label a node with {labels}, or correct the nodeSelector",

@@ -14,7 +14,7 @@ from quorate.diagnosis.operator_status import complaints
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.scheduling import scheduling_failure
 from quorate.kernel.clock import HOUR
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.quantity import parse
 
@@ -22,9 +22,18 @@ ID = "nodes-not-added"
 TITLE = "The autoscaler adds no node"
 NEEDS = ("pods", "events")
 EXPLAINS = (
-    "insufficient-cpu", "insufficient-memory", "insufficient-other", "nodes-cordoned", "taints-untolerated", "node-selector-unmatched",
-    "node-affinity-unmatched", "topology-spread", "anti-affinity", "progress-deadline", "unhealthy-surge",
-)  # fmt: skip
+    "insufficient-cpu",
+    "insufficient-memory",
+    "insufficient-other",
+    "nodes-cordoned",
+    "taints-untolerated",
+    "node-selector-unmatched",
+    "node-affinity-unmatched",
+    "topology-spread",
+    "anti-affinity",
+    "progress-deadline",
+    "unhealthy-surge",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,10 +49,18 @@ _LIMIT = (
     "Raise its limit, once it is clear who pays for the nodes and that the cloud's quota allows them, or free capacity"
 )
 REFUSALS = (
-    Refusal(lazy_regex(r'exceeds? limits? for (?:nodepool|provisioner):? ?"?(?P<pool>[\w.-]+)', re.I), "has reached its limits", _LIMIT),
     Refusal(
-        lazy_regex(r"max node group size reached|max(?:imum)? (?:node )?(?:group|pool) size|max cluster (?:\w+ )?limit reached|max limit reached", re.I),
-        "has as many nodes as it may have", _LIMIT,
+        lazy_regex(r'exceeds? limits? for (?:nodepool|provisioner):? ?"?(?P<pool>[\w.-]+)', re.I),
+        "has reached its limits",
+        _LIMIT,
+    ),
+    Refusal(
+        lazy_regex(
+            r"max node group size reached|max(?:imum)? (?:node )?(?:group|pool) size|max cluster (?:\w+ )?limit reached|max limit reached",
+            re.I,
+        ),
+        "has as many nodes as it may have",
+        _LIMIT,
     ),
     Refusal(
         lazy_regex(r"quota|VcpuLimitExceeded|LimitExceeded|exceeding approved", re.I),
@@ -51,15 +68,22 @@ REFUSALS = (
         "Ask the cloud provider for a higher quota, or free what is no longer needed",
     ),
     Refusal(
-        lazy_regex(r"Insufficient\w*Capacity|out\.?of\.?resources|ZONE_RESOURCE_POOL_EXHAUSTED|AllocationFailed|SkuNotAvailable|no capacity", re.I),
+        lazy_regex(
+            r"Insufficient\w*Capacity|out\.?of\.?resources|ZONE_RESOURCE_POOL_EXHAUSTED|AllocationFailed|SkuNotAvailable|no capacity",
+            re.I,
+        ),
         "gets no machines of this type: the cloud has none left there",
         "Allow further machine types or zones",
     ),
     Refusal(
-        lazy_regex(r"backoff after failed scale-up|Scale-?up failed|could not launch|failed to (?:launch|create) (?:node|instance)", re.I),
-        "fails to create machines", "Read in its log why the last scale-up failed",
+        lazy_regex(
+            r"backoff after failed scale-up|Scale-?up failed|could not launch|failed to (?:launch|create) (?:node|instance)",
+            re.I,
+        ),
+        "fails to create machines",
+        "Read in its log why the last scale-up failed",
     ),
-)  # fmt: skip
+)
 UNFIT = (
     Refusal(
         lazy_regex(r"scale-up.*volume node affinity conflict"),

@@ -141,9 +141,11 @@ def detect(case: Case) -> Finding | None:
     if meaning is None and summary == _WAITS and len(ending) == 2 and ending[0] == ending[1]:
         sentence += f"; its log repeats: {ending[0][:200]}"
     advice = advice_with_rollback(
-        case, meaning.advice if meaning is not None and meaning.advice else summary,
-        f"kubectl logs {pod.name} -n {case.namespace} -c {pod.container} --tail=50", f"kubectl describe pod {pod.name} -n {case.namespace}",
-    )  # fmt: skip
+        case,
+        meaning.advice if meaning is not None and meaning.advice else summary,
+        f"kubectl logs {pod.name} -n {case.namespace} -c {pod.container} --tail=50",
+        f"kubectl describe pod {pod.name} -n {case.namespace}",
+    )
     if server is not None:
         command = server.command.format(pod=pod.name, namespace=case.namespace)
         advice = advice_with_rollback(case, server.advice, command)

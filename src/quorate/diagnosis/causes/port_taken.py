@@ -28,9 +28,15 @@ ID = "port-taken"
 TITLE = "Two processes want the same port"
 NEEDS = ("pods",)
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
     "logged-error",
-)  # fmt: skip
+)
 
 
 _SOCKET = lazy_regex(r"(?:unix[: ]|\s['\"]?)(/[\w./-]+\.(?:sock|socket))\b")

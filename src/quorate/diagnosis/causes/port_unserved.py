@@ -31,7 +31,7 @@ from quorate.diagnosis.programs import (
 )
 from quorate.diagnosis.rollback import undo_command
 from quorate.diagnosis.workload import REVISION_RESOURCES, pods_of
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "port-unserved"
@@ -39,9 +39,18 @@ TITLE = "The container does not serve the port of its Service"
 ANOTHER = "The container runs another program than the one that is called"
 NEEDS = ("services", "pods", "replicasets.apps")
 EXPLAINS = (
-    "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "startup-probe-wrong", "progress-deadline", "unhealthy-surge",
-    "crash-signal", "crash-application", "requests-fail", "logged-error",
-)  # fmt: skip
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "startup-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "crash-signal",
+    "crash-application",
+    "requests-fail",
+    "logged-error",
+)
 
 OWN_HOST = lazy_regex(r"127\.0\.0\.1|localhost")
 LISTEN_VARIABLES = {

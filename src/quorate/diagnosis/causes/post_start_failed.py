@@ -10,9 +10,15 @@ ID = "post-start-failed"
 TITLE = "The postStart hook of a container fails"
 NEEDS = ("pods", "events")
 EXPLAINS = (
-    "crash-signal", "crash-application", "crash-out-of-memory", "slow-start", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
+    "crash-signal",
+    "crash-application",
+    "crash-out-of-memory",
+    "slow-start",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
     "bootstrap-deadlock",
-)  # fmt: skip
+)
 
 
 def detect(case: Case) -> Finding | None:

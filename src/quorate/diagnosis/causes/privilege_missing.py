@@ -17,12 +17,24 @@ ID = "privilege-missing"
 TITLE = "A server has not granted its user a right"
 NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "server-unavailable", "logged-error", "requests-fail",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+    "requests-fail",
+)
 
 TOOLS = {
-    "PostgreSQL": ("""psql -U "${{POSTGRES_USER:-postgres}}" -d "${{POSTGRES_DB:-postgres}}" -c '\\dp'""", "GRANT ... TO {user}"),
+    "PostgreSQL": (
+        """psql -U "${{POSTGRES_USER:-postgres}}" -d "${{POSTGRES_DB:-postgres}}" -c '\\dp'""",
+        "GRANT ... TO {user}",
+    ),
     "MySQL": (
         # Images of MariaDB have no mysql since version 11.
         """$(command -v mysql || echo mariadb) -u root -p"${{MYSQL_ROOT_PASSWORD:-$MARIADB_ROOT_PASSWORD}}" """
@@ -33,7 +45,7 @@ TOOLS = {
     "Redis": ('REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ACL LIST', "ACL SETUSER {user}"),
     "Kafka": ("", "kafka-acls.sh --add, or KafkaUser with Strimzi"),
     "RabbitMQ": ("rabbitmqctl list_user_permissions {user}", "rabbitmqctl set_permissions"),
-}  # fmt: skip
+}
 """By software: what shows the rights of users, and what grants them."""
 USER = lazy_regex(r"://([^:/@\s]+)(?::[^@\s]*)?@")
 

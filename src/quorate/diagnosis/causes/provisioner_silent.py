@@ -99,9 +99,13 @@ def detect(case: Case) -> Finding | None:
         command = f"kubectl logs {at.kind.lower()}/{at.name} -n {at.namespace} --all-containers --tail=50"
         advice = Advice(f"{error.remedy}: it then creates the volume", (command,))
     return assessment.finding(
-        ID, TITLE, sentence, objects=objects, advice=advice,
+        ID,
+        TITLE,
+        sentence,
+        objects=objects,
+        advice=advice,
         suspect=component.subject if component is not None and component.is_down else None,
-    )  # fmt: skip
+    )
 
 
 def _provisioner(claim: PendingClaim) -> str:

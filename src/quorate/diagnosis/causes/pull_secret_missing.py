@@ -41,7 +41,10 @@ def detect(case: Case) -> Finding | None:
         sentence = f"{names(pull.pods)} cannot pull {pull.image}: its pull secret {', '.join(missing)} does not exist"
         command = login_command(pull, missing[0], case.namespace)
         return assessment.finding(
-            ID, TITLE, sentence, objects=[*(p.label for p in pull.pods), *(f"Secret/{n}" for n in missing)],
+            ID,
+            TITLE,
+            sentence,
+            objects=[*(p.label for p in pull.pods), *(f"Secret/{n}" for n in missing)],
             advice=Advice(f"Create the secret {missing[0]}, or name one that exists", (command,)),
-        )  # fmt: skip
+        )
     return None

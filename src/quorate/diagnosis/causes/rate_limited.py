@@ -77,6 +77,10 @@ def _finding(client: Case, server: Case, problem: LoggedProblem, limit: Setting,
         "a server that does not read its files again by itself has to be restarted then",
     )
     return assessment.finding(
-        ID, TITLE, sentence, objects=[limit.holder, server.label, client.label, *problem.labels], advice=advice,
+        ID,
+        TITLE,
+        sentence,
+        objects=[limit.holder, server.label, client.label, *problem.labels],
+        advice=advice,
         caused_by=subject_of(server.obj) if at_client else None,
-    )  # fmt: skip
+    )

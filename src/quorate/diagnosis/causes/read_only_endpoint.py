@@ -57,8 +57,9 @@ READ_ONLY = lazy_regex(r"(^|[._-])(super[_-])?(default_transaction_)?read[_-]?on
 
 BECAME = lazy_regex(
     r"(?:REPLICAOF|SLAVEOF) (?P<of>\S+?)(?::\d+)? enabled|Connecting to (?:MASTER|PRIMARY) (?P<of2>[^\s:]+)|super_read_only\S* ?(?:=|to) ?ON|"
-    r"entering standby mode|transition to SECONDARY|\"newState\":\"SECONDARY\"", re.I
-)  # fmt: skip
+    r"entering standby mode|transition to SECONDARY|\"newState\":\"SECONDARY\"",
+    re.I,
+)
 """What a server logs when it becomes a copy of another one."""
 COPY_WORDS = ("replicaof", "slaveof", "connecting to", "super_read_only", "standby mode", "secondary")
 """Each such line has one of them."""

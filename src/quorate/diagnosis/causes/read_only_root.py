@@ -18,9 +18,15 @@ ID = "read-only-root"
 TITLE = "The container may not write to its own file system"
 NEEDS = ("pods",)
 EXPLAINS = (
-    "logged-error", "volume-permission", "crash-application", "file-missing", "not-ready", "progress-deadline", "unhealthy-surge",
+    "logged-error",
+    "volume-permission",
+    "crash-application",
+    "file-missing",
+    "not-ready",
+    "progress-deadline",
+    "unhealthy-surge",
     "bootstrap-deadlock",
-)  # fmt: skip
+)
 
 _READ_ONLY = lazy_regex(r"read-only file system|EROFS|no usable temporary directory", re.I)
 """Python says the last: it can write to none of the places where it looks."""
@@ -65,9 +71,10 @@ def detect(case: Case) -> Finding | None:
         text = json.dumps(body, separators=(",", ":"))
         commands.insert(0, f"kubectl patch {case.resource} -n {case.namespace} -p '{text}'")
     advice = Advice(
-        f"Mount an emptyDir at {folder or 'the directory that it writes to'}; further directories may follow", tuple(commands),
+        f"Mount an emptyDir at {folder or 'the directory that it writes to'}; further directories may follow",
+        tuple(commands),
         "an emptyDir hides what the image has there, and is lost with the pod",
-    )  # fmt: skip
+    )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in crash.pods], advice=advice)
 
 

@@ -55,5 +55,9 @@ def detect(case: Case) -> Finding | None:
             (text for reason, text in SUMMARIES.items() if last.reason.startswith(reason)), "Find why on the node"
         )
     return assessment.finding(
-        ID, TITLE, sentence, objects=[case.label, *(p.label for p in rejected[:3])], advice=Advice(summary, tuple(commands)),
-    )  # fmt: skip
+        ID,
+        TITLE,
+        sentence,
+        objects=[case.label, *(p.label for p in rejected[:3])],
+        advice=Advice(summary, tuple(commands)),
+    )

@@ -36,8 +36,9 @@ THROWN = lazy_regex(
 )
 OF_OTHERS = lazy_regex(
     r"rpc error|RpcException|StatusRuntimeException|RpcError|https?://|HTTP\S*Pool|upstream|status code|time(?:d )?.?out|connect|socket|"
-    r"broken pipe|ClientAbort|cancel|unauthori[sz]ed|forbidden|invalid (?:user|password|token|credential)|not found|validation|deprecat", re.I
-)  # fmt: skip
+    r"broken pipe|ClientAbort|cancel|unauthori[sz]ed|forbidden|invalid (?:user|password|token|credential)|not found|validation|deprecat",
+    re.I,
+)
 """Errors that a server or a client of the application causes."""
 NO_PAGE = lazy_regex(
     r"RoutingError|No route matches|NoRouteFound|NotFoundHttpException|Http404|NoHandlerFoundException|NoResourceFoundException|"

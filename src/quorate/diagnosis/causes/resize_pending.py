@@ -65,7 +65,7 @@ def _finding(case: Case, pod: PodState, reason: str, message: str, since: Instan
         remedy += f"; {int(room[4]) - int(room[3])}m CPU are left there"
     assessment = Assessment().supports(
         0.9, f"{reason}{f': {message}' if message else ''}", f"{pod.label} {field}", since
-    )  # fmt: skip
+    )
     if present:
         assessment.supports(0.3, f"it asks for {wanted}, and has {present}", f"{pod.label} status.containerStatuses")
     for event in case.events_of(pod.pod, "ResizeDeferred", "ResizeInfeasible", "ResizeError")[-1:]:
@@ -84,8 +84,14 @@ def _finding(case: Case, pod: PodState, reason: str, message: str, since: Instan
     is_new = reason == "Deferred" and since is not None and case.now - since < MINUTE
     sentence = f"{pod.name} was to get {wanted} in place, and {problem}"
     return assessment.finding(
-        ID, TITLE, sentence, objects=[pod.label, case.label], since=since, severity="notice" if is_new else "problem", advice=advice
-    )  # fmt: skip
+        ID,
+        TITLE,
+        sentence,
+        objects=[pod.label, case.label],
+        since=since,
+        severity="notice" if is_new else "problem",
+        advice=advice,
+    )
 
 
 def _changes(pod: Obj) -> dict[str, dict[str, Obj]]:

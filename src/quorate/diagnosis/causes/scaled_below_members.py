@@ -12,9 +12,19 @@ ID = "scaled-below-members"
 TITLE = "Fewer members run than the group has"
 NEEDS = ("pods", "configmaps", "events")
 EXPLAINS = (
-    "not-ready", "slow-start", "crash-application", "name-unresolved", "liveness-probe-wrong", "readiness-probe-wrong", "progress-deadline",
-    "bootstrap-deadlock", "logged-error", "server-unavailable", "called-service-missing", "startup-probe-wrong",
-)  # fmt: skip
+    "not-ready",
+    "slow-start",
+    "crash-application",
+    "name-unresolved",
+    "liveness-probe-wrong",
+    "readiness-probe-wrong",
+    "progress-deadline",
+    "bootstrap-deadlock",
+    "logged-error",
+    "server-unavailable",
+    "called-service-missing",
+    "startup-probe-wrong",
+)
 
 ORDINALS = r"(?<![\w.-]){name}-(?:(\d+)|\{{(\d+)\.\.\.(\d+)\}})(?![\w-])"
 """db-2, or db-{0...3} as MinIO writes a row of them."""

@@ -21,7 +21,7 @@ from quorate.diagnosis.template_changes import TemplateChange, latest_changes
 from quorate.diagnosis.volatile_data import volatile_place
 from quorate.diagnosis.workload import ROLLED_OUT
 from quorate.kernel.clock import HOUR, MINUTE, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.ages import human_duration
 from quorate.objects.images import repository
@@ -30,10 +30,24 @@ ID = "server-changed"
 TITLE = "A server was changed, and its clients no longer fit it"
 NEEDS = ("pods", "services", "replicasets.apps", "controllerrevisions.apps")
 EXPLAINS = (
-    "login-refused", "data-lost", "migration-pending", "data-name-wrong", "client-version-wrong", "logged-error", "requests-fail", "server-unavailable",
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
-    "init-stuck", "service-degraded",
-)  # fmt: skip
+    "login-refused",
+    "data-lost",
+    "migration-pending",
+    "data-name-wrong",
+    "client-version-wrong",
+    "logged-error",
+    "requests-fail",
+    "server-unavailable",
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "init-stuck",
+    "service-degraded",
+)
 
 _LOGIN = lazy_regex(r"auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b", re.I)
 _DATA = lazy_regex(r"\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create", re.I)

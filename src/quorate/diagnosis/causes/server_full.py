@@ -12,7 +12,7 @@ from quorate.diagnosis.logged_problems import LoggedProblem, advice_of, assess, 
 from quorate.diagnosis.stopped_consumers import stopped_consumer
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.workload import WORKLOADS
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.claims import storage_class_name
 from quorate.objects.pod import claim_names
@@ -22,9 +22,16 @@ ID = "server-full"
 TITLE = "A server is full and takes no further data"
 NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge",
-    "server-unavailable", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+)
 
 LIMIT = lazy_regex(
     r"(^|[._-])(max[_-]?memory|memory[_-]limit|disk_free_limit(\.\w+)?|vm_memory_high_watermark(\.\w+)?|quota-backend-bytes)$",
@@ -82,9 +89,13 @@ def detect(case: Case) -> Finding | None:
     )
     consumer = stopped_consumer(case)
     return assessment.finding(
-        ID, TITLE, f"{case.label} is full{size} and refuses writes: {text}", objects=objects, advice=advice,
+        ID,
+        TITLE,
+        f"{case.label} is full{size} and refuses writes: {text}",
+        objects=objects,
+        advice=advice,
         suspect=subject_of(consumer) if consumer is not None else None,
-    )  # fmt: skip
+    )
 
 
 def _limit(case: Case) -> Setting | None:

@@ -13,9 +13,19 @@ from quorate.objects.pod import is_ready
 ID = "server-unavailable"
 TITLE = "A server that it calls is not available"
 NEEDS = ("services", "pods", "configmaps")
-EXPLAINS = ("name-unresolved", "crash-application", "crash-command", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
+EXPLAINS = (
+    "name-unresolved",
+    "crash-application",
+    "crash-command",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
     "start-silent",
-    "logged-error",)  # fmt: skip
+    "logged-error",
+)
 
 
 def detect(case: Case) -> Finding | None:

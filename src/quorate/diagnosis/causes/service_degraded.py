@@ -27,9 +27,9 @@ def detect(case: Case) -> Finding | None:
         )
     logs = f"kubectl logs {case.resource} -n {case.namespace} --all-containers --since=1h --tail=100"
     advice = Advice(
-        "Compare its log with the time at which it began", (logs, f"kubectl rollout history {case.resource} -n {case.namespace}")
-        if case.kind in ROLLED_OUT else (logs,),
-    )  # fmt: skip
+        "Compare its log with the time at which it began",
+        (logs, f"kubectl rollout history {case.resource} -n {case.namespace}") if case.kind in ROLLED_OUT else (logs,),
+    )
     return assessment.finding(
         ID, TITLE, f"{case.label}: {signs[0].text}", objects=[case.label], advice=advice, suspect=server
     )

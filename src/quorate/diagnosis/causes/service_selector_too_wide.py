@@ -47,9 +47,7 @@ def detect(case: Case) -> Finding | None:
     other = strangers[0]["metadata"]["name"]
     selected = ", ".join(f"{k}={v}" for k, v in sorted(case.spec["selector"].items()))
     assessment = Assessment().supports(
-        0.85,
-        f"{selected} also selects the pods of {other}, which {why}",
-        f"{case.label} spec.selector",
+        0.85, f"{selected} also selects the pods of {other}, which {why}", f"{case.label} spec.selector"
     )
     add_complaints(assessment, case, 0.4)
     right = dict(sorted(((own["spec"].get("selector") or {}).get("matchLabels") or {}).items()))

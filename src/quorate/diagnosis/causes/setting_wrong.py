@@ -34,9 +34,17 @@ ID = "setting-wrong"
 TITLE = "A setting is missing or not valid"
 NEEDS = ("pods", "configmaps")
 EXPLAINS = (
-    "crash-application", "not-ready", "slow-start", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "bootstrap-deadlock", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+    "logged-error",
+)
 
 USAGE = lazy_regex(r"usage(?: of|:) ([\w./-]+)", re.I)
 

@@ -23,9 +23,19 @@ ID = "sidecar-port-wrong"
 TITLE = "A sidecar expects the application on a port on which it does not listen"
 NEEDS = ("pods", "replicasets.apps")
 EXPLAINS = (
-    "liveness-probe-wrong", "readiness-probe-wrong", "startup-probe-wrong", "slow-start", "not-ready", "crash-application", "crash-signal",
-    "localhost-refused", "logged-error", "requests-fail", "progress-deadline", "unhealthy-surge",
-)  # fmt: skip
+    "liveness-probe-wrong",
+    "readiness-probe-wrong",
+    "startup-probe-wrong",
+    "slow-start",
+    "not-ready",
+    "crash-application",
+    "crash-signal",
+    "localhost-refused",
+    "logged-error",
+    "requests-fail",
+    "progress-deadline",
+    "unhealthy-surge",
+)
 
 _WAITS = lazy_regex(r"wait\w* (?:on|for) (?:the )?(?:app\w* )?(?:on |to listen on )?port (?P<port>\d{2,5})\b", re.I)
 _REFUSED = lazy_regex(

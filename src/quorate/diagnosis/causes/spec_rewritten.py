@@ -48,10 +48,7 @@ def detect(case: Case) -> Finding | None:
         )
     elif assessment.supporting and case.generation >= 10 and is_recent:
         assessment.supports(
-            0.4,
-            f"generation {case.generation}{written_text}",
-            f"{case.label} metadata.generation",
-            changed,
+            0.4, f"generation {case.generation}{written_text}", f"{case.label} metadata.generation", changed
         )
     if not assessment.supporting:
         return None

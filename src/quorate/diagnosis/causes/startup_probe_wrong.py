@@ -11,9 +11,15 @@ ID = "startup-probe-wrong"
 TITLE = "The startup probe kills the container"
 NEEDS = ("pods", "events")
 EXPLAINS = (
-    "crash-application", "crash-signal", "crash-out-of-memory", "init-stuck", "not-ready", "progress-deadline", "unhealthy-surge",
+    "crash-application",
+    "crash-signal",
+    "crash-out-of-memory",
+    "init-stuck",
+    "not-ready",
+    "progress-deadline",
+    "unhealthy-surge",
     "bootstrap-deadlock",
-)  # fmt: skip
+)
 
 
 def detect(case: Case) -> Finding | None:

@@ -66,9 +66,13 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(0.6, error.text, error.where)
         summary = error.remedy
     return assessment.finding(
-        ID, TITLE, sentence, objects=objects, advice=Advice(summary, tuple(commands)),
+        ID,
+        TITLE,
+        sentence,
+        objects=objects,
+        advice=Advice(summary, tuple(commands)),
         suspect=component.subject if component is not None and component.is_down else None,
-    )  # fmt: skip
+    )
 
 
 def _size(claim: PendingClaim) -> str:

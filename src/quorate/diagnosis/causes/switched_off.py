@@ -13,7 +13,7 @@ from quorate.diagnosis.log_lines import LogLine
 from quorate.diagnosis.log_messages import log_of, may_say
 from quorate.diagnosis.pod_state import PodState
 from quorate.diagnosis.workload import ROLLED_OUT
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "switched-off"
@@ -22,8 +22,9 @@ NEEDS = ("pods", "configmaps")
 EXPLAINS = ("requests-fail", "logged-error", "service-degraded")
 
 _OFF = lazy_regex(
-    r"(?P<what>(?:\S+ ){1,6}?)(?:is|are|was|were|has been|have been) (?:currently )?(?:disabled|switched off|turned off|deactivated|not enabled)\b", re.I
-)  # fmt: skip
+    r"(?P<what>(?:\S+ ){1,6}?)(?:is|are|was|were|has been|have been) (?:currently )?(?:disabled|switched off|turned off|deactivated|not enabled)\b",
+    re.I,
+)
 _WORDS = lazy_regex(r"[A-Z]?[a-z]{4,}|[A-Z]{4,}")
 _SAYS_NOTHING = frozenset(
     (

@@ -12,9 +12,18 @@ ID = "threads-deadlocked"
 TITLE = "Its threads wait for each other"
 NEEDS = ("pods",)
 EXPLAINS = (
-    "logged-error", "requests-fail", "service-degraded", "not-ready", "readiness-probe-wrong", "liveness-probe-wrong", "crash-application",
-    "crash-signal", "connections-leaked", "limit-reached", "progress-deadline",
-)  # fmt: skip
+    "logged-error",
+    "requests-fail",
+    "service-degraded",
+    "not-ready",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "crash-application",
+    "crash-signal",
+    "connections-leaked",
+    "limit-reached",
+    "progress-deadline",
+)
 
 HELD = lazy_regex(r'which is held by "([^"]+)"')
 

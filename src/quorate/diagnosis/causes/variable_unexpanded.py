@@ -24,10 +24,24 @@ ID = "variable-unexpanded"
 TITLE = "It refers to a variable that is not set before it"
 NEEDS = ("pods", "services", "configmaps")
 EXPLAINS = (
-    "login-refused", "name-unresolved", "setting-wrong", "crash-application", "crash-command", "logged-error", "not-ready", "slow-start", "init-stuck",
-    "readiness-probe-wrong", "liveness-probe-wrong", "progress-deadline", "unhealthy-surge", "server-unavailable",
-    "server-changed", "credentials-outdated", "connection-settings-differ",
-)  # fmt: skip
+    "login-refused",
+    "name-unresolved",
+    "setting-wrong",
+    "crash-application",
+    "crash-command",
+    "logged-error",
+    "not-ready",
+    "slow-start",
+    "init-stuck",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "server-changed",
+    "credentials-outdated",
+    "connection-settings-differ",
+)
 
 _OF_SHELL = lazy_regex(r"\$(?:\{([A-Za-z_]\w*)\}|([A-Z][A-Z0-9]*_[A-Z0-9_]+))")
 _LOGIN = lazy_regex(r"pass|pwd|token|secret|cred|user|login|key", re.I)
@@ -96,9 +110,13 @@ def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client:
     assessment = assess_complaint(problem).supports(0.9, found.sentence, where)
     sentence = f"{server.label} refuses the login of {client.label}: {found.sentence}: {problem.message.text[:300]}"
     return assessment.finding(
-        ID, TITLE, sentence, objects=[server.label, *(p.label for p in server.pods), client.label, *problem.labels],
-        advice=_advice(server, found), caused_by=subject_of(server.obj) if at_client else None,
-    )  # fmt: skip
+        ID,
+        TITLE,
+        sentence,
+        objects=[server.label, *(p.label for p in server.pods), client.label, *problem.labels],
+        advice=_advice(server, found),
+        caused_by=subject_of(server.obj) if at_client else None,
+    )
 
 
 def _advice(case: Case, found: Unexpanded) -> Advice:

@@ -79,11 +79,7 @@ def detect(case: Case) -> Finding | None:
             (f"kubectl describe pvc {claims[0]} -n {case.namespace}", log_command(case, problem)),
         )
     return assess(case, problem).finding(
-        ID,
-        TITLE,
-        sentence,
-        objects=[*problem.labels, f"PersistentVolumeClaim/{claims[0]}"],
-        advice=advice,
+        ID, TITLE, sentence, objects=[*problem.labels, f"PersistentVolumeClaim/{claims[0]}"], advice=advice
     )
 
 

@@ -10,7 +10,7 @@ from quorate.diagnosis.finding import Advice, Assessment, Finding, Subject
 from quorate.diagnosis.mounts import MULTI_ATTACH, holder_in, pods_waiting_for_volumes
 from quorate.diagnosis.pod_state import PodState, state_of
 from quorate.diagnosis.workload import workload_of
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import claim_names
 from quorate.objects.taints import OUT_OF_SERVICE

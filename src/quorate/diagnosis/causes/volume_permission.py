@@ -20,7 +20,7 @@ from quorate.diagnosis.logged_problems import (
 from quorate.diagnosis.server_software import runs_one_of
 from quorate.diagnosis.unseen import is_from_text
 from quorate.diagnosis.workload import WORKLOADS
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "volume-permission"

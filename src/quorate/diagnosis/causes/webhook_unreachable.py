@@ -10,7 +10,7 @@ from quorate.diagnosis.connections.ports import ports_of
 from quorate.diagnosis.events import WEBHOOK_FAILED
 from quorate.diagnosis.evidence import Obj
 from quorate.diagnosis.finding import Advice, Assessment, Finding, Subject
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.kernel.lazy_regex import lazy_regex
 
 ID = "webhook-unreachable"
@@ -25,8 +25,16 @@ _SERVICE = lazy_regex(r"https://([a-z0-9-]+)\.([a-z0-9-]+)\.svc")
 
 
 _PROBLEMS = (
-    (r"current time \S+ is before", "has a certificate that is not valid yet", "Compare the clocks of the control plane and of whoever issued it"),
-    ("certificate has expired", "has a certificate that has expired", "Renew its certificate, and see why that did not happen by itself"),
+    (
+        r"current time \S+ is before",
+        "has a certificate that is not valid yet",
+        "Compare the clocks of the control plane and of whoever issued it",
+    ),
+    (
+        "certificate has expired",
+        "has a certificate that has expired",
+        "Renew its certificate, and see why that did not happen by itself",
+    ),
     (
         "unknown authority",
         "has a certificate that the API server does not trust",
@@ -38,7 +46,11 @@ _PROBLEMS = (
         "Issue its certificate for SERVICE.NAMESPACE.svc",
     ),
     ("no endpoints available|connection refused", "has no ready pod", "Bring {where} back"),
-    ('service "[^"]+" not found', "names a Service that does not exist", "Install {where} again, or remove its configuration if it is not used any more"),
+    (
+        'service "[^"]+" not found',
+        "names a Service that does not exist",
+        "Install {where} again, or remove its configuration if it is not used any more",
+    ),
     (
         "could not find the requested resource|status code 404|404 page not found",
         "answers on another path",
@@ -51,7 +63,7 @@ _PROBLEMS = (
         "10250 are open; on EKS in the security group of the nodes; with a network of its own for pods by hostNetwork. See as well that they run, and "
         "that no NetworkPolicy is in the way",
     ),
-)  # fmt: skip
+)
 """What the API server says, what it means, and what to do."""
 GKE = lazy_regex(r"\bGKE\b|Google Kubernetes Engine")
 ALLOW = (
@@ -109,18 +121,14 @@ def detect(case: Case) -> Finding | None:
     if (
         failure is not None
         and suspect is not None
-        and (suspect.kind, suspect.namespace, suspect.name)
-        == (
-            case.kind,
-            case.namespace,
-            case.name,
-        )
+        and (suspect.kind, suspect.namespace, suspect.name) == (case.kind, case.namespace, case.name)
     ):
         return _of_itself(case, name, found, assessment)
     advice = Advice(
-        summary.format(where=where), tuple(commands),
+        summary.format(where=where),
+        tuple(commands),
         "whether pods may be created without its check meanwhile (failurePolicy: Ignore) is for its owner to decide",
-    )  # fmt: skip
+    )
     title = f"Webhook {name} {problem}"
     if (
         called is not None

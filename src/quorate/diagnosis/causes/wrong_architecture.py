@@ -14,9 +14,18 @@ ID = "wrong-architecture"
 TITLE = "The program is of another architecture than the node"
 NEEDS = ("pods", "nodes")
 EXPLAINS = (
-    "crash-application", "crash-command", "crash-signal", "not-ready", "slow-start", "liveness-probe-wrong", "init-stuck", "progress-deadline",
-    "unhealthy-surge", "bootstrap-deadlock", "logged-error",
-)  # fmt: skip
+    "crash-application",
+    "crash-command",
+    "crash-signal",
+    "not-ready",
+    "slow-start",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+    "logged-error",
+)
 
 NO_PROGRAM = (1, 126, 128, 255)
 """Exit codes with which runtimes and shells say that they could not run it."""

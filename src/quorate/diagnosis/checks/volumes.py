@@ -37,9 +37,5 @@ def observe(case: Case) -> Observation:
         )
         lines = [f"{none}, and there are no events about attaching or mounting"]
     return Observation(
-        read,
-        tuple(lines[:8]),
-        tuple(signals),
-        known or bool(signals),
-        "" if known else "the volumes were not read",
+        read, tuple(lines[:8]), tuple(signals), known or bool(signals), "" if known else "the volumes were not read"
     )

@@ -4,14 +4,34 @@ import re
 from collections.abc import Iterator, Sequence
 
 from quorate.diagnosis.connections.settings import Setting
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 DEFAULT_PORTS = {
-    "http": 80, "ws": 80, "https": 443, "wss": 443, "redis": 6379, "rediss": 6379, "valkey": 6379, "amqp": 5672, "amqps": 5671,
-    "postgres": 5432, "postgresql": 5432, "mysql": 3306, "mariadb": 3306, "mongodb": 27017, "nats": 4222, "memcached": 11211,
-    "mqtt": 1883, "ldap": 389, "ldaps": 636, "sqlserver": 1433, "clickhouse": 9000, "zookeeper": 2181, "smtp": 25,
-}  # fmt: skip
+    "http": 80,
+    "ws": 80,
+    "https": 443,
+    "wss": 443,
+    "redis": 6379,
+    "rediss": 6379,
+    "valkey": 6379,
+    "amqp": 5672,
+    "amqps": 5671,
+    "postgres": 5432,
+    "postgresql": 5432,
+    "mysql": 3306,
+    "mariadb": 3306,
+    "mongodb": 27017,
+    "nats": 4222,
+    "memcached": 11211,
+    "mqtt": 1883,
+    "ldap": 389,
+    "ldaps": 636,
+    "sqlserver": 1433,
+    "clickhouse": 9000,
+    "zookeeper": 2181,
+    "smtp": 25,
+}
 
 
 NO_HOSTS = frozenset(
@@ -78,10 +98,32 @@ _SERVER = lazy_regex(rf"^{_NAME}$", re.I)
 LONGEST = 4000
 """Characters of a value that are searched: longer ones are files or data in a variable."""
 
-HOST_WORDS = frozenset({
-    "host", "hosts", "hostname", "addr", "address", "addresses", "server", "servers", "endpoint", "endpoints", "broker", "brokers",
-    "url", "uri", "upstream", "backend", "node", "nodes", "seeds", "peers", "master", "service",
-})  # fmt: skip
+HOST_WORDS = frozenset(
+    {
+        "host",
+        "hosts",
+        "hostname",
+        "addr",
+        "address",
+        "addresses",
+        "server",
+        "servers",
+        "endpoint",
+        "endpoints",
+        "broker",
+        "brokers",
+        "url",
+        "uri",
+        "upstream",
+        "backend",
+        "node",
+        "nodes",
+        "seeds",
+        "peers",
+        "master",
+        "service",
+    }
+)
 """The last word of a setting whose value names a server."""
 ADDRESS_WORDS = HOST_WORDS | {"dsn", "connection", "conn"}
 """Words of variables and keys of Secrets with an address."""

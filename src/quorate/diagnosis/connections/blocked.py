@@ -25,7 +25,7 @@ from quorate.diagnosis.finding import Assessment
 from quorate.diagnosis.target import workloads
 from quorate.diagnosis.workload import desired_pods, pods_of, workload_of
 from quorate.kernel.clock import HOUR
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.ages import human_duration
 from quorate.objects.network_policies import POLICIES
@@ -40,9 +40,18 @@ _OF_PEERS = lazy_regex(
 )
 """Names of the ports on which members speak with each other."""
 _PEER_PORTS = {
-    "etcd": (2380,), "zookeeper": (2888, 3888), "cassandra": (7000,), "scylla": (7000,), "elasticsearch": (9300,), "opensearch": (9300,),
-    "rabbitmq": (4369, 25672), "nats": (6222,), "consul": (8300, 8301), "redis": (16379,), "valkey": (16379,),
-}  # fmt: skip
+    "etcd": (2380,),
+    "zookeeper": (2888, 3888),
+    "cassandra": (7000,),
+    "scylla": (7000,),
+    "elasticsearch": (9300,),
+    "opensearch": (9300,),
+    "rabbitmq": (4369, 25672),
+    "nats": (6222,),
+    "consul": (8300, 8301),
+    "redis": (16379,),
+    "valkey": (16379,),
+}
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,7 @@ from quorate.diagnosis.log_messages import ASIDE, PEER_KINDS, messages_of
 from quorate.diagnosis.pod_state import state_of
 from quorate.diagnosis.pods_with_labels import labels_of_pods, services_selecting
 from quorate.diagnosis.workload import WORKLOADS, pods_of, workload_of
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import is_ready
 

@@ -9,7 +9,7 @@ from quorate.diagnosis.connections.correction import patch_config_map
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.finding import Subject
 from quorate.diagnosis.workload import workload_of
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 DOMAIN = "cluster.local"

@@ -17,7 +17,7 @@ from quorate.diagnosis.connections.settings import containers_at_work
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.log_messages import LogMessage, messages_of
 from quorate.diagnosis.workload import pods_of
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.pod import is_ready
 
 Obj = dict[str, Any]

@@ -10,7 +10,7 @@ from quorate.diagnosis.connections.settings import pod_spec
 from quorate.diagnosis.evidence import Evidence, Obj
 from quorate.diagnosis.log_messages import ADDRESS
 from quorate.diagnosis.logged_problems import LoggedProblem, failing_without_reason, logged
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 DNS_PORT = 53
 NODE_LOCAL = "169.254."

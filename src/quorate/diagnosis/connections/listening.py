@@ -8,7 +8,7 @@ from quorate.diagnosis.concerned import selected_workloads
 from quorate.diagnosis.connections.settings import pod_spec, settings_of
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.pods_with_labels import with_labels
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import is_ready
 from quorate.objects.selectors import of_labels
@@ -52,10 +52,12 @@ def declared_ports(spec: Obj) -> list[ContainerPort]:
     """Return the ports of all containers of a pod that run on, which includes sidecars among its init containers."""
     sidecars = [c for c in spec.get("initContainers") or () if c.get("restartPolicy") == "Always"]
     return [
-        ContainerPort(int(p["containerPort"]), str(p.get("name") or ""), str(p.get("protocol") or "TCP"), str(c.get("name")))
+        ContainerPort(
+            int(p["containerPort"]), str(p.get("name") or ""), str(p.get("protocol") or "TCP"), str(c.get("name"))
+        )
         for c in (*sidecars, *(spec.get("containers") or ()))
         for p in c.get("ports") or ()
-    ]  # fmt: skip
+    ]
 
 
 def specs_behind(evidence: Evidence, service: Obj) -> list[Obj]:

@@ -9,7 +9,7 @@ from quorate.diagnosis.connections.policies import namespace_labels
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.pods_with_labels import labels_of_pods, with_labels
 from quorate.diagnosis.workload import WORKLOADS
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.network_policies import NAMESPACE_LABEL, POLICIES, NetworkPolicies
 from quorate.objects.selectors import selector
 

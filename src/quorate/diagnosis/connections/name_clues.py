@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnosis.evidence import Evidence
 from quorate.diagnosis.unseen import UNNAMED
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.pod import is_ready
 

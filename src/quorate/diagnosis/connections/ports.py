@@ -8,7 +8,7 @@ from quorate.diagnosis.case import Case
 from quorate.diagnosis.connections.complaints import complaining_callers
 from quorate.diagnosis.connections.listening import ContainerPort, declared_ports, is_headless, specs_behind
 from quorate.diagnosis.finding import Advice, Assessment
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Obj = dict[str, Any]
 
@@ -30,9 +30,15 @@ class ServicePort:
 
 def ports_of(service: Obj) -> list[ServicePort]:
     return [
-        ServicePort(i, int(p["port"]), str(p.get("name") or ""), str(p.get("protocol") or "TCP"), p.get("targetPort") or int(p["port"]))
+        ServicePort(
+            i,
+            int(p["port"]),
+            str(p.get("name") or ""),
+            str(p.get("protocol") or "TCP"),
+            p.get("targetPort") or int(p["port"]),
+        )
         for i, p in enumerate(service["spec"].get("ports") or ())
-    ]  # fmt: skip
+    ]
 
 
 def forwarding(case: Case) -> tuple[list[ServicePort], list[ContainerPort]]:

@@ -8,7 +8,7 @@ from itertools import pairwise
 from typing import Any
 
 from quorate.diagnosis.evidence import Evidence
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]

@@ -8,7 +8,7 @@ from quorate.diagnosis.connections.calls import service_named
 from quorate.diagnosis.connections.cluster_dns import DOMAIN
 from quorate.diagnosis.connections.settings import settings_of
 from quorate.diagnosis.workload import desired_pods
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 ENDINGS = frozenset({"com", "org", "net", "io", "dev", "app", "cloud", "info"})
 """Last words of public names, which are no namespaces."""

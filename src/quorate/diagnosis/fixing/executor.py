@@ -16,7 +16,7 @@ from quorate.diagnosis.fixing.steps import Create, Delete, Evict, Fix, Patch, Re
 from quorate.diagnosis.fixing.wait_conditions import CONDITION_TEXTS, is_met
 from quorate.diagnosis.workload import KINDS
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.ages import human_duration
 from quorate.objects.owners import controller_of
 from quorate.objects.pod import is_ready

@@ -13,7 +13,7 @@ from quorate.diagnosis.remedies import load
 from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnosis.target import identify
 from quorate.diagnosis.workload import ALONE, KINDS, WORKLOADS
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 
 MIN_CONFIDENCE = 0.6
 """Below this confidence in the cause, the user has to name the remedy."""
@@ -108,8 +108,15 @@ def _read_more(
             evidence.objects.apply(list_request.resource, old, obj, 0)
         resources.add(list_request.resource)
     complete = Evidence(
-        evidence.objects, evidence.now, source=evidence.source, read=frozenset(resources), unread=evidence.unread,
-        logs=evidence.logs, version=evidence.version, remarks=evidence.remarks, text=evidence.text,
-    )  # fmt: skip
+        evidence.objects,
+        evidence.now,
+        source=evidence.source,
+        read=frozenset(resources),
+        unread=evidence.unread,
+        logs=evidence.logs,
+        version=evidence.version,
+        remarks=evidence.remarks,
+        text=evidence.text,
+    )
     complete.phrases = evidence.phrases
     return complete

@@ -5,7 +5,7 @@ from typing import Any
 from quorate.diagnosis.case import Case
 from quorate.diagnosis.fixing.steps import Obj, RemedyError
 from quorate.diagnosis.pod_state import PodState
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.quantity import parse
 
 

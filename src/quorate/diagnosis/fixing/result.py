@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from quorate.diagnosis.fixing.executor import StepResult
 from quorate.diagnosis.fixing.steps import Action, Create, Evict, Fix, Patch, WaitFor
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Data = dict[str, Any]
 API_VERSION, KIND = "quorate.dev/v1", "FixReport"

@@ -12,14 +12,45 @@ from quorate.diagnosis.workload import KINDS, Revision
 
 Obj = dict[str, Any]
 
-TEMPLATE_CAUSES = frozenset({
-    "image-not-found", "image-name-invalid", "image-never-pulled", "registry-refused", "crash-application", "crash-command",
-    "crash-out-of-memory", "crash-signal", "config-error", "config-map-missing", "config-key-missing", "secret-missing",
-    "pull-secret-missing", "readiness-probe-wrong", "liveness-probe-wrong", "init-stuck", "insufficient-cpu", "insufficient-memory",
-    "insufficient-other", "node-selector-unmatched", "node-affinity-unmatched", "pod-affinity-unmatched", "not-ready",
-    "progress-deadline", "unhealthy-surge", "priority-class-missing", "service-account-missing", "limit-range-refused",
-    "pod-security-refused", "volume-permission", "mount-failed", "host-port-taken", "scheduling-gated", "readiness-gate", "start-silent",
-})  # fmt: skip
+TEMPLATE_CAUSES = frozenset(
+    {
+        "image-not-found",
+        "image-name-invalid",
+        "image-never-pulled",
+        "registry-refused",
+        "crash-application",
+        "crash-command",
+        "crash-out-of-memory",
+        "crash-signal",
+        "config-error",
+        "config-map-missing",
+        "config-key-missing",
+        "secret-missing",
+        "pull-secret-missing",
+        "readiness-probe-wrong",
+        "liveness-probe-wrong",
+        "init-stuck",
+        "insufficient-cpu",
+        "insufficient-memory",
+        "insufficient-other",
+        "node-selector-unmatched",
+        "node-affinity-unmatched",
+        "pod-affinity-unmatched",
+        "not-ready",
+        "progress-deadline",
+        "unhealthy-surge",
+        "priority-class-missing",
+        "service-account-missing",
+        "limit-range-refused",
+        "pod-security-refused",
+        "volume-permission",
+        "mount-failed",
+        "host-port-taken",
+        "scheduling-gated",
+        "readiness-gate",
+        "start-silent",
+    }
+)
 """Causes that a change of the pod template can introduce."""
 KINDS_WITH_REVISIONS = ("StatefulSet", "Deployment", "DaemonSet")
 
@@ -124,9 +155,7 @@ def revert(case: Case, to: Revision) -> Step:
     ref = ref_of(case.obj, KINDS[case.kind])
     body = [{"op": "replace", "path": "/spec/template", "value": template_of(case.kind, to)}]
     return Step(
-        f"put the template of {case.label} back to revision {to.number} ({to.name})",
-        Patch(ref, body, "json"),
-        case.obj,
+        f"put the template of {case.label} back to revision {to.number} ({to.name})", Patch(ref, body, "json"), case.obj
     )
 
 

@@ -12,7 +12,7 @@ from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnosis.shared_causes import independent
 from quorate.diagnosis.target import Target, TargetError
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 
 Agree = Callable[[FixResult], bool]
 """Shows the cause, the plan and its preview to the user. Returns whether to execute the plan."""
@@ -68,9 +68,12 @@ def fix_each(
 
 
 def fix(
-    target: FixTarget, request: FixRequest, agree: Agree, on_step: Callable[[StepResult], None] | None = None,
+    target: FixTarget,
+    request: FixRequest,
+    agree: Agree,
+    on_step: Callable[[StepResult], None] | None = None,
     before: DiagnosisResult | None = None,
-) -> FixResult:  # fmt: skip
+) -> FixResult:
     """Fix a workload and return the result. Raises TargetError or RequestError if the first diagnosis, `before`, fails."""
     before = before or target.diagnose(request.diagnosis_request)
     try:

@@ -9,7 +9,7 @@ No step deletes without a grace period, removes a finalizer, or deletes a claim 
 from typing import Any, Literal
 
 from quorate.kernel.clock import MINUTE, Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 Obj = dict[str, Any]
 

@@ -19,7 +19,7 @@ from quorate.diagnosis.finding import Finding, RemedyRef
 from quorate.diagnosis.fixing.remedy_context import RemedyContext
 from quorate.diagnosis.fixing.steps import Fix
 from quorate.diagnosis.reading import ListRequest
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 def _suggest_nothing(case: Case, finding: Finding) -> RemedyRef | None:
@@ -46,7 +46,12 @@ def load() -> dict[str, Remedy]:
     for stem in stems:
         module = import_module(f"{__name__}.{stem}")
         out[module.ID] = Remedy(
-            module.ID, module.TITLE, (module.__doc__ or "").strip(), dict(module.PARAMETERS), tuple(module.NEEDS), module.plan,
+            module.ID,
+            module.TITLE,
+            (module.__doc__ or "").strip(),
+            dict(module.PARAMETERS),
+            tuple(module.NEEDS),
+            module.plan,
             getattr(module, "suggest", _suggest_nothing),
-        )  # fmt: skip
+        )
     return out

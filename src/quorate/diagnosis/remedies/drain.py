@@ -55,9 +55,14 @@ def plan(context: RemedyContext) -> Fix:
     if not steps:
         raise RemedyError(f"{name} is cordoned, and no pod is left on it that a drain would evict")
     return Fix(
-        ID, f"drain {name}: {plural(len(evicted), 'pod')}", tuple(steps),
-        ("the node stays cordoned until you uncordon it", "pods whose volumes are on this node cannot start anywhere else"),
-    )  # fmt: skip
+        ID,
+        f"drain {name}: {plural(len(evicted), 'pod')}",
+        tuple(steps),
+        (
+            "the node stays cordoned until you uncordon it",
+            "pods whose volumes are on this node cannot start anywhere else",
+        ),
+    )
 
 
 def _goes(pod: Obj) -> bool:

@@ -28,9 +28,11 @@ def plan(context: RemedyContext) -> Fix:
     if not deletions:
         raise RemedyError(f"no pod of {case.label} blocks a rollout: the template alone has to go back (--remedy undo)")
     return Fix(
-        ID, f"go back to revision {to.number} of {case.label}, then delete the pods that block it", (revert(case, to), *deletions),
+        ID,
+        f"go back to revision {to.number} of {case.label}, then delete the pods that block it",
+        (revert(case, to), *deletions),
         (
             "a rollback restores only the template: replicas, strategy and data stay as they are",
             "data that the bad revision wrote to its volumes stays there",
         ),
-    )  # fmt: skip
+    )

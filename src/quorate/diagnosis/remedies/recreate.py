@@ -44,19 +44,28 @@ def plan(context: RemedyContext) -> Fix:
     if spec == obj["spec"]:
         raise RemedyError(f"{case.label} has these values already")
     new = {
-        "apiVersion": obj["apiVersion"], "kind": obj["kind"], "metadata": {k: v for k, v in meta.items() if k not in GONE}, "spec": spec,
-    }  # fmt: skip
+        "apiVersion": obj["apiVersion"],
+        "kind": obj["kind"],
+        "metadata": {k: v for k, v in meta.items() if k not in GONE},
+        "spec": spec,
+    }
     ref = ref_of(obj, WORKLOADS[case.kind])
     changes = ", ".join(f"{p} = {v}" for p, v in context.parameters.items())
     return Fix(
-        ID, f"re-create {case.label} without deleting its pods, with {changes}",
+        ID,
+        f"re-create {case.label} without deleting its pods, with {changes}",
         (
-            Step(f"delete {case.label} alone: its pods and claims stay (--cascade=orphan)", Delete(ref, orphan=True), obj),
+            Step(
+                f"delete {case.label} alone: its pods and claims stay (--cascade=orphan)", Delete(ref, orphan=True), obj
+            ),
             Step(f"wait until {case.label} is gone", WaitFor(ref, "gone", meta["uid"])),
             Step(f"re-create {case.label} with {changes}", Create(ref, new)),
         ),
-        ("until it is re-created, failed pods are not replaced", "revisions that the new object does not adopt are lost from its history"),
-    )  # fmt: skip
+        (
+            "until it is re-created, failed pods are not replaced",
+            "revisions that the new object does not adopt are lost from its history",
+        ),
+    )
 
 
 def _value(text: Any) -> Any:

@@ -16,9 +16,11 @@ ID = "remove-claim"
 TITLE = "Delete an unused claim"
 PARAMETERS = {"claim": "its name"}
 NEEDS = (
-    ListRequest("persistentvolumes", "cluster"), ListRequest("volumeattachments.storage.k8s.io", "cluster"), ListRequest("jobs.batch"),
+    ListRequest("persistentvolumes", "cluster"),
+    ListRequest("volumeattachments.storage.k8s.io", "cluster"),
+    ListRequest("jobs.batch"),
     ListRequest("cronjobs.batch"),
-)  # fmt: skip
+)
 
 
 def plan(context: RemedyContext) -> Fix:
@@ -48,8 +50,13 @@ def plan(context: RemedyContext) -> Fix:
         else "its volume is kept (Retain), released and not bound to a claim"
     )
     return Fix(
-        ID, summary, (Step(summary, Delete(ref_of(claim, "persistentvolumeclaims")), claim),), (risk,), _holds(claim, volume), needs_yes=True
-    )  # fmt: skip
+        ID,
+        summary,
+        (Step(summary, Delete(ref_of(claim, "persistentvolumeclaims")), claim),),
+        (risk,),
+        _holds(claim, volume),
+        needs_yes=True,
+    )
 
 
 def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:

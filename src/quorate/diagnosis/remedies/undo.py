@@ -40,6 +40,11 @@ def plan(context: RemedyContext) -> Fix:
             f"set updateStrategy OnDelete, roll back, delete {names(broken)}, and set it back when all are ready"
         )
     return Fix(
-        ID, f"go back to revision {to.number} of {case.label}", (revert(case, to),),
-        ("a rollback restores only the template: replicas, strategy and data stay as they are", "all pods of the present revision are replaced"),
-    )  # fmt: skip
+        ID,
+        f"go back to revision {to.number} of {case.label}",
+        (revert(case, to),),
+        (
+            "a rollback restores only the template: replicas, strategy and data stay as they are",
+            "all pods of the present revision are replaced",
+        ),
+    )

@@ -65,19 +65,29 @@ def diagnosis(found: Diagnosis) -> Data:
         "headline": found.headline,
         "at": time_text(found.at),
         "since": _time(found.onset),
-        "symptoms": [{"id": s.id, "says": s.message, "where": s.where, "since": _time(s.since)} for s in found.symptoms],
+        "symptoms": [
+            {"id": s.id, "says": s.message, "where": s.where, "since": _time(s.since)} for s in found.symptoms
+        ],
         "findings": [_finding(f) for f in found.findings],
         "blast": _blast(found.blast_radius),
         "playbook": _playbook(found.playbook) if found.playbook is not None else None,
         "timeline": [
-            {"at": time_text(m.at), "until": _time(m.until), "about": m.regarding, "says": m.message, "source": m.source, "count": m.count, "warning": m.warning}
+            {
+                "at": time_text(m.at),
+                "until": _time(m.until),
+                "about": m.regarding,
+                "says": m.message,
+                "source": m.source,
+                "count": m.count,
+                "warning": m.warning,
+            }
             for m in found.timeline
         ],
         "notRead": list(found.unread),
         "notExamined": list(found.unexamined),
         "remarks": list(found.remarks),
         "next": list(found.next_steps),
-    }  # fmt: skip
+    }
 
 
 def _time(at: Instant | None) -> str | None:
@@ -140,10 +150,18 @@ def _playbook(run: PlaybookRun) -> Data:
         "meaning": run.meaning,
         "steps": [{"does": s.instruction, "read": list(s.read), "shows": list(s.lines)} for s in run.steps],
         "rules": [
-            {"id": r.id, "says": r.summary, "result": r.result, "within": duration_text(r.within), "widened": r.widened, "why": r.message, "causes": list(r.causes)}
+            {
+                "id": r.id,
+                "says": r.summary,
+                "result": r.result,
+                "within": duration_text(r.within),
+                "widened": r.widened,
+                "why": r.message,
+                "causes": list(r.causes),
+            }
             for r in run.rules
         ],
         "widened": run.widened,
         "dismissed": [{"says": d.summary, "why": d.message} for d in run.dismissed],
         "mitigation": list(run.mitigation),
-    }  # fmt: skip
+    }

@@ -11,7 +11,7 @@ from quorate.edge.pasted.commands import Command, is_prompt, kind_named, parse_c
 from quorate.edge.pasted.describe_data import is_within_data
 from quorate.edge.pasted.events import parse_event_row
 from quorate.edge.pasted.tables import is_header
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.kernel.lazy_regex import lazy_regex
 
 Form = Literal["manifest", "description", "table", "events", "rows", "log", "text"]

@@ -184,10 +184,7 @@ def _owner_by_name(by_key: dict[Key, Obj], obj: Obj, namespace: str) -> Obj | No
     deployment, _, hashed = base.rpartition("-")
     found = by_key.get(("Deployment", namespace, deployment)) if _HASH.match(hashed) else None
     if found is None:
-        return next(
-            (o for kind in _NAMED_AFTER if (o := by_key.get((kind, namespace, base)))),
-            None,
-        )
+        return next((o for kind in _NAMED_AFTER if (o := by_key.get((kind, namespace, base)))), None)
     labels = ((found.get("spec") or {}).get("selector") or {}).get("matchLabels") or {}
     meta = obj["metadata"]
     meta["labels"] = {**labels, "pod-template-hash": hashed, **(meta.get("labels") or {})}

@@ -5,7 +5,7 @@ from typing import Any
 from quorate.edge.pasted.commands import Command, kind_named
 from quorate.edge.pasted.unnamed import UnnamedLog
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 Obj = dict[str, Any]
 LogKey = tuple[str, str, str, bool]

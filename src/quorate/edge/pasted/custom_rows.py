@@ -55,12 +55,7 @@ def custom_row(name: str, cells: dict[str, str], now: Instant) -> Obj | None:
     else:
         status = {"state": cells["STATE"], "reason": cells.get("REASON", "")}
     meta = {"name": name, "creationTimestamp": before(now, cells.get("AGE", "")), "namespace": cells.get("NAMESPACE")}
-    return {
-        "apiVersion": api_version,
-        "kind": kind,
-        "metadata": {k: v for k, v in meta.items() if v},
-        "status": status,
-    }
+    return {"apiVersion": api_version, "kind": kind, "metadata": {k: v for k, v in meta.items() if v}, "status": status}
 
 
 def _api_service(name: str, cells: dict[str, str]) -> Obj:

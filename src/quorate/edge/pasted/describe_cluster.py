@@ -88,9 +88,12 @@ def service(section: Section) -> Obj:
 
 
 CONDITIONS_OF_TAINTS = {
-    "not-ready": ("Ready", "False"), "unreachable": ("Ready", "Unknown"), "disk-pressure": ("DiskPressure", "True"),
-    "memory-pressure": ("MemoryPressure", "True"), "pid-pressure": ("PIDPressure", "True"),
-}  # fmt: skip
+    "not-ready": ("Ready", "False"),
+    "unreachable": ("Ready", "Unknown"),
+    "disk-pressure": ("DiskPressure", "True"),
+    "memory-pressure": ("MemoryPressure", "True"),
+    "pid-pressure": ("PIDPressure", "True"),
+}
 """The conditions for which the node controller adds taints."""
 
 

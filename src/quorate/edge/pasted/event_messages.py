@@ -27,29 +27,52 @@ class Writer(NamedTuple):
 _WRITERS = (
     Writer(r"MountVolume\.|MapVolume\.|Mounting arguments: |Unable to (?:attach or )?mount volumes", "FailedMount"),
     Writer(r"AttachVolume\.Attach failed|Multi-Attach error", "FailedAttachVolume", "attachdetach-controller"),
-    Writer(r"\d+/\d+ nodes are available: |No nodes are available that match all", "FailedScheduling", "default-scheduler"),
+    Writer(
+        r"\d+/\d+ nodes are available: |No nodes are available that match all", "FailedScheduling", "default-scheduler"
+    ),
     Writer(r"pod has unbound (?:immediate )?PersistentVolumeClaims", "FailedScheduling", "default-scheduler"),
-    Writer(r"(?:\d+ )?nodes?(?:\(s\))? had (?:untolerated )?taints?\b.{0,80}(?:didn't|did not) tolerate", "FailedScheduling",
-           "default-scheduler"),
+    Writer(
+        r"(?:\d+ )?nodes?(?:\(s\))? had (?:untolerated )?taints?\b.{0,80}(?:didn't|did not) tolerate",
+        "FailedScheduling",
+        "default-scheduler",
+    ),
     Writer(r"pod didn't trigger scale-up", "NotTriggerScaleUp", "cluster-autoscaler"),
     Writer(r"Back-off (?:\S+ )?restarting failed", "BackOff"),
     Writer(r"Back-off pulling image \"", "BackOff"),
     Writer(r"Failed to pull image \"", "Failed"),
     Writer(r"Error: failed to start container \"", "Failed"),
-    Writer(r"Error: (?:couldn't find key|(?:secret|configmap) \"[^\"]+\" not found|container has runAsNonRoot)", "Failed"),
+    Writer(
+        r"Error: (?:couldn't find key|(?:secret|configmap) \"[^\"]+\" not found|container has runAsNonRoot)", "Failed"
+    ),
     Writer(r"(?:Readiness|Liveness|Startup) probe (?:failed|errored)", "Unhealthy"),
     Writer(r"Failed (?:to )?create pod sandbox", "FailedCreatePodSandBox"),
     Writer(r"(?:Usage of EmptyDir volume|Pod ephemeral local storage usage|The node was low on resource)", "Evicted"),
     Writer(r"Error creating: ", "FailedCreate", "replicaset-controller", "ReplicaSet"),
-    Writer(r"create Pod \S+ in StatefulSet (?P<name>\S+) failed", "FailedCreate", "statefulset-controller", "StatefulSet"),
-    Writer(r"failed to provision volume with StorageClass", "ProvisioningFailed", "provisioner", "PersistentVolumeClaim"),
-    Writer(r"storageclass\.storage\.k8s\.io \"[^\"]+\" not found", "ProvisioningFailed", "persistentvolume-controller",
-           "PersistentVolumeClaim"),
-    Writer(r"no persistent volumes available for this claim", "FailedBinding", "persistentvolume-controller",
-           "PersistentVolumeClaim"),
-    Writer(r"waiting for a volume to be created, either by external provisioner", "ExternalProvisioning",
-           "persistentvolume-controller", "PersistentVolumeClaim"),
-)  # fmt: skip
+    Writer(
+        r"create Pod \S+ in StatefulSet (?P<name>\S+) failed", "FailedCreate", "statefulset-controller", "StatefulSet"
+    ),
+    Writer(
+        r"failed to provision volume with StorageClass", "ProvisioningFailed", "provisioner", "PersistentVolumeClaim"
+    ),
+    Writer(
+        r"storageclass\.storage\.k8s\.io \"[^\"]+\" not found",
+        "ProvisioningFailed",
+        "persistentvolume-controller",
+        "PersistentVolumeClaim",
+    ),
+    Writer(
+        r"no persistent volumes available for this claim",
+        "FailedBinding",
+        "persistentvolume-controller",
+        "PersistentVolumeClaim",
+    ),
+    Writer(
+        r"waiting for a volume to be created, either by external provisioner",
+        "ExternalProvisioning",
+        "persistentvolume-controller",
+        "PersistentVolumeClaim",
+    ),
+)
 _PULL = lazy_regex(
     r"(?:Error response from daemon: |rpc error: .{0,200}?)"
     r"(?:manifest for (?P<image>\S+) not found|failed to resolve reference \"(?P<reference>[^\"]+)\")"

@@ -64,9 +64,11 @@ _UNMEASURED = frozenset(
 _CLASS = lazy_regex(r"(?:with StorageClass|for class|storageclass\S*) \"([a-z0-9][a-z0-9.-]*)\"")
 """Where a provisioner or a controller names the class of a claim."""
 _NODE_STATES = {
-    "NodeHasDiskPressure": ("DiskPressure", "True"), "NodeHasInsufficientMemory": ("MemoryPressure", "True"),
-    "NodeHasInsufficientPID": ("PIDPressure", "True"), "NodeNotReady": ("Ready", "False"),
-}  # fmt: skip
+    "NodeHasDiskPressure": ("DiskPressure", "True"),
+    "NodeHasInsufficientMemory": ("MemoryPressure", "True"),
+    "NodeHasInsufficientPID": ("PIDPressure", "True"),
+    "NodeNotReady": ("Ready", "False"),
+}
 """Reasons of events about nodes, with the condition that they tell."""
 _READINESS = lazy_regex(r"(?:Readiness|Startup) probe failed")
 BURST = 20

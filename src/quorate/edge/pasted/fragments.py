@@ -16,10 +16,16 @@ _STATUS = frozenset(
 _CONTAINER_STATUS = frozenset(("state", "lastState", "restartCount"))
 _STATE = frozenset(("waiting", "terminated", "running"))
 _SPECS = (
-    ("cronjob", {"jobTemplate"}), ("statefulset", {"volumeClaimTemplates"}), ("statefulset", {"serviceName", "template"}),
-    ("deployment", {"template"}), ("pod", {"containers"}), ("horizontalpodautoscaler", {"scaleTargetRef"}),
-    ("persistentvolumeclaim", {"accessModes", "resources"}), ("ingress", {"rules"}), ("service", {"selector", "ports"}),
-)  # fmt: skip
+    ("cronjob", {"jobTemplate"}),
+    ("statefulset", {"volumeClaimTemplates"}),
+    ("statefulset", {"serviceName", "template"}),
+    ("deployment", {"template"}),
+    ("pod", {"containers"}),
+    ("horizontalpodautoscaler", {"scaleTargetRef"}),
+    ("persistentvolumeclaim", {"accessModes", "resources"}),
+    ("ingress", {"rules"}),
+    ("service", {"selector", "ports"}),
+)
 """Fields that only the spec of one kind has, most specific first."""
 _OF_NODES = frozenset(("MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable"))
 _IN_CONTAINER = frozenset(("State", "Last State", "Restart Count", "Exit Code", "Ready"))

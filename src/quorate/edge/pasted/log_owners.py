@@ -37,26 +37,46 @@ _BY_HAND = lazy_regex(
 )
 """What the clients of databases print for who types them: it is the log of no pod that the text shows."""
 _PASSIVE = frozenset(
-    ("Service", "ConfigMap", "Secret", "Namespace", "ServiceAccount", "StorageClass", "Ingress", "Gateway",
-     "HTTPRoute", "Node", "ComponentStatus", "VirtualService", "DestinationRule", "Endpoints")
-)  # fmt: skip
+    (
+        "Service",
+        "ConfigMap",
+        "Secret",
+        "Namespace",
+        "ServiceAccount",
+        "StorageClass",
+        "Ingress",
+        "Gateway",
+        "HTTPRoute",
+        "Node",
+        "ComponentStatus",
+        "VirtualService",
+        "DestinationRule",
+        "Endpoints",
+    )
+)
 """Beside these alone, an error without a name is that of a server which the text does not show."""
 _PROGRAMS = (
-    (CLIENT, lazy_regex(
-        r"connection to the server \S+ was refused|Unable to connect to the server|You must be logged in to the server"
-        r"|^Error from server|^error: (?:unable to retrieve|the server doesn't have|error (?:parsing|validating))"
-        r"|\bkubectl\b(?! logs| describe).{0,40}\n.{0,80}x509:|\bkubectl commands?\b",
-        re.M,
-    )),
+    (
+        CLIENT,
+        lazy_regex(
+            r"connection to the server \S+ was refused|Unable to connect to the server|You must be logged in to the server"
+            r"|^Error from server|^error: (?:unable to retrieve|the server doesn't have|error (?:parsing|validating))"
+            r"|\bkubectl\b(?! logs| describe).{0,40}\n.{0,80}x509:|\bkubectl commands?\b",
+            re.M,
+        ),
+    ),
     ("k3s-agent", lazy_regex(r"\bk3s-agent\b|Waiting to retrieve agent configuration|:6444/cacerts")),
     ("k3s", lazy_regex(r"\bk3s\[\d+\]: |/var/lib/rancher/k3s/server/|preparing server: ")),
-    ("kubelet", lazy_regex(
-        r"\bkubelet(?:\[\d+\])?: |\[kubelet-check\]|\[preflight\]|\[ERROR [A-Z][\w-]+\]"
-        r"|error execution phase |\bkubeadm (?:init|join)\b|failed to (?:run|create|load) [Kk]ubelet"
-        r"|kubelet cgroup driver|/var/lib/kubelet/config\.yaml"
-    )),
+    (
+        "kubelet",
+        lazy_regex(
+            r"\bkubelet(?:\[\d+\])?: |\[kubelet-check\]|\[preflight\]|\[ERROR [A-Z][\w-]+\]"
+            r"|error execution phase |\bkubeadm (?:init|join)\b|failed to (?:run|create|load) [Kk]ubelet"
+            r"|kubelet cgroup driver|/var/lib/kubelet/config\.yaml"
+        ),
+    ),
     ("containerd", lazy_regex(r"\bcontainerd\[\d+\]: ")),
-)  # fmt: skip
+)
 """What programs print that run in no pod, each with its systemd unit. kubeadm speaks of the kubelet."""
 
 

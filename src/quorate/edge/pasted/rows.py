@@ -16,8 +16,17 @@ Cells = dict[str, str]
 
 PHASES = frozenset(("Running", "Succeeded", "Failed", "Unknown", "Pending"))
 STATES = frozenset(
-    ("Running", "Terminating", "Completed", "NotReady", "ContainerCreating", "PodInitializing", "SchedulingGated", *PHASES)
-)  # fmt: skip
+    (
+        "Running",
+        "Terminating",
+        "Completed",
+        "NotReady",
+        "ContainerCreating",
+        "PodInitializing",
+        "SchedulingGated",
+        *PHASES,
+    )
+)
 WAITING = lazy_regex(
     r"CrashLoopBackOff|ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|ImageInspectError|RegistryUnavailable|"
     r"SignatureValidationFailed|CreateContainer\w*Error|RunContainerError|PreStartHookError|PreCreateHookError|PostStartHookError|"
@@ -26,17 +35,26 @@ WAITING = lazy_regex(
 """Reasons of containers. Others in the column STATUS are reasons of the pod, such as Evicted."""
 
 KINDS = (
-    (("READY", "STATUS", "RESTARTS"), "pods"), (("STATUS", "NODE"), "pods"),
+    (("READY", "STATUS", "RESTARTS"), "pods"),
+    (("STATUS", "NODE"), "pods"),
     (("UP-TO-DATE", "AVAILABLE", "DESIRED", "READY"), "daemonsets.apps"),
-    (("UP-TO-DATE", "AVAILABLE"), "deployments.apps"), (("DESIRED", "CURRENT", "READY"), "replicasets.apps"),
-    (("STATUS", "ROLES", "VERSION"), "nodes"), (("CAPACITY", "RECLAIM POLICY"), "persistentvolumes"),
-    (("STATUS", "VOLUME", "CAPACITY"), "persistentvolumeclaims"), (("TYPE", "CLUSTER-IP"), "services"),
-    (("COMPLETIONS",), "jobs.batch"), (("SCHEDULE", "SUSPEND"), "cronjobs.batch"),
+    (("UP-TO-DATE", "AVAILABLE"), "deployments.apps"),
+    (("DESIRED", "CURRENT", "READY"), "replicasets.apps"),
+    (("STATUS", "ROLES", "VERSION"), "nodes"),
+    (("CAPACITY", "RECLAIM POLICY"), "persistentvolumes"),
+    (("STATUS", "VOLUME", "CAPACITY"), "persistentvolumeclaims"),
+    (("TYPE", "CLUSTER-IP"), "services"),
+    (("COMPLETIONS",), "jobs.batch"),
+    (("SCHEDULE", "SUSPEND"), "cronjobs.batch"),
     (("REQUESTOR", "CONDITION"), "certificatesigningrequests.certificates.k8s.io"),
-    (("HOSTS", "ADDRESS"), "ingresses.networking.k8s.io"), (("REFERENCE", "MINPODS"), "horizontalpodautoscalers.autoscaling"),
-    (("ALLOWED DISRUPTIONS",), "poddisruptionbudgets.policy"), (("PROVISIONER",), "storageclasses.storage.k8s.io"),
-    (("DESIRED", "CURRENT"), "replicasets.apps"), (("READY", "AGE"), "statefulsets.apps"), (("STATUS", "AGE"), "namespaces"),
-)  # fmt: skip
+    (("HOSTS", "ADDRESS"), "ingresses.networking.k8s.io"),
+    (("REFERENCE", "MINPODS"), "horizontalpodautoscalers.autoscaling"),
+    (("ALLOWED DISRUPTIONS",), "poddisruptionbudgets.policy"),
+    (("PROVISIONER",), "storageclasses.storage.k8s.io"),
+    (("DESIRED", "CURRENT"), "replicasets.apps"),
+    (("READY", "AGE"), "statefulsets.apps"),
+    (("STATUS", "AGE"), "namespaces"),
+)
 """Columns that only the table of one kind has, most specific first."""
 
 
@@ -187,8 +205,13 @@ def _replica_set(out: Obj, cells: Cells, now: Instant) -> None:
 
 
 def _daemon_set(out: Obj, cells: Cells, now: Instant) -> None:
-    names = (("DESIRED", "desiredNumberScheduled"), ("CURRENT", "currentNumberScheduled"), ("READY", "numberReady"),
-             ("UP-TO-DATE", "updatedNumberScheduled"), ("AVAILABLE", "numberAvailable"))  # fmt: skip
+    names = (
+        ("DESIRED", "desiredNumberScheduled"),
+        ("CURRENT", "currentNumberScheduled"),
+        ("READY", "numberReady"),
+        ("UP-TO-DATE", "updatedNumberScheduled"),
+        ("AVAILABLE", "numberAvailable"),
+    )
     out["spec"], out["status"] = _template(cells), {name: _int(cells.get(column)) for column, name in names}
 
 
@@ -314,8 +337,21 @@ SERVING = "kubernetes.io/kubelet-serving"
 FIRST_METRICS = 5 * MINUTE
 """So long an autoscaler may have no value yet."""
 READERS: dict[str, Callable[[Obj, Cells, Instant], None]] = {
-    "Pod": _pod, "Deployment": _deployment, "StatefulSet": _stateful_set, "ReplicaSet": _replica_set, "DaemonSet": _daemon_set,
-    "Job": _job, "CronJob": _cron_job, "Node": _node, "PersistentVolumeClaim": _claim, "PersistentVolume": _volume,
-    "Namespace": _namespace, "Service": _service, "HorizontalPodAutoscaler": _autoscaler, "PodDisruptionBudget": _budget,
-    "StorageClass": _storage_class, "Ingress": _ingress, "CertificateSigningRequest": _certificate_request,
-}  # fmt: skip
+    "Pod": _pod,
+    "Deployment": _deployment,
+    "StatefulSet": _stateful_set,
+    "ReplicaSet": _replica_set,
+    "DaemonSet": _daemon_set,
+    "Job": _job,
+    "CronJob": _cron_job,
+    "Node": _node,
+    "PersistentVolumeClaim": _claim,
+    "PersistentVolume": _volume,
+    "Namespace": _namespace,
+    "Service": _service,
+    "HorizontalPodAutoscaler": _autoscaler,
+    "PodDisruptionBudget": _budget,
+    "StorageClass": _storage_class,
+    "Ingress": _ingress,
+    "CertificateSigningRequest": _certificate_request,
+}

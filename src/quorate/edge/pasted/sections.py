@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.kernel.lazy_regex import lazy_regex
 
 _KEY = lazy_regex(r"([A-Za-z0-9*\"][^:=\[{]{0,120}?):(?:\s+(.*))?$")

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 WIDE_HEADERS = (

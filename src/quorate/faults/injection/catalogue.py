@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.faults.injection.fault import FaultError, FaultNotFoundError, Parameter, unknown
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 FOLDER = "quorate.faults"
 
@@ -47,9 +47,12 @@ class Fault:
             for p in self.parameters
         ]
         return {
-            "name": self.name, "about": self.about, "story": self.story, "parameters": parameters,
+            "name": self.name,
+            "about": self.about,
+            "story": self.story,
+            "parameters": parameters,
             "examples": list(self.examples),
-        }  # fmt: skip
+        }
 
     def format_arguments(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Convert parsed arguments back to the user's notation."""

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any, Literal
 
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.times import duration_text, parse_duration, time_text
 
 
@@ -79,8 +79,12 @@ class ActiveFault:
         """Return `id`, `fault`, `arguments`, `since` and `until` for the command line and the HTTP API."""
         until = time_text(self.until) if self.until is not None else None
         return {
-            "id": self.id, "fault": self.fault, "arguments": self.arguments, "since": time_text(self.since), "until": until,
-        }  # fmt: skip
+            "id": self.id,
+            "fault": self.fault,
+            "arguments": self.arguments,
+            "since": time_text(self.since),
+            "until": until,
+        }
 
 
 def duration(name: str, about: str, default: str | None = None) -> Parameter:

@@ -41,9 +41,7 @@ class FaultInjector:
         undo_data = fault.inject(world, world.rng, **parsed)
         self._count += 1
         until = None if duration is None else world.now + duration
-        active = ActiveFault(
-            f"{name}-{self._count}", name, fault.format_arguments(parsed), world.now, until, undo_data
-        )  # fmt: skip
+        active = ActiveFault(f"{name}-{self._count}", name, fault.format_arguments(parsed), world.now, until, undo_data)
         self._active[active.id] = active
         if until is not None:
             self._timers[active.id] = world.loop.call_at(until, self._expire, active.id)

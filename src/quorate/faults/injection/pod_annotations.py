@@ -10,7 +10,7 @@ from quorate.contract.webhook_rules import AnnotateRule, RuleScope
 from quorate.faults.injection.fault import FaultError, unknown
 from quorate.faults.injection.ports import World
 from quorate.faults.injection.targets import add_webhook_rule, annotate, annotations_of, remove_webhook_rule
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 Annotations = tuple[tuple[str, str | None], ...]
 """(key, value) each; None if the annotation is absent."""

@@ -9,7 +9,10 @@ from quorate.nodes.csi.classes import csi_driver, storage_classes
 from quorate.nodes.csi.driver import DISK_DRIVER, DRIVER
 
 CONTROLLERS: tuple[Controller, ...] = (
-    provisioner.CONTROLLER, resizer.CONTROLLER, attacher.CONTROLLER, *snapshotter.CONTROLLERS
-)  # fmt: skip
+    provisioner.CONTROLLER,
+    resizer.CONTROLLER,
+    attacher.CONTROLLER,
+    *snapshotter.CONTROLLERS,
+)
 
 __all__ = ["CONTROLLERS", "DISK_DRIVER", "DRIVER", "csi_driver", "storage_classes"]

@@ -11,7 +11,7 @@ from quorate.contract.controller import Controller, Index, Watch
 from quorate.contract.plan import IGNORE_NOT_FOUND, NOTHING, Key, Obj, Patch, Plan, Ref, Subresource
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.driver import FAULT, RETRY_BACKOFF, duration
 from quorate.objects.attachments import (
     ATTACHMENTS_BY_VOLUME,

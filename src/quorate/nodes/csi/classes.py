@@ -18,13 +18,20 @@ def _storage_class(name: str, binding: str, reclaim: str, annotations: dict[str,
     if annotations:
         meta["annotations"] = annotations
     return {
-        "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": meta, "provisioner": DRIVER,
-        "reclaimPolicy": reclaim, "volumeBindingMode": binding, "allowVolumeExpansion": True,
-    }  # fmt: skip
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "StorageClass",
+        "metadata": meta,
+        "provisioner": DRIVER,
+        "reclaimPolicy": reclaim,
+        "volumeBindingMode": binding,
+        "allowVolumeExpansion": True,
+    }
 
 
 def csi_driver() -> Obj:
     return {
-        "apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": DRIVER},
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "CSIDriver",
+        "metadata": {"name": DRIVER},
         "spec": {"attachRequired": False},
-    }  # fmt: skip
+    }

@@ -21,7 +21,7 @@ from quorate.contract.plan import (
 )
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.driver import (
     DRIVERS,
     FAULT,
@@ -183,13 +183,17 @@ def new_volume(claim: Obj, storage_class: Obj, node: Obj | None) -> Obj:
         "csi": {"driver": driver, "volumeHandle": stable_uid(f"{driver}/{meta['uid']}")},
         "accessModes": claim["spec"].get("accessModes") or [],
         "claimRef": {
-            "kind": "PersistentVolumeClaim", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"],
-            "apiVersion": "v1", "resourceVersion": meta["resourceVersion"],
+            "kind": "PersistentVolumeClaim",
+            "namespace": meta["namespace"],
+            "name": meta["name"],
+            "uid": meta["uid"],
+            "apiVersion": "v1",
+            "resourceVersion": meta["resourceVersion"],
         },
         "persistentVolumeReclaimPolicy": storage_class.get("reclaimPolicy") or "Delete",
         "storageClassName": name,
         "volumeMode": volume_mode(claim),
-    }  # fmt: skip
+    }
     if storage_class.get("mountOptions"):
         spec["mountOptions"] = storage_class["mountOptions"]
     if claim["spec"].get("volumeAttributesClassName"):
@@ -198,10 +202,11 @@ def new_volume(claim: Obj, storage_class: Obj, node: Obj | None) -> Obj:
     if zone:
         spec["nodeAffinity"] = _node_affinity(zone)
     return {
-        "apiVersion": "v1", "kind": "PersistentVolume",
+        "apiVersion": "v1",
+        "kind": "PersistentVolume",
         "metadata": {"name": volume_name(claim), "annotations": _annotations(driver)},
         "spec": spec,
-    }  # fmt: skip
+    }
 
 
 # The parts that many volumes share.

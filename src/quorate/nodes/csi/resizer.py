@@ -13,7 +13,7 @@ from quorate.contract.controller import Controller, Watch
 from quorate.contract.plan import Action, Key, Obj, Patch, Plan, RecordEvent, Ref
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.driver import (
     DRIVERS,
     EXPAND_AFTER,

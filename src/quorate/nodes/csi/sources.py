@@ -2,7 +2,7 @@
 
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter.names import (
     CONTENTS,
     GROUP,

@@ -44,11 +44,16 @@ def _attachment_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterab
 KUBELET = Controller(
     name="kubelet",
     watches=(
-        Watch("pods", _pod_keys), Watch("nodes", _node_keys, only_with="pods"), Watch(VOLUME_ATTACHMENTS, _attachment_keys),
+        Watch("pods", _pod_keys),
+        Watch("nodes", _node_keys, only_with="pods"),
+        Watch(VOLUME_ATTACHMENTS, _attachment_keys),
     ),
-    take_snapshot=take_snapshot, decide=decide, views=(NodeAllocations, VolumeDrivers),
-    user="system:nodes", field_manager="kubelet",
-)  # fmt: skip
+    take_snapshot=take_snapshot,
+    decide=decide,
+    views=(NodeAllocations, VolumeDrivers),
+    user="system:nodes",
+    field_manager="kubelet",
+)
 
 
 def controllers(grace: Duration = 40 * SECOND, heartbeats: bool = True) -> tuple[Controller, ...]:

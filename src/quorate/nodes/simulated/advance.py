@@ -5,7 +5,7 @@ from functools import lru_cache
 from quorate.contract.plan import IGNORE_MISSING_OR_CHANGED, Delete, Obj, Ref
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MILLISECOND, SECOND, Duration, Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated import hooks
 from quorate.nodes.simulated.allocations import NO_IMAGES
 from quorate.nodes.simulated.annotations import END_FAULTS
@@ -169,9 +169,11 @@ def _wait_for_attach(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle
         due = sync.now + ATTACH_WAIT
     elif sync.now >= due:
         sync.record_event(
-            "Warning", "FailedMount", f"Unable to attach or mount volumes: unmounted volumes=[{names}], "
+            "Warning",
+            "FailedMount",
+            f"Unable to attach or mount volumes: unmounted volumes=[{names}], "
             f"unattached volumes=[{names}], failed to process volumes=[]: context deadline exceeded",
-        )  # fmt: skip
+        )
         due = sync.now + ATTACH_WAIT
     sync.requeue(due)
     return replace(lifecycle, mount_retry_at=due, last_mount_error=names)

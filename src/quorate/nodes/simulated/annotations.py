@@ -45,7 +45,7 @@ from functools import lru_cache
 from typing import Any
 
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.kernel.identity_cache import by_identity
 from quorate.nodes.simulated.clients import WORDS, Call, parse_calls
 from quorate.objects.times import parse_duration, parse_time
@@ -60,9 +60,21 @@ NETWORK = "rehearsal.quorate.dev/network"
 HUNG = "rehearsal.quorate.dev/hung"
 
 END_FAULTS = frozenset({"Failed", "Succeeded"})
-PER_CONTAINER = frozenset({
-    "ready-after", "ready", "live", "fault", "crash-after", "exit-code", "killed-at", "calls", "client", "on-failed-call", "log",
-})  # fmt: skip
+PER_CONTAINER = frozenset(
+    {
+        "ready-after",
+        "ready",
+        "live",
+        "fault",
+        "crash-after",
+        "exit-code",
+        "killed-at",
+        "calls",
+        "client",
+        "on-failed-call",
+        "log",
+    }
+)
 """What can be said of a single container. Its faults do not end the pod."""
 
 

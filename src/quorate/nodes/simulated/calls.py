@@ -1,7 +1,7 @@
 """The connections of a running container: what it logs while one fails, and when it gives up."""
 
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated.lifecycle import Container, FailedCall
 from quorate.nodes.simulated.sync import SyncContext
 

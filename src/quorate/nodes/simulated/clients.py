@@ -3,19 +3,23 @@
 from typing import Literal
 from urllib.parse import urlsplit
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 CallFailure = Literal["refused", "unresolved", "timeout", "dns-timeout"]
 """Nothing listens there; the name does not exist; no answer; no answer of the DNS server."""
 
 _NODE = {
-    "refused": "Error: connect ECONNREFUSED {address}:{port}", "unresolved": "Error: getaddrinfo ENOTFOUND {host}",
-    "timeout": "Error: connect ETIMEDOUT {address}:{port}", "dns-timeout": "Error: getaddrinfo EAI_AGAIN {host}",
-}  # fmt: skip
+    "refused": "Error: connect ECONNREFUSED {address}:{port}",
+    "unresolved": "Error: getaddrinfo ENOTFOUND {host}",
+    "timeout": "Error: connect ETIMEDOUT {address}:{port}",
+    "dns-timeout": "Error: getaddrinfo EAI_AGAIN {host}",
+}
 _LIBC = {
-    "refused": "Connection refused", "unresolved": "Name or service not known", "timeout": "Connection timed out",
+    "refused": "Connection refused",
+    "unresolved": "Name or service not known",
+    "timeout": "Connection timed out",
     "dns-timeout": "Temporary failure in name resolution",
-}  # fmt: skip
+}
 _GO = {
     "refused": "dial tcp {address}:{port}: connect: connection refused",
     "unresolved": "dial tcp: lookup {host} on {dns}:53: no such host",
@@ -62,8 +66,15 @@ WORDS: dict[str, dict[str, str]] = {
 }
 """By client: the scheme of the URL, or a language."""
 PORTS = {
-    "http": 80, "https": 443, "postgresql": 5432, "mysql": 3306, "redis": 6379, "mongodb": 27017, "amqp": 5672, "kafka": 9092,
-}  # fmt: skip
+    "http": 80,
+    "https": 443,
+    "postgresql": 5432,
+    "mysql": 3306,
+    "redis": 6379,
+    "mongodb": 27017,
+    "amqp": 5672,
+    "kafka": 9092,
+}
 _ALIASES = {"postgres": "postgresql", "https": "http", "rediss": "redis", "amqps": "amqp", "tcp": "go", "udp": "go"}
 
 

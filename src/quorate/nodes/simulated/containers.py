@@ -1,7 +1,7 @@
 """The state machine of one container: waiting, running, terminated, restarted."""
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated.calls import check_calls, has_given_up
 from quorate.nodes.simulated.lifecycle import Container
 from quorate.nodes.simulated.node import can_execute
@@ -71,13 +71,25 @@ def _start(
     sync.record_event("Normal", "Started", "Container started", container.name, role)
     is_restart = container.has_run
     return replace(
-        container, state="running", reason="", message="", fault="", since=sync.now, due=None, image=spec["image"],
+        container,
+        state="running",
+        reason="",
+        message="",
+        fault="",
+        since=sync.now,
+        due=None,
+        image=spec["image"],
         attempt=container.attempt + 1 if is_restart else 0,
-        last_termination=container.termination or container.last_termination, termination=None, ready=False,
-        startup_passed_at=None if spec.get("startupProbe") else sync.now, readiness=None, liveness=None,
+        last_termination=container.termination or container.last_termination,
+        termination=None,
+        ready=False,
+        startup_passed_at=None if spec.get("startupProbe") else sync.now,
+        readiness=None,
+        liveness=None,
         crash_backoff=BACKOFF.next_delay(container.crash_backoff) if is_restart else 0,
-        crash_backoff_since=sync.now, pull_backoff=0,
-    )  # fmt: skip
+        crash_backoff_since=sync.now,
+        pull_backoff=0,
+    )
 
 
 def _run(sync: SyncContext, spec: Obj, container: Container, role: Role) -> Container:

@@ -2,7 +2,7 @@
 
 from quorate.contract.plan import Delete, Plan, Update
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated.advance import advance, new_lifecycle
 from quorate.nodes.simulated.lifecycle import PodLifecycle
 from quorate.nodes.simulated.posted import posted
@@ -49,7 +49,11 @@ def _admit(sync: SyncContext) -> PodLifecycle:
     reason, message = sync.snapshot.rejection
     sync.record_event("Warning", reason, message)
     return PodLifecycle(
-        lifecycle.uid, lifecycle.start_time, init_containers=lifecycle.init_containers,
-        containers=lifecycle.containers, phase="Failed", reason=reason,
+        lifecycle.uid,
+        lifecycle.start_time,
+        init_containers=lifecycle.init_containers,
+        containers=lifecycle.containers,
+        phase="Failed",
+        reason=reason,
         message=f"Pod was rejected: {message}",
-    )  # fmt: skip
+    )

@@ -27,9 +27,11 @@ AHEAD = 1000 * 24 * HOUR
 """How far into the future a kubelet renews its lease if heartbeats are saved."""
 
 _EVENT_REASONS = {
-    "MemoryPressure": "NodeHasSufficientMemory", "DiskPressure": "NodeHasNoDiskPressure",
-    "PIDPressure": "NodeHasSufficientPID", "Ready": "NodeReady",
-}  # fmt: skip
+    "MemoryPressure": "NodeHasSufficientMemory",
+    "DiskPressure": "NodeHasNoDiskPressure",
+    "PIDPressure": "NodeHasSufficientPID",
+    "Ready": "NodeReady",
+}
 
 
 class Heartbeats(NamedTuple):
@@ -120,9 +122,11 @@ def _renew_lease(node: Obj, lease: Obj | None, now: Instant, interval: Duration)
         "renewTime": stamp,
     }
     new_lease = {
-        "apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "spec": spec,
+        "apiVersion": "coordination.k8s.io/v1",
+        "kind": "Lease",
+        "spec": spec,
         "metadata": {"name": meta["name"], "namespace": LEASE_NAMESPACE, "ownerReferences": [owner]},
-    }  # fmt: skip
+    }
     return Create(LEASES, new_lease, IGNORE_EXISTING)
 
 
@@ -155,6 +159,10 @@ def controller(grace: Duration, saved: bool = False) -> Controller:
     """Return the heartbeat controller. `grace` is the control plane's limit; a short one makes the interval shorter."""
     interval = min(RENEW_INTERVAL, max(SECOND, grace // RENEWALS_PER_LEASE))
     return Controller(
-        name="kubelet-heartbeat", watches=(Watch("nodes", _node_keys),), take_snapshot=take_snapshot,
-        decide=partial(decide, interval=interval, saved=saved), user="system:nodes", field_manager="kubelet",
-    )  # fmt: skip
+        name="kubelet-heartbeat",
+        watches=(Watch("nodes", _node_keys),),
+        take_snapshot=take_snapshot,
+        decide=partial(decide, interval=interval, saved=saved),
+        user="system:nodes",
+        field_manager="kubelet",
+    )

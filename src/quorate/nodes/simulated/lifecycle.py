@@ -7,7 +7,7 @@ from typing import Literal, NamedTuple
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 
 State = Literal["waiting", "running", "terminated"]
 

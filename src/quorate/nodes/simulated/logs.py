@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from quorate.contract.errors import bad_request
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.nodes.simulated.annotations import PREFIX
 from quorate.nodes.simulated.containers import CANNOT_EXECUTE
 from quorate.nodes.simulated.lifecycle import FailedCall, PodLifecycle

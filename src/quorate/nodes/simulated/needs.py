@@ -1,7 +1,7 @@
 """What the containers of a pod need from its node and its namespace. The pods of one template share the answer."""
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.identity_cache import by_identity
 
 _COMMON = frozenset({"cpu", "memory"})
@@ -52,6 +52,8 @@ def needs_of(spec: Obj) -> Needs:
         return main
     init = _needs_of_list(init_containers)
     return Needs(
-        init.images | main.images, init.configured + main.configured, init.host_ports or main.host_ports,
+        init.images | main.images,
+        init.configured + main.configured,
+        init.host_ports or main.host_ports,
         main.other_resources,
-    )  # fmt: skip
+    )

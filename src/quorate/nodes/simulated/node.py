@@ -29,9 +29,15 @@ _DAEMON_ENDPOINTS = {"kubeletEndpoint": {"Port": 10250}}
 
 
 def node(
-    name: str, zone: str = "", region: str = "", cpu: str = "4", memory: str = "16Gi", pods: int = 110,
-    ephemeral: str = "100Gi", now: Instant = 0,
-) -> Obj:  # fmt: skip
+    name: str,
+    zone: str = "",
+    region: str = "",
+    cpu: str = "4",
+    memory: str = "16Gi",
+    pods: int = 110,
+    ephemeral: str = "100Gi",
+    now: Instant = 0,
+) -> Obj:
     """Return a Node as its kubelet registers it, ready at `now`. `zone` and `region` "" leave out the labels.
 
     Nodes share their equal parts, as committed objects do: do not change them.
@@ -43,17 +49,23 @@ def node(
         labels[ZONE] = zone
     status = {**machine_status(name, cpu, memory, pods, ephemeral), "conditions": healthy_conditions((), now)}
     return {
-        "apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels, "annotations": _ANNOTATIONS},
-        "spec": {}, "status": status,
-    }  # fmt: skip
+        "apiVersion": "v1",
+        "kind": "Node",
+        "metadata": {"name": name, "labels": labels, "annotations": _ANNOTATIONS},
+        "spec": {},
+        "status": status,
+    }
 
 
 def own_labels(name: str) -> dict[str, str]:
     """The labels that every kubelet gives its node."""
     return {
-        "beta.kubernetes.io/arch": "amd64", "beta.kubernetes.io/os": "linux", ARCHITECTURE: "amd64",
-        HOSTNAME: name, "kubernetes.io/os": "linux",
-    }  # fmt: skip
+        "beta.kubernetes.io/arch": "amd64",
+        "beta.kubernetes.io/os": "linux",
+        ARCHITECTURE: "amd64",
+        HOSTNAME: name,
+        "kubernetes.io/os": "linux",
+    }
 
 
 def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 110, ephemeral: str = "100Gi") -> Obj:
@@ -62,14 +74,22 @@ def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 
     identity = hashlib.sha256(name.encode()).hexdigest()
     return {
         "addresses": [{"type": "InternalIP", "address": internal_ip(name)}, {"type": "Hostname", "address": name}],
-        "allocatable": amounts, "capacity": amounts, "daemonEndpoints": _DAEMON_ENDPOINTS,
+        "allocatable": amounts,
+        "capacity": amounts,
+        "daemonEndpoints": _DAEMON_ENDPOINTS,
         "nodeInfo": {
-            "architecture": "amd64", "bootID": _uuid(identity[16:48]), "containerRuntimeVersion": "containerd://2.2.1",
-            "kernelVersion": "6.12.0-quorate", "kubeProxyVersion": "", "kubeletVersion": KUBELET_VERSION,
-            "machineID": identity[:32], "operatingSystem": "linux", "osImage": "Quorate simulated node",
+            "architecture": "amd64",
+            "bootID": _uuid(identity[16:48]),
+            "containerRuntimeVersion": "containerd://2.2.1",
+            "kernelVersion": "6.12.0-quorate",
+            "kubeProxyVersion": "",
+            "kubeletVersion": KUBELET_VERSION,
+            "machineID": identity[:32],
+            "operatingSystem": "linux",
+            "osImage": "Quorate simulated node",
             "systemUUID": _uuid(identity[32:64]),
         },
-    }  # fmt: skip
+    }
 
 
 @lru_cache(maxsize=64)
@@ -98,11 +118,15 @@ def healthy_conditions(before: tuple[Obj, ...] | list[Obj], now: Instant) -> lis
 def _healthy_conditions(stamp: str, transitions: tuple[str, ...]) -> list[Obj]:
     return [
         {
-            "type": kind, "status": status, "lastHeartbeatTime": stamp, "lastTransitionTime": since,
-            "reason": reason, "message": message,
+            "type": kind,
+            "status": status,
+            "lastHeartbeatTime": stamp,
+            "lastTransitionTime": since,
+            "reason": reason,
+            "message": message,
         }
         for (kind, status, reason, message), since in zip(HEALTHY, transitions, strict=True)
-    ]  # fmt: skip
+    ]
 
 
 def is_healthy(found: Obj) -> bool:

@@ -7,7 +7,7 @@ advance, so only the probe that reaches a threshold is computed, and the pod is 
 from typing import Any
 
 from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated import hooks
 from quorate.nodes.simulated.calls import is_calling_in_vain
 from quorate.nodes.simulated.lifecycle import Container, ProbeResult

@@ -4,7 +4,7 @@ from functools import lru_cache
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated.annotations import registry_down
 from quorate.nodes.simulated.images import name_error, pull_error, size, unreachable
 from quorate.nodes.simulated.lifecycle import Container
@@ -99,7 +99,14 @@ def _pulled_message(image: str, duration: Duration) -> str:
 def _wait(sync: SyncContext, container: Container, reason: str, message: str, wait: Duration, fault: str) -> Container:
     last_termination = container.termination or container.last_termination
     return replace(
-        container, state="waiting", termination=None, last_termination=last_termination, reason=reason,
-        message=message, fault=fault,
-        pull_backoff=wait, pull_backoff_until=sync.now + wait, due=sync.now + wait,
-    )  # fmt: skip
+        container,
+        state="waiting",
+        termination=None,
+        last_termination=last_termination,
+        reason=reason,
+        message=message,
+        fault=fault,
+        pull_backoff=wait,
+        pull_backoff_until=sync.now + wait,
+        due=sync.now + wait,
+    )

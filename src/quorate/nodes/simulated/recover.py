@@ -18,12 +18,17 @@ def recover(pod: Obj, now: Instant) -> PodLifecycle | None:
     own = {c["name"]: c for c in status.get("containerStatuses") or ()}
     init = {c["name"]: c for c in status.get("initContainerStatuses") or ()}
     return PodLifecycle(
-        pod["metadata"]["uid"], start_time, address=status.get("podIP") or "",
-        init_containers=tuple(_container(s, init.get(s["name"]), policy, True, now) for s in spec.get("initContainers") or ()),
+        pod["metadata"]["uid"],
+        start_time,
+        address=status.get("podIP") or "",
+        init_containers=tuple(
+            _container(s, init.get(s["name"]), policy, True, now) for s in spec.get("initContainers") or ()
+        ),
         containers=tuple(_container(s, own.get(s["name"]), policy, False, now) for s in spec.get("containers") or ()),
         phase=status["phase"] if is_finished(pod) else "",
-        reason=status.get("reason") or "", message=status.get("message") or "",
-    )  # fmt: skip
+        reason=status.get("reason") or "",
+        message=status.get("message") or "",
+    )
 
 
 def _container(spec: Obj, found: Obj | None, policy: str, init: bool, now: Instant) -> Container:
@@ -36,24 +41,46 @@ def _container(spec: Obj, found: Obj | None, policy: str, init: bool, now: Insta
     if state.get("running"):
         since = _instant(state["running"].get("startedAt"), now) or now
         return Container(
-            spec["name"], spec["image"], "running", since=since, attempt=attempt, ready=bool(found.get("ready")),
-            startup_passed_at=since if found.get("started") else None, crash_backoff=wait, crash_backoff_since=since,
+            spec["name"],
+            spec["image"],
+            "running",
+            since=since,
+            attempt=attempt,
+            ready=bool(found.get("ready")),
+            startup_passed_at=since if found.get("started") else None,
+            crash_backoff=wait,
+            crash_backoff_since=since,
             last_termination=last_termination,
-        )  # fmt: skip
+        )
     termination = _terminated(state.get("terminated"), attempt, now)
     if termination is not None:
         restarts = termination.code != 0 if init or policy == "OnFailure" else policy == "Always"
         return Container(
-            spec["name"], spec["image"], "terminated", since=termination.finished, due=now if restarts else None,
-            attempt=attempt, termination=termination, last_termination=last_termination,
-            ready=bool(found.get("ready")), crash_backoff=wait, crash_backoff_since=now,
-        )  # fmt: skip
+            spec["name"],
+            spec["image"],
+            "terminated",
+            since=termination.finished,
+            due=now if restarts else None,
+            attempt=attempt,
+            termination=termination,
+            last_termination=last_termination,
+            ready=bool(found.get("ready")),
+            crash_backoff=wait,
+            crash_backoff_since=now,
+        )
     waiting = state.get("waiting") or {}
     return Container(
-        spec["name"], spec["image"], reason=waiting.get("reason") or "", message=waiting.get("message") or "",
-        since=now, due=now if last_termination is not None else None, attempt=attempt, crash_backoff=wait,
-        crash_backoff_since=now, last_termination=last_termination,
-    )  # fmt: skip
+        spec["name"],
+        spec["image"],
+        reason=waiting.get("reason") or "",
+        message=waiting.get("message") or "",
+        since=now,
+        due=now if last_termination is not None else None,
+        attempt=attempt,
+        crash_backoff=wait,
+        crash_backoff_since=now,
+        last_termination=last_termination,
+    )
 
 
 def _terminated(found: Obj | None, attempt: int, now: Instant) -> Terminated | None:

@@ -41,11 +41,23 @@ def step_once(
     pod, snapshot, behaviour = sync.pod, sync.snapshot, sync.behaviour
     spec, node = pod["spec"], snapshot.node
     given = (
-        sync.now, snapshot.present_images, lifecycle.containers, lifecycle.init_containers, lifecycle.start_time,
-        lifecycle.announced_images, behaviour, sync.stopping, sync.requeue_at, spec.get("initContainers"),
-        spec.get("restartPolicy"), snapshot.config_errors, snapshot.peers, snapshot.call_errors, registry_down(node),
+        sync.now,
+        snapshot.present_images,
+        lifecycle.containers,
+        lifecycle.init_containers,
+        lifecycle.start_time,
+        lifecycle.announced_images,
+        behaviour,
+        sync.stopping,
+        sync.requeue_at,
+        spec.get("initContainers"),
+        spec.get("restartPolicy"),
+        snapshot.config_errors,
+        snapshot.peers,
+        snapshot.call_errors,
+        registry_down(node),
         not behaviour.architecture or can_execute(node, behaviour.architecture),
-    )  # fmt: skip
+    )
     known = _steps.get(spec["containers"]) or ()
     for other in known:
         if other.given == given:

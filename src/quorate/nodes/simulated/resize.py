@@ -8,7 +8,7 @@ import json
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated.admission import capacity_of, insufficient_resources
 from quorate.nodes.simulated.lifecycle import Container, PodLifecycle
 from quorate.nodes.simulated.restarts import handle_exit

@@ -3,7 +3,7 @@
 from quorate.contract.plan import Obj
 from quorate.kernel.backoff import Backoff
 from quorate.kernel.clock import MINUTE, SECOND
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.nodes.simulated.lifecycle import Container, Terminated
 from quorate.nodes.simulated.sync import Role, SyncContext
 from quorate.objects.times import duration_text
@@ -26,10 +26,19 @@ def handle_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, 
     now = sync.now
     termination = Terminated(code, reason, container.since, now, container.attempt)
     terminated = replace(
-        container, state="terminated", termination=termination, since=now, due=None, startup_passed_at=None,
-        readiness=None, liveness=None,
-        ready=role == "init" and code == 0, reason="", message="", fault="",
-    )  # fmt: skip
+        container,
+        state="terminated",
+        termination=termination,
+        since=now,
+        due=None,
+        startup_passed_at=None,
+        readiness=None,
+        liveness=None,
+        ready=role == "init" and code == 0,
+        reason="",
+        message="",
+        fault="",
+    )
     if not _restarts(sync, spec, role, code):
         return terminated
     wait = container.crash_backoff
@@ -43,10 +52,15 @@ def handle_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, 
     message = f"Back-off restarting failed container {container.name} in pod {where}"
     sync.record_event("Warning", "BackOff", message, container.name, role)
     return replace(
-        terminated, state="waiting", termination=None, last_termination=termination, due=now + wait,
-        reason="CrashLoopBackOff", fault=sync.behaviour.fault if role == "main" else "",
+        terminated,
+        state="waiting",
+        termination=None,
+        last_termination=termination,
+        due=now + wait,
+        reason="CrashLoopBackOff",
+        fault=sync.behaviour.fault if role == "main" else "",
         message=f"back-off {duration_text(wait)} restarting failed container={container.name} pod={where}",
-    )  # fmt: skip
+    )
 
 
 def kill_after_probe(sync: SyncContext, spec: Obj, container: Container, role: Role, probe: str) -> Container:

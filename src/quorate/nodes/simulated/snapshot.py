@@ -49,9 +49,15 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
     if lifecycle is not None and lifecycle.all_started:
         resize = requested_resize(reader, pod, node)
         return Snapshot(
-            pod, node, lifecycle, address=lifecycle.address, peers=peers, call_errors=call_errors, resize=resize,
+            pod,
+            node,
+            lifecycle,
+            address=lifecycle.address,
+            peers=peers,
+            call_errors=call_errors,
+            resize=resize,
             is_posted=is_posted,
-        )  # fmt: skip
+        )
     allocations = reader.view(NodeAllocations)
     address = lifecycle.address if lifecycle is not None else ""
     if not address:
@@ -65,9 +71,20 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
         if not mount_error and reader.view(VolumeDrivers).attaching:
             unattached_volumes = find_unattached(reader, pod)
     return Snapshot(
-        pod, node, lifecycle, address, rejection, mount_error, config_errors,
-        allocations.present_images(name, needs.images), unattached_volumes, peers, call_errors, None, is_posted,
-    )  # fmt: skip
+        pod,
+        node,
+        lifecycle,
+        address,
+        rejection,
+        mount_error,
+        config_errors,
+        allocations.present_images(name, needs.images),
+        unattached_volumes,
+        peers,
+        call_errors,
+        None,
+        is_posted,
+    )
 
 
 def _call_errors(reader: Reader, pod: Obj, behaviour: Behaviour) -> tuple[tuple[str, str], ...]:

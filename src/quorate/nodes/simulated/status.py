@@ -91,11 +91,16 @@ def _container(uid: str, container: Container, spec: Obj, waiting: str) -> Obj:
     image = container.image if has_run else spec["image"]
     out: Obj = {
         "name": container.name,
-        "image": full_name(image) if has_run else image, "imageID": image_id(image) if has_run else "",
-        "ready": container.ready, "restartCount": container.attempt, "started": container.startup_passed_at is not None,
-        "state": _running(container.since // SECOND) if container.state == "running" else _stopped(uid, container, waiting),
+        "image": full_name(image) if has_run else image,
+        "imageID": image_id(image) if has_run else "",
+        "ready": container.ready,
+        "restartCount": container.attempt,
+        "started": container.startup_passed_at is not None,
+        "state": _running(container.since // SECOND)
+        if container.state == "running"
+        else _stopped(uid, container, waiting),
         "lastState": NO_STATE if last is None else {"terminated": _terminated(uid, container.name, last)},
-    }  # fmt: skip
+    }
     if has_run:
         # While it waits to run again, the last run gives the id.
         previous = last if container.state == "waiting" else None
@@ -131,9 +136,12 @@ def _waiting(reason: str, message: str) -> Obj:
 
 def _terminated(uid: str, name: str, termination: Terminated) -> Obj:
     return {
-        "containerID": container_id(uid, name, termination.attempt), "exitCode": termination.code, "reason": termination.reason,
-        "startedAt": time_text(termination.started), "finishedAt": time_text(termination.finished),
-    }  # fmt: skip
+        "containerID": container_id(uid, name, termination.attempt),
+        "exitCode": termination.code,
+        "reason": termination.reason,
+        "startedAt": time_text(termination.started),
+        "finishedAt": time_text(termination.finished),
+    }
 
 
 @lru_cache(maxsize=512)

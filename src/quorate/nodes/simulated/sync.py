@@ -4,7 +4,7 @@ from typing import Any, Literal
 
 from quorate.contract.plan import Obj, RecordEvent
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.simulated.annotations import Behaviour, behaviour
 from quorate.nodes.simulated.lifecycle import PodLifecycle
 

@@ -7,7 +7,7 @@ from quorate.contract.controller import Controller, Watch
 from quorate.contract.plan import NOTHING, Key, Obj, Patch, Plan, Ref
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.simulated.annotations import has_reachability_changed, is_unreachable
 from quorate.nodes.simulated.drivers import VolumeDrivers
 from quorate.nodes.simulated.mounts import attachable
@@ -70,7 +70,11 @@ def node_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 
 CONTROLLER = Controller(
-    name="kubelet-volumes", watches=(Watch("pods", pod_keys, only_with="persistentvolumes"), Watch("nodes", node_keys)),
-    take_snapshot=take_snapshot, decide=decide, views=(VolumeDrivers,),
-    user="system:nodes", field_manager="kubelet",
-)  # fmt: skip
+    name="kubelet-volumes",
+    watches=(Watch("pods", pod_keys, only_with="persistentvolumes"), Watch("nodes", node_keys)),
+    take_snapshot=take_snapshot,
+    decide=decide,
+    views=(VolumeDrivers,),
+    user="system:nodes",
+    field_manager="kubelet",
+)

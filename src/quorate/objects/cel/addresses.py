@@ -179,22 +179,31 @@ def _contains_cidr(cidr: Opaque, other: Any) -> bool:
 
 
 _ADDRESSES: tuple[Row, ...] = (
-    ("ip(string)", IP, _ip), ("isIP(string)", "bool", lambda text: not _ip_error(text)),
+    ("ip(string)", IP, _ip),
+    ("isIP(string)", "bool", lambda text: not _ip_error(text)),
     ("ip.isCanonical(string)", "bool", lambda text: str(_ip(text).value) == text),
-    (f"{IP}|family()", "int", lambda a: a.value.version), (f"string({IP})", "string", lambda a: str(a.value)),
+    (f"{IP}|family()", "int", lambda a: a.value.version),
+    (f"string({IP})", "string", lambda a: str(a.value)),
     (f"{IP}|isUnspecified()", "bool", lambda a: a.value.is_unspecified),
     (f"{IP}|isLoopback()", "bool", lambda a: a.value.is_loopback),
-    (f"{IP}|isLinkLocalMulticast()", "bool", lambda a: a.value in ipaddress.ip_network(
-        "224.0.0.0/24" if a.value.version == 4 else "ff02::/16")),
+    (
+        f"{IP}|isLinkLocalMulticast()",
+        "bool",
+        lambda a: a.value in ipaddress.ip_network("224.0.0.0/24" if a.value.version == 4 else "ff02::/16"),
+    ),
     (f"{IP}|isLinkLocalUnicast()", "bool", lambda a: a.value.is_link_local),
     (f"{IP}|isGlobalUnicast()", "bool", _is_global_unicast),
-    ("cidr(string)", CIDR, _cidr), ("isCIDR(string)", "bool", lambda text: not _cidr_error(text)),
-    (f"{CIDR}|containsIP({IP})", "bool", _contains_ip), (f"{CIDR}|containsIP(string)", "bool", _contains_ip),
-    (f"{CIDR}|containsCIDR({CIDR})", "bool", _contains_cidr), (f"{CIDR}|containsCIDR(string)", "bool", _contains_cidr),
-    (f"{CIDR}|ip()", IP, lambda c: Opaque(IP, c.value.ip)), (f"string({CIDR})", "string", lambda c: str(c.value)),
+    ("cidr(string)", CIDR, _cidr),
+    ("isCIDR(string)", "bool", lambda text: not _cidr_error(text)),
+    (f"{CIDR}|containsIP({IP})", "bool", _contains_ip),
+    (f"{CIDR}|containsIP(string)", "bool", _contains_ip),
+    (f"{CIDR}|containsCIDR({CIDR})", "bool", _contains_cidr),
+    (f"{CIDR}|containsCIDR(string)", "bool", _contains_cidr),
+    (f"{CIDR}|ip()", IP, lambda c: Opaque(IP, c.value.ip)),
+    (f"string({CIDR})", "string", lambda c: str(c.value)),
     (f"{CIDR}|masked()", CIDR, lambda c: Opaque(CIDR, ipaddress.ip_interface(str(c.value.network)))),
     (f"{CIDR}|prefixLength()", "int", lambda c: c.value.network.prefixlen),
-)  # fmt: skip
+)
 
 
 def library() -> Library:

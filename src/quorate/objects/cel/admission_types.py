@@ -18,21 +18,45 @@ def request_type() -> Type:
         "kubernetes.UserInfo",
         {"username": STRING, "uid": STRING, "groups": list_of(STRING), "extra": map_of(STRING, list_of(STRING))},
     )
-    return _object("kubernetes.AdmissionRequest", {
-        "kind": kind, "resource": resource, "subResource": STRING, "requestKind": kind, "requestResource": resource,
-        "requestSubResource": STRING, "name": STRING, "namespace": STRING, "operation": STRING, "userInfo": user,
-        "dryRun": BOOL, "options": DYN,
-    })  # fmt: skip
+    return _object(
+        "kubernetes.AdmissionRequest",
+        {
+            "kind": kind,
+            "resource": resource,
+            "subResource": STRING,
+            "requestKind": kind,
+            "requestResource": resource,
+            "requestSubResource": STRING,
+            "name": STRING,
+            "namespace": STRING,
+            "operation": STRING,
+            "userInfo": user,
+            "dryRun": BOOL,
+            "options": DYN,
+        },
+    )
 
 
 @cache
 def namespace_type() -> Type:
     texts = map_of(STRING, STRING)
-    meta = _object("kubernetes.NamespaceMetadata", {
-        "name": STRING, "generateName": STRING, "namespace": STRING, "labels": texts, "annotations": texts,
-        "UID": STRING, "creationTimestamp": STRING, "deletionGracePeriodSeconds": INT, "deletionTimestamp": STRING,
-        "generation": INT, "resourceVersion": STRING, "finalizers": list_of(STRING),
-    })  # fmt: skip
+    meta = _object(
+        "kubernetes.NamespaceMetadata",
+        {
+            "name": STRING,
+            "generateName": STRING,
+            "namespace": STRING,
+            "labels": texts,
+            "annotations": texts,
+            "UID": STRING,
+            "creationTimestamp": STRING,
+            "deletionGracePeriodSeconds": INT,
+            "deletionTimestamp": STRING,
+            "generation": INT,
+            "resourceVersion": STRING,
+            "finalizers": list_of(STRING),
+        },
+    )
     spec = _object("kubernetes.NamespaceSpec", {"finalizers": list_of(STRING)})
     status = _object("kubernetes.NamespaceStatus", {"phase": STRING})
     return _object("kubernetes.Namespace", {"metadata": meta, "status": status, "spec": spec})

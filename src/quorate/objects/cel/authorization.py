@@ -5,7 +5,7 @@ authorizer.group('apps').resource('deployments').namespace('a').check('create').
 
 from collections.abc import Callable
 
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.cel.declarations import Library, declare
 from quorate.objects.cel.types import opaque
 from quorate.objects.cel.values import CelError, Opaque
@@ -94,16 +94,22 @@ def _check(target: Opaque, verb: str) -> Opaque:
 
 
 def library() -> Library:
-    return declare([
-        (f"{AUTHORIZER}|path(string)", PATH, _path), (f"{AUTHORIZER}|group(string)", GROUP, _group),
-        (f"{AUTHORIZER}|serviceAccount(string, string)", AUTHORIZER, _account),
-        (f"{GROUP}|resource(string)", RESOURCE, _resource), (f"{RESOURCE}|subresource(string)", RESOURCE, _subresource),
-        (f"{RESOURCE}|namespace(string)", RESOURCE, _namespace), (f"{RESOURCE}|name(string)", RESOURCE, _name),
-        (f"{RESOURCE}|fieldSelector(string)", RESOURCE, _ignore_selector),
-        (f"{RESOURCE}|labelSelector(string)", RESOURCE, _ignore_selector),
-        (f"{PATH}|check(string)", DECISION, _check), (f"{RESOURCE}|check(string)", DECISION, _check),
-        (f"{DECISION}|allowed()", "bool", lambda decision: decision.value[0]),
-        (f"{DECISION}|reason()", "string", lambda decision: decision.value[1]),
-        (f"{DECISION}|errored()", "bool", lambda decision: False),
-        (f"{DECISION}|error()", "string", lambda decision: ""),
-    ])  # fmt: skip
+    return declare(
+        [
+            (f"{AUTHORIZER}|path(string)", PATH, _path),
+            (f"{AUTHORIZER}|group(string)", GROUP, _group),
+            (f"{AUTHORIZER}|serviceAccount(string, string)", AUTHORIZER, _account),
+            (f"{GROUP}|resource(string)", RESOURCE, _resource),
+            (f"{RESOURCE}|subresource(string)", RESOURCE, _subresource),
+            (f"{RESOURCE}|namespace(string)", RESOURCE, _namespace),
+            (f"{RESOURCE}|name(string)", RESOURCE, _name),
+            (f"{RESOURCE}|fieldSelector(string)", RESOURCE, _ignore_selector),
+            (f"{RESOURCE}|labelSelector(string)", RESOURCE, _ignore_selector),
+            (f"{PATH}|check(string)", DECISION, _check),
+            (f"{RESOURCE}|check(string)", DECISION, _check),
+            (f"{DECISION}|allowed()", "bool", lambda decision: decision.value[0]),
+            (f"{DECISION}|reason()", "string", lambda decision: decision.value[1]),
+            (f"{DECISION}|errored()", "bool", lambda decision: False),
+            (f"{DECISION}|error()", "string", lambda decision: ""),
+        ]
+    )

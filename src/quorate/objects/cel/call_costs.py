@@ -3,7 +3,7 @@
 import math
 from collections.abc import Callable, Sequence
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.cel.declarations import Overload
 from quorate.objects.cel.sizes import LIST, MAX_UINT64, MESSAGE, ONE, PATTERN, TRAVERSAL, Range
 from quorate.objects.cel.types import Type
@@ -13,13 +13,48 @@ CHECK = Range(350_000, 350_000)
 NAMED_FORMAT_LENGTH = 128
 """The assumed length of a named format's regular expression."""
 _PER_REQUIREMENT = LIST + MESSAGE
-_NOMINAL = frozenset({
-    "serviceAccount", "path", "group", "resource", "subresource", "namespace", "name", "allowed", "reason", "error",
-    "errored", "masked", "prefixLength", "family", "isUnspecified", "isLoopback", "isLinkLocalMulticast",
-    "isLinkLocalUnicast", "isGlobalUnicast", "format.named", "sign", "asInteger", "isInteger", "asApproximateFloat",
-    "isGreaterThan", "isLessThan", "compareTo", "add", "sub", "major", "minor", "patch", "getScheme", "getHostname",
-    "getHost", "getPort", "getEscapedPath", "getQuery",
-})  # fmt: skip
+_NOMINAL = frozenset(
+    {
+        "serviceAccount",
+        "path",
+        "group",
+        "resource",
+        "subresource",
+        "namespace",
+        "name",
+        "allowed",
+        "reason",
+        "error",
+        "errored",
+        "masked",
+        "prefixLength",
+        "family",
+        "isUnspecified",
+        "isLoopback",
+        "isLinkLocalMulticast",
+        "isLinkLocalUnicast",
+        "isGlobalUnicast",
+        "format.named",
+        "sign",
+        "asInteger",
+        "isInteger",
+        "asApproximateFloat",
+        "isGreaterThan",
+        "isLessThan",
+        "compareTo",
+        "add",
+        "sub",
+        "major",
+        "minor",
+        "patch",
+        "getScheme",
+        "getHostname",
+        "getHost",
+        "getPort",
+        "getEscapedPath",
+        "getQuery",
+    }
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -204,14 +239,32 @@ def _compare(target: Argument | None, args: Sequence[Argument], overload: Overlo
 
 _RULES: dict[str, Rule] = {
     "check": lambda target, args, overload: CallCost(CHECK),
-    "fieldSelector": _selector, "labelSelector": _selector,
+    "fieldSelector": _selector,
+    "labelSelector": _selector,
     **dict.fromkeys(("isSorted", "sum", "max", "min", "indexOf", "lastIndexOf"), _list_call),
-    "url": _parse_call, "jsonpatch.escapeKey": _parse_call,
+    "url": _parse_call,
+    "jsonpatch.escapeKey": _parse_call,
     **dict.fromkeys(("lowerAscii", "upperAscii", "substring", "trim"), _same_size),
-    "replace": _replace, "split": _split, "join": _join, "find": _find, "findAll": _find,
-    "containsIP": _contains_network, "containsCIDR": _contains_network, "validate": _validate,
-    "sets.contains": _set_call(1), "sets.intersects": _set_call(1), "sets.equivalent": _set_call(2),
-    "format": _format, "bytes": _bytes, "string": _string, "strings.quote": _quote,
-    "startsWith": _starts_with, "endsWith": _starts_with, "matches": _matches, "contains": _contains, "@in": _in,
-    "_+_": _add, **dict.fromkeys(("_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_"), _compare),
-}  # fmt: skip
+    "replace": _replace,
+    "split": _split,
+    "join": _join,
+    "find": _find,
+    "findAll": _find,
+    "containsIP": _contains_network,
+    "containsCIDR": _contains_network,
+    "validate": _validate,
+    "sets.contains": _set_call(1),
+    "sets.intersects": _set_call(1),
+    "sets.equivalent": _set_call(2),
+    "format": _format,
+    "bytes": _bytes,
+    "string": _string,
+    "strings.quote": _quote,
+    "startsWith": _starts_with,
+    "endsWith": _starts_with,
+    "matches": _matches,
+    "contains": _contains,
+    "@in": _in,
+    "_+_": _add,
+    **dict.fromkeys(("_==_", "_!=_", "_<_", "_<=_", "_>_", "_>=_"), _compare),
+}

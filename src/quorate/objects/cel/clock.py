@@ -90,11 +90,17 @@ def _duration_milliseconds(d: Duration) -> int:
 
 
 _TIMES: tuple[tuple[str, Callable[..., int], Callable[..., int] | None], ...] = (
-    ("getFullYear", _year, None), ("getMonth", _month, None), ("getDayOfMonth", _day_of_month, None),
-    ("getDate", _date, None), ("getDayOfYear", _day_of_year, None), ("getDayOfWeek", _day_of_week, None),
-    ("getHours", _hours, _duration_hours), ("getMinutes", _minutes, _duration_minutes),
-    ("getSeconds", _seconds, _duration_seconds), ("getMilliseconds", _milliseconds, _duration_milliseconds),
-)  # fmt: skip
+    ("getFullYear", _year, None),
+    ("getMonth", _month, None),
+    ("getDayOfMonth", _day_of_month, None),
+    ("getDate", _date, None),
+    ("getDayOfYear", _day_of_year, None),
+    ("getDayOfWeek", _day_of_week, None),
+    ("getHours", _hours, _duration_hours),
+    ("getMinutes", _minutes, _duration_minutes),
+    ("getSeconds", _seconds, _duration_seconds),
+    ("getMilliseconds", _milliseconds, _duration_milliseconds),
+)
 
 
 def library() -> Library:

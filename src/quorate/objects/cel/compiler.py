@@ -18,7 +18,7 @@ from quorate.objects.cel.syntax import (
     MapLiteral,
     MessageLiteral,
     Select,
-)  # fmt: skip
+)
 from quorate.objects.cel.typed import CheckedExpr, Run, Scope, fail
 from quorate.objects.cel.types import (
     BOOL,
@@ -40,7 +40,7 @@ from quorate.objects.cel.types import (
     list_of,
     map_of,
     optional_of,
-)  # fmt: skip
+)
 from quorate.objects.cel.values import CelError, Optional, TypeValue, UInt, no_overload
 
 
@@ -242,8 +242,14 @@ def _candidates(overloads: list[Overload], types: list[Type], member: bool) -> t
 def _const(expr: Const) -> CheckedExpr:
     value = expr.value
     kinds: dict[type, Type] = {
-        bool: BOOL, int: INT, UInt: UINT, float: DOUBLE, str: STRING, bytes: BYTES, type(None): NULL,
-    }  # fmt: skip
+        bool: BOOL,
+        int: INT,
+        UInt: UINT,
+        float: DOUBLE,
+        str: STRING,
+        bytes: BYTES,
+        type(None): NULL,
+    }
     return CheckedExpr(kinds[type(value)], lambda _: value, expr.at)
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.cel.syntax import Call, Const, Expr, Ident, ListLiteral, Macro, MapLiteral
 from quorate.objects.cel.types import BOOL, INT, Type
 

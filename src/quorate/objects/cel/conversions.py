@@ -133,20 +133,34 @@ KINDS = ("string", "bool", "int", "uint", "double", "bytes", "timestamp", "durat
 
 
 def library() -> Library:
-    return declare([
-        ("bool(bool)", "bool", _same), ("bool(string)", "bool", _bool_of_text),
-        ("int(int)", "int", _same), ("int(uint)", "int", lambda a: checked_int(int(a))),
-        ("int(double)", "int", _int_of_double), ("int(string)", "int", _int_of_text),
-        ("int(timestamp)", "int", _time_of), ("int(duration)", "int", lambda a: a.nanoseconds),
-        ("uint(uint)", "uint", _same), ("uint(int)", "uint", checked_uint), ("uint(double)", "uint", _uint_of_double),
-        ("uint(string)", "uint", _uint_of_text),
-        ("double(double)", "double", lambda a: float(a)), ("double(int)", "double", lambda a: float(a)),
-        ("double(uint)", "double", lambda a: float(a)), ("double(string)", "double", _double_of_text),
-        *((f"string({kind})", "string", string_of) for kind in KINDS),
-        ("bytes(bytes)", "bytes", _same), ("bytes(string)", "bytes", _encode),
-        ("timestamp(timestamp)", "timestamp", _same), ("timestamp(string)", "timestamp", _to_timestamp),
-        ("timestamp(int)", "timestamp", lambda a: checked_timestamp(a * SECOND)),
-        ("duration(duration)", "duration", _same), ("duration(string)", "duration", _to_duration),
-        ("duration(int)", "duration", lambda a: checked_duration(a)),
-        ("dyn(A)", "dyn", _same), ("type(A)", "type(A)", _type_of),
-    ])  # fmt: skip
+    return declare(
+        [
+            ("bool(bool)", "bool", _same),
+            ("bool(string)", "bool", _bool_of_text),
+            ("int(int)", "int", _same),
+            ("int(uint)", "int", lambda a: checked_int(int(a))),
+            ("int(double)", "int", _int_of_double),
+            ("int(string)", "int", _int_of_text),
+            ("int(timestamp)", "int", _time_of),
+            ("int(duration)", "int", lambda a: a.nanoseconds),
+            ("uint(uint)", "uint", _same),
+            ("uint(int)", "uint", checked_uint),
+            ("uint(double)", "uint", _uint_of_double),
+            ("uint(string)", "uint", _uint_of_text),
+            ("double(double)", "double", lambda a: float(a)),
+            ("double(int)", "double", lambda a: float(a)),
+            ("double(uint)", "double", lambda a: float(a)),
+            ("double(string)", "double", _double_of_text),
+            *((f"string({kind})", "string", string_of) for kind in KINDS),
+            ("bytes(bytes)", "bytes", _same),
+            ("bytes(string)", "bytes", _encode),
+            ("timestamp(timestamp)", "timestamp", _same),
+            ("timestamp(string)", "timestamp", _to_timestamp),
+            ("timestamp(int)", "timestamp", lambda a: checked_timestamp(a * SECOND)),
+            ("duration(duration)", "duration", _same),
+            ("duration(string)", "duration", _to_duration),
+            ("duration(int)", "duration", lambda a: checked_duration(a)),
+            ("dyn(A)", "dyn", _same),
+            ("type(A)", "type(A)", _type_of),
+        ]
+    )

@@ -5,7 +5,7 @@ Sizes are known for literals and for fields below the root, whose types have a `
 
 from collections.abc import Iterable, Sequence
 
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.cel.call_costs import Argument, call_cost
 from quorate.objects.cel.comprehensions import ACCUMULATOR, Comprehension, expand_macro
 from quorate.objects.cel.declarations import Overload

@@ -25,21 +25,38 @@ _SUPERSCRIPTS = str.maketrans("0123456789-", "⁰¹²³⁴⁵⁶⁷⁸⁹⁻")
 
 ACCEPTED_TYPES = {
     "s": (
-        "list", "map", "int", "uint", "double", "bool", "string", "google.protobuf.Timestamp", "bytes",
-        "google.protobuf.Duration", "type", "null_type",
+        "list",
+        "map",
+        "int",
+        "uint",
+        "double",
+        "bool",
+        "string",
+        "google.protobuf.Timestamp",
+        "bytes",
+        "google.protobuf.Duration",
+        "type",
+        "null_type",
     ),
-    "d": _INTEGERS, "f": _DOUBLES, "e": _DOUBLES, "b": (*_INTEGERS, "bool"), "x": (*_INTEGERS, "string", "bytes"),
-    "X": (*_INTEGERS, "string", "bytes"), "o": _INTEGERS,
-}  # fmt: skip
+    "d": _INTEGERS,
+    "f": _DOUBLES,
+    "e": _DOUBLES,
+    "b": (*_INTEGERS, "bool"),
+    "x": (*_INTEGERS, "string", "bytes"),
+    "X": (*_INTEGERS, "string", "bytes"),
+    "o": _INTEGERS,
+}
 """The names of the types that each verb accepts."""
 _TYPE_ERRORS = {
-    "s": f"string clause can only be used on {_SHOWABLE}", "d": "decimal clause can only be used on integers",
-    "f": "fixed-point clause can only be used on doubles", "e": "scientific clause can only be used on doubles",
+    "s": f"string clause can only be used on {_SHOWABLE}",
+    "d": "decimal clause can only be used on integers",
+    "f": "fixed-point clause can only be used on doubles",
+    "e": "scientific clause can only be used on doubles",
     "b": "only integers and bools can be formatted as binary",
     "x": "only integers, byte buffers, and strings can be formatted as hex",
     "X": "only integers, byte buffers, and strings can be formatted as hex",
     "o": "octal clause can only be used on integers",
-}  # fmt: skip
+}
 
 
 def type_mismatch(verb: str, given: str) -> str:

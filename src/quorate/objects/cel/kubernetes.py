@@ -18,7 +18,7 @@ from quorate.objects.names import (
     dns1123_subdomain_errors,
     label_value_errors,
     qualified_name_errors,
-)  # fmt: skip
+)
 
 URL, QUANTITY, FORMAT = "kubernetes.URL", "kubernetes.Quantity", "kubernetes.NamedFormat"
 Row = tuple[str, str, Callable[..., Any]]
@@ -77,11 +77,15 @@ def _escaped_path(url: Opaque) -> str:
 
 
 _URLS: tuple[Row, ...] = (
-    ("url(string)", URL, _url), ("isURL(string)", "bool", string_formats.is_uri),
-    (f"{URL}|getScheme()", "string", lambda u: urlsplit(u.value).scheme), (f"{URL}|getHost()", "string", _host),
-    (f"{URL}|getHostname()", "string", _hostname), (f"{URL}|getPort()", "string", _port),
-    (f"{URL}|getEscapedPath()", "string", _escaped_path), (f"{URL}|getQuery()", "map(string, list(string))", _query),
-)  # fmt: skip
+    ("url(string)", URL, _url),
+    ("isURL(string)", "bool", string_formats.is_uri),
+    (f"{URL}|getScheme()", "string", lambda u: urlsplit(u.value).scheme),
+    (f"{URL}|getHost()", "string", _host),
+    (f"{URL}|getHostname()", "string", _hostname),
+    (f"{URL}|getPort()", "string", _port),
+    (f"{URL}|getEscapedPath()", "string", _escaped_path),
+    (f"{URL}|getQuery()", "map(string, list(string))", _query),
+)
 
 
 # -- quantities
@@ -121,16 +125,20 @@ def _minus(a: Opaque, b: Any) -> Opaque:
 
 
 _QUANTITIES: tuple[Row, ...] = (
-    ("quantity(string)", QUANTITY, _quantity), ("isQuantity(string)", "bool", string_formats.is_quantity),
-    (f"{QUANTITY}|sign()", "int", lambda q: _sign(q.value)), (f"{QUANTITY}|isInteger()", "bool", _is_whole),
+    ("quantity(string)", QUANTITY, _quantity),
+    ("isQuantity(string)", "bool", string_formats.is_quantity),
+    (f"{QUANTITY}|sign()", "int", lambda q: _sign(q.value)),
+    (f"{QUANTITY}|isInteger()", "bool", _is_whole),
     (f"{QUANTITY}|asInteger()", "int", _as_integer),
     (f"{QUANTITY}|asApproximateFloat()", "double", lambda q: float(q.value)),
     (f"{QUANTITY}|isLessThan({QUANTITY})", "bool", lambda a, b: a.value < b.value),
     (f"{QUANTITY}|isGreaterThan({QUANTITY})", "bool", lambda a, b: a.value > b.value),
     (f"{QUANTITY}|compareTo({QUANTITY})", "int", lambda a, b: _sign(a.value - b.value)),
-    (f"{QUANTITY}|add({QUANTITY})", QUANTITY, _plus), (f"{QUANTITY}|add(int)", QUANTITY, _plus),
-    (f"{QUANTITY}|sub({QUANTITY})", QUANTITY, _minus), (f"{QUANTITY}|sub(int)", QUANTITY, _minus),
-)  # fmt: skip
+    (f"{QUANTITY}|add({QUANTITY})", QUANTITY, _plus),
+    (f"{QUANTITY}|add(int)", QUANTITY, _plus),
+    (f"{QUANTITY}|sub({QUANTITY})", QUANTITY, _minus),
+    (f"{QUANTITY}|sub(int)", QUANTITY, _minus),
+)
 
 
 # -- named formats
@@ -145,13 +153,20 @@ def _prefix_check(check: Callable[[str], tuple[str, ...]]) -> Callable[[str], tu
 
 
 _FORMATS: dict[str, Callable[[str], tuple[str, ...]]] = {
-    "dns1123Label": dns1123_label_errors, "dns1123Subdomain": dns1123_subdomain_errors,
-    "dns1035Label": dns1035_label_errors, "qualifiedName": qualified_name_errors, "labelValue": label_value_errors,
-    "dns1123LabelPrefix": _prefix_check(dns1123_label_errors), "dns1123SubdomainPrefix": _prefix_check(dns1123_subdomain_errors),
-    "dns1035LabelPrefix": _prefix_check(dns1035_label_errors), "uri": _format_check("uri", "invalid URI for request"),
-    "uuid": _format_check("uuid", "does not match the UUID format"), "byte": _format_check("byte", "invalid base64"),
-    "date": _format_check("date", "invalid date"), "datetime": _format_check("datetime", "invalid datetime"),
-}  # fmt: skip
+    "dns1123Label": dns1123_label_errors,
+    "dns1123Subdomain": dns1123_subdomain_errors,
+    "dns1035Label": dns1035_label_errors,
+    "qualifiedName": qualified_name_errors,
+    "labelValue": label_value_errors,
+    "dns1123LabelPrefix": _prefix_check(dns1123_label_errors),
+    "dns1123SubdomainPrefix": _prefix_check(dns1123_subdomain_errors),
+    "dns1035LabelPrefix": _prefix_check(dns1035_label_errors),
+    "uri": _format_check("uri", "invalid URI for request"),
+    "uuid": _format_check("uuid", "does not match the UUID format"),
+    "byte": _format_check("byte", "invalid base64"),
+    "date": _format_check("date", "invalid date"),
+    "datetime": _format_check("datetime", "invalid datetime"),
+}
 
 
 def _named(name: str) -> Optional:
@@ -173,9 +188,10 @@ _NAMED: tuple[Row, ...] = (
     *((f"format.{name}()", FORMAT, _format_of(name)) for name in _FORMATS),
 )
 _REGEX: tuple[Row, ...] = (
-    ("string|find(string)", "string", _find), ("string|findAll(string)", "list(string)", _find_all),
+    ("string|find(string)", "string", _find),
+    ("string|findAll(string)", "list(string)", _find_all),
     ("string|findAll(string, int)", "list(string)", _find_all),
-)  # fmt: skip
+)
 
 
 def library() -> Library:

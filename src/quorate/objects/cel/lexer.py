@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.cel.syntax import LocatedError
 from quorate.objects.cel.values import UInt
@@ -18,9 +18,19 @@ _TOKEN = lazy_regex(
     r"""|(?P<op>==|!=|<=|>=|&&|\|\||\[\?|\.\?|[\[\]{}().,?:<>+\-*/%!])"""
 )
 _ESCAPES = {
-    "a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v", "\\": "\\", "?": "?", '"': '"',
-    "'": "'", "`": "`",
-}  # fmt: skip
+    "a": "\a",
+    "b": "\b",
+    "f": "\f",
+    "n": "\n",
+    "r": "\r",
+    "t": "\t",
+    "v": "\v",
+    "\\": "\\",
+    "?": "?",
+    '"': '"',
+    "'": "'",
+    "`": "`",
+}
 _INT_LIMIT, _UINT_LIMIT = 2**63, 2**64
 
 

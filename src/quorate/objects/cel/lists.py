@@ -70,16 +70,19 @@ _ZEROS: dict[str, Any] = {"int": 0, "uint": UInt(0), "double": 0.0, "duration": 
 
 
 def library() -> Library:
-    return declare([
-        *((f"list({kind})|isSorted()", "bool", _is_sorted) for kind in _ORDERED),
-        *((f"list({kind})|sum()", kind, _summing(_ZEROS[kind])) for kind in _SUMMED),
-        *((f"list({kind})|min()", kind, _min) for kind in _ORDERED),
-        *((f"list({kind})|max()", kind, _max) for kind in _ORDERED),
-        ("list(A)|indexOf(A)", "int", _index_of), ("list(A)|lastIndexOf(A)", "int", _last_index_of),
-        ("sets.contains(list(A), list(A))", "bool", _contains),
-        ("sets.equivalent(list(A), list(A))", "bool", _equivalent),
-        ("sets.intersects(list(A), list(A))", "bool", _intersects),
-    ])  # fmt: skip
+    return declare(
+        [
+            *((f"list({kind})|isSorted()", "bool", _is_sorted) for kind in _ORDERED),
+            *((f"list({kind})|sum()", kind, _summing(_ZEROS[kind])) for kind in _SUMMED),
+            *((f"list({kind})|min()", kind, _min) for kind in _ORDERED),
+            *((f"list({kind})|max()", kind, _max) for kind in _ORDERED),
+            ("list(A)|indexOf(A)", "int", _index_of),
+            ("list(A)|lastIndexOf(A)", "int", _last_index_of),
+            ("sets.contains(list(A), list(A))", "bool", _contains),
+            ("sets.equivalent(list(A), list(A))", "bool", _equivalent),
+            ("sets.intersects(list(A), list(A))", "bool", _intersects),
+        ]
+    )
 
 
 def _summing(zero: Any) -> Any:

@@ -10,9 +10,11 @@ from quorate.objects.cel.values import CelError
 
 Report = Callable[[int, str], object]
 _NAMES = {
-    "null": "null_type", "timestamp": "google.protobuf.Timestamp", "duration": "google.protobuf.Duration",
+    "null": "null_type",
+    "timestamp": "google.protobuf.Timestamp",
+    "duration": "google.protobuf.Duration",
     "optional": "optional_type",
-}  # fmt: skip
+}
 
 
 def check(name: str, expr: Call, types: Mapping[int, Type], library: Library, report: Report) -> None:

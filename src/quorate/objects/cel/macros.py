@@ -7,18 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.objects.cel.syntax import Call, Ident, Macro
 from quorate.objects.cel.typed import CheckedExpr, Run, Scope, fail
-from quorate.objects.cel.types import (
-    BOOL,
-    DYN,
-    ERROR,
-    INT,
-    Type,
-    bound,
-    fits,
-    list_of,
-    map_of,
-    optional_of,
-)  # fmt: skip
+from quorate.objects.cel.types import BOOL, DYN, ERROR, INT, Type, bound, fits, list_of, map_of, optional_of
 from quorate.objects.cel.values import NONE, CelError, Optional, no_overload
 
 if TYPE_CHECKING:
@@ -226,9 +215,16 @@ def _comprehension(name: str, over: Run, variables: tuple[str, ...], bodies: lis
         return out
 
     makers: dict[str, Run] = {
-        "all": quantified, "exists": quantified, "exists_one": once, "existsOne": once, "filter": filtered,
-        "map": mapped, "transformList": mapped, "transformMap": mapped_values, "transformMapEntry": mapped_entries,
-    }  # fmt: skip
+        "all": quantified,
+        "exists": quantified,
+        "exists_one": once,
+        "existsOne": once,
+        "filter": filtered,
+        "map": mapped,
+        "transformList": mapped,
+        "transformMap": mapped_values,
+        "transformMapEntry": mapped_entries,
+    }
     return makers[name]
 
 

@@ -15,12 +15,29 @@ from quorate.objects.cel.syntax import (
     MapLiteral,
     MessageLiteral,
     Select,
-)  # fmt: skip
+)
 
-_RESERVED = frozenset({
-    "as", "break", "const", "continue", "else", "for", "function", "if", "import", "let", "loop", "package",
-    "namespace", "return", "var", "void", "while",
-})  # fmt: skip
+_RESERVED = frozenset(
+    {
+        "as",
+        "break",
+        "const",
+        "continue",
+        "else",
+        "for",
+        "function",
+        "if",
+        "import",
+        "let",
+        "loop",
+        "package",
+        "namespace",
+        "return",
+        "var",
+        "void",
+        "while",
+    }
+)
 _ONE_VARIABLE = frozenset({"all", "exists", "exists_one", "existsOne", "filter"})
 _TWO_VARIABLES = frozenset({"all", "exists", "existsOne", "transformList", "transformMap", "transformMapEntry"})
 _EXPRESSION_START = (
@@ -186,8 +203,12 @@ class _Parser:
         if token.kind == "ident":
             return self._name()
         openers: dict[str, Callable[[], Expr]] = {
-            "(": self._group, "[": self._list, "[?": self._list, "{": self._map, ".": self._rooted,
-        }  # fmt: skip
+            "(": self._group,
+            "[": self._list,
+            "[?": self._list,
+            "{": self._map,
+            ".": self._rooted,
+        }
         if token.kind == "op" and token.text in openers:
             return openers[token.text]()
         raise self._unexpected(_EXPRESSION_START)

@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping
 from functools import cache
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.cel.compiler import Compiler, Lazy
 from quorate.objects.cel.declarations import Library, merged
 from quorate.objects.cel.estimate import CheckedAst, estimate

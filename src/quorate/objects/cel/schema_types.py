@@ -4,23 +4,20 @@ from functools import cache
 
 from quorate.objects import schema
 from quorate.objects.cel.selection import escaped
-from quorate.objects.cel.types import (
-    BOOL,
-    BYTES,
-    DOUBLE,
-    DYN,
-    INT,
-    STRING,
-    TIMESTAMP,
-    Type,
-    list_of,
-    map_of,
-)  # fmt: skip
+from quorate.objects.cel.types import BOOL, BYTES, DOUBLE, DYN, INT, STRING, TIMESTAMP, Type, list_of, map_of
 
 _SCALARS = {
-    "string": STRING, "int32": INT, "int64": INT, "bool": BOOL, "double": DOUBLE, "bytes": BYTES, "quantity": STRING,
-    "int-or-string": DYN, "time": TIMESTAMP, "microtime": TIMESTAMP,
-}  # fmt: skip
+    "string": STRING,
+    "int32": INT,
+    "int64": INT,
+    "bool": BOOL,
+    "double": DOUBLE,
+    "bytes": BYTES,
+    "quantity": STRING,
+    "int-or-string": DYN,
+    "time": TIMESTAMP,
+    "microtime": TIMESTAMP,
+}
 
 
 @cache

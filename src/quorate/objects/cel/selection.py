@@ -6,10 +6,28 @@ from typing import Any
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.objects.cel.values import NONE, CelError, Optional, no_overload
 
-KEYWORDS = frozenset({
-    "true", "false", "null", "in", "as", "break", "const", "continue", "else", "for", "function", "if", "import", "let",
-    "loop", "package", "namespace", "return",
-})  # fmt: skip
+KEYWORDS = frozenset(
+    {
+        "true",
+        "false",
+        "null",
+        "in",
+        "as",
+        "break",
+        "const",
+        "continue",
+        "else",
+        "for",
+        "function",
+        "if",
+        "import",
+        "let",
+        "loop",
+        "package",
+        "namespace",
+        "return",
+    }
+)
 _NAMEABLE = lazy_regex(r"[a-zA-Z_./-][a-zA-Z0-9_./-]*")
 _WORDS = {"underscores": "__", "dot": ".", "dash": "-", "slash": "/"}
 _ESCAPED = lazy_regex(r"__(underscores|dot|dash|slash)__")

@@ -87,12 +87,17 @@ def _compare(a: Opaque, b: Opaque) -> int:
 
 
 def library() -> Library:
-    return declare([
-        ("semver(string)", SEMVER, _parse), ("semver(string, bool)", SEMVER, _parse),
-        ("isSemver(string)", "bool", _is_semver), ("isSemver(string, bool)", "bool", _is_semver),
-        (f"{SEMVER}|major()", "int", lambda v: v.value[0]), (f"{SEMVER}|minor()", "int", lambda v: v.value[1]),
-        (f"{SEMVER}|patch()", "int", lambda v: v.value[2]),
-        (f"{SEMVER}|isLessThan({SEMVER})", "bool", lambda a, b: _compare(a, b) < 0),
-        (f"{SEMVER}|isGreaterThan({SEMVER})", "bool", lambda a, b: _compare(a, b) > 0),
-        (f"{SEMVER}|compareTo({SEMVER})", "int", _compare),
-    ])  # fmt: skip
+    return declare(
+        [
+            ("semver(string)", SEMVER, _parse),
+            ("semver(string, bool)", SEMVER, _parse),
+            ("isSemver(string)", "bool", _is_semver),
+            ("isSemver(string, bool)", "bool", _is_semver),
+            (f"{SEMVER}|major()", "int", lambda v: v.value[0]),
+            (f"{SEMVER}|minor()", "int", lambda v: v.value[1]),
+            (f"{SEMVER}|patch()", "int", lambda v: v.value[2]),
+            (f"{SEMVER}|isLessThan({SEMVER})", "bool", lambda a, b: _compare(a, b) < 0),
+            (f"{SEMVER}|isGreaterThan({SEMVER})", "bool", lambda a, b: _compare(a, b) > 0),
+            (f"{SEMVER}|compareTo({SEMVER})", "int", _compare),
+        ]
+    )

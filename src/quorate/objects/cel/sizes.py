@@ -2,7 +2,7 @@
 
 import math
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 MAX_UINT64 = 2**64 - 1
 TRAVERSAL = 0.1

@@ -64,27 +64,40 @@ def _ascii(text: str, upper: bool) -> str:
 def quote(text: str) -> str:
     """strings.quote: escaped and in double quotes."""
     named = {
-        "\a": "\\a", "\b": "\\b", "\f": "\\f", "\n": "\\n", "\r": "\\r", "\t": "\\t", "\v": "\\v", "\\": "\\\\",
+        "\a": "\\a",
+        "\b": "\\b",
+        "\f": "\\f",
+        "\n": "\\n",
+        "\r": "\\r",
+        "\t": "\\t",
+        "\v": "\\v",
+        "\\": "\\\\",
         '"': '\\"',
-    }  # fmt: skip
+    }
     return '"' + "".join(named.get(letter, letter) for letter in text) + '"'
 
 
 def library() -> Library:
-    return declare([
-        ("string|charAt(int)", "string", _at),
-        ("string|indexOf(string)", "int", _index_of), ("string|indexOf(string, int)", "int", _index_of),
-        ("string|lastIndexOf(string)", "int", _last_index_of),
-        ("string|lastIndexOf(string, int)", "int", _last_index_of),
-        ("string|lowerAscii()", "string", lambda a: _ascii(a, False)),
-        ("string|upperAscii()", "string", lambda a: _ascii(a, True)),
-        ("string|replace(string, string)", "string", _replace),
-        ("string|replace(string, string, int)", "string", _replace),
-        ("string|split(string)", "list(string)", _split), ("string|split(string, int)", "list(string)", _split),
-        ("string|substring(int)", "string", _substring), ("string|substring(int, int)", "string", _substring),
-        ("string|trim()", "string", lambda a: a.strip()),
-        ("string|reverse()", "string", lambda a: a[::-1]),
-        ("string|format(list(dyn))", "string", format_string),
-        ("strings.quote(string)", "string", quote),
-        ("list(string)|join()", "string", _join), ("list(string)|join(string)", "string", _join),
-    ])  # fmt: skip
+    return declare(
+        [
+            ("string|charAt(int)", "string", _at),
+            ("string|indexOf(string)", "int", _index_of),
+            ("string|indexOf(string, int)", "int", _index_of),
+            ("string|lastIndexOf(string)", "int", _last_index_of),
+            ("string|lastIndexOf(string, int)", "int", _last_index_of),
+            ("string|lowerAscii()", "string", lambda a: _ascii(a, False)),
+            ("string|upperAscii()", "string", lambda a: _ascii(a, True)),
+            ("string|replace(string, string)", "string", _replace),
+            ("string|replace(string, string, int)", "string", _replace),
+            ("string|split(string)", "list(string)", _split),
+            ("string|split(string, int)", "list(string)", _split),
+            ("string|substring(int)", "string", _substring),
+            ("string|substring(int, int)", "string", _substring),
+            ("string|trim()", "string", lambda a: a.strip()),
+            ("string|reverse()", "string", lambda a: a[::-1]),
+            ("string|format(list(dyn))", "string", format_string),
+            ("strings.quote(string)", "string", quote),
+            ("list(string)|join()", "string", _join),
+            ("list(string)|join(string)", "string", _join),
+        ]
+    )

@@ -3,7 +3,7 @@ dot of a selection, the parenthesis of a call."""
 
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(slots=True)

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.objects.cel.values import Duration, Opaque, Optional, Timestamp, TypeValue, UInt
 
 
@@ -43,11 +43,22 @@ STRING, BYTES, NULL = Type("string"), Type("bytes"), Type("null")
 TIMESTAMP, DURATION, ERROR = Type("timestamp"), Type("duration"), Type("!error!")
 SCALARS = {t.kind: t for t in (DYN, BOOL, INT, UINT, DOUBLE, STRING, BYTES, NULL, TIMESTAMP, DURATION)}
 NAMES = {
-    "bool": BOOL, "int": INT, "uint": UINT, "double": DOUBLE, "string": STRING, "bytes": BYTES, "null_type": NULL,
-    "google.protobuf.Timestamp": TIMESTAMP, "google.protobuf.Duration": DURATION, "list": Type("list", (DYN,)),
-    "map": Type("map", (DYN, DYN)), "dyn": DYN, "type": Type("type", (DYN,)),
-    "net.IP": Type("opaque", name="net.IP"), "net.CIDR": Type("opaque", name="net.CIDR"),
-}  # fmt: skip
+    "bool": BOOL,
+    "int": INT,
+    "uint": UINT,
+    "double": DOUBLE,
+    "string": STRING,
+    "bytes": BYTES,
+    "null_type": NULL,
+    "google.protobuf.Timestamp": TIMESTAMP,
+    "google.protobuf.Duration": DURATION,
+    "list": Type("list", (DYN,)),
+    "map": Type("map", (DYN, DYN)),
+    "dyn": DYN,
+    "type": Type("type", (DYN,)),
+    "net.IP": Type("opaque", name="net.IP"),
+    "net.CIDR": Type("opaque", name="net.CIDR"),
+}
 """Types that an expression can name."""
 
 
@@ -194,10 +205,18 @@ def type_name(value: Any) -> str:
     if isinstance(value, bool):
         return "bool"
     names: list[tuple[Any, str]] = [
-        (UInt, "uint"), (int, "int"), (float, "double"), (str, "string"), (bytes, "bytes"), (list, "list"), (dict, "map"),
-        (Timestamp, "google.protobuf.Timestamp"), (Duration, "google.protobuf.Duration"), (Optional, "optional_type"),
+        (UInt, "uint"),
+        (int, "int"),
+        (float, "double"),
+        (str, "string"),
+        (bytes, "bytes"),
+        (list, "list"),
+        (dict, "map"),
+        (Timestamp, "google.protobuf.Timestamp"),
+        (Duration, "google.protobuf.Duration"),
+        (Optional, "optional_type"),
         (TypeValue, "type"),
-    ]  # fmt: skip
+    ]
     for kind, name in names:
         if isinstance(value, kind):
             return name

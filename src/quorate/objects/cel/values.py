@@ -2,7 +2,7 @@
 
 from typing import Any, ClassVar
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 class CelError(Exception):

@@ -38,9 +38,18 @@ Owners = dict[ManagerId, Node]
 
 
 def apply(
-    type: Type | Shape | str, live: Obj | None, config: Obj, manager: str, force: bool, now: str | Instant,
-    api_version: str, subresource: str = "", *, kind: str = "", reset: Node | None = None,
-) -> Obj:  # fmt: skip
+    type: Type | Shape | str,
+    live: Obj | None,
+    config: Obj,
+    manager: str,
+    force: bool,
+    now: str | Instant,
+    api_version: str,
+    subresource: str = "",
+    *,
+    kind: str = "",
+    reset: Node | None = None,
+) -> Obj:
     """Apply a configuration to the live object (None if there is none) and update its managedFields.
 
     Fields that the manager applied before and now omits are removed, unless other managers own them. The caller sets

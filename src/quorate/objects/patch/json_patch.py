@@ -77,8 +77,10 @@ def _check(ops: Any) -> None:
     if ops and len(ops) > MAX_OPERATIONS:
         raise PatchError(
             "Request entity too large: The allowed maximum operations in a JSON patch is "
-            f"{MAX_OPERATIONS}, got {len(ops)}", "RequestEntityTooLarge", 413,
-        )  # fmt: skip
+            f"{MAX_OPERATIONS}, got {len(ops)}",
+            "RequestEntityTooLarge",
+            413,
+        )
 
 
 def _apply(doc: Any, op: Obj) -> Any:

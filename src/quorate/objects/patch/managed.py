@@ -36,9 +36,17 @@ class ManagerId(NamedTuple):
 
 
 def track(
-    type: Type | Shape | str, old: Obj | None, new: Obj, manager: str, now: str | Instant, api_version: str,
-    subresource: str = "", operation: str = "Update", *, reset: Node | None = None,
-) -> Obj:  # fmt: skip
+    type: Type | Shape | str,
+    old: Obj | None,
+    new: Obj,
+    manager: str,
+    now: str | Instant,
+    api_version: str,
+    subresource: str = "",
+    operation: str = "Update",
+    *,
+    reset: Node | None = None,
+) -> Obj:
     """Return `new` with its managedFields updated for an ordinary write by `manager`.
 
     The manager owns the fields that it changed or added, and other managers lose these. All managers lose removed fields.
@@ -106,9 +114,16 @@ def _is_valid(entry: Any) -> bool:
 
 
 def _update_entries(
-    entries: list[Obj], changed: Node, removed: Node, reset: Node, manager: str, operation: str, now: str | Instant,
-    api_version: str, subresource: str,
-) -> list[Obj]:  # fmt: skip
+    entries: list[Obj],
+    changed: Node,
+    removed: Node,
+    reset: Node,
+    manager: str,
+    operation: str,
+    now: str | Instant,
+    api_version: str,
+    subresource: str,
+) -> list[Obj]:
     transfer = transfer_of(changed, removed, reset)
     if not transfer.lost:
         return entries

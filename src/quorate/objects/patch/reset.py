@@ -6,12 +6,21 @@ from quorate.objects.patch.fieldset import EMPTY, Node, of_path, union
 from quorate.objects.patch.shape import Shape
 
 STRIPPED: Node = {
-    "f:apiVersion": {}, "f:kind": {},
+    "f:apiVersion": {},
+    "f:kind": {},
     "f:metadata": {
-        ".": {}, "f:clusterName": {}, "f:creationTimestamp": {}, "f:generation": {}, "f:managedFields": {},
-        "f:name": {}, "f:namespace": {}, "f:resourceVersion": {}, "f:selfLink": {}, "f:uid": {},
+        ".": {},
+        "f:clusterName": {},
+        "f:creationTimestamp": {},
+        "f:generation": {},
+        "f:managedFields": {},
+        "f:name": {},
+        "f:namespace": {},
+        "f:resourceVersion": {},
+        "f:selfLink": {},
+        "f:uid": {},
     },
-}  # fmt: skip
+}
 """Fields that no managedFields entry contains."""
 
 _STATUS_RESET_FIELDS: dict[str, tuple[tuple[str, ...], ...]] = {

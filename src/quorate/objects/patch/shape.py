@@ -17,9 +17,16 @@ ABSENT: Any = object()
 """The `zero` of a field that does not exist when it is empty."""
 
 _ZEROS: dict[str, Any] = {
-    "string": "", "int32": 0, "int64": 0, "bool": False, "double": 0, "quantity": "0", "int-or-string": 0, "time": None,
+    "string": "",
+    "int32": 0,
+    "int64": 0,
+    "bool": False,
+    "double": 0,
+    "quantity": "0",
+    "int-or-string": 0,
+    "time": None,
     "microtime": None,
-}  # fmt: skip
+}
 
 
 class Shape:
@@ -36,16 +43,37 @@ class Shape:
     """
 
     __slots__ = (
-        "atomic", "defaults", "element", "fields", "keys", "kind", "merge_key", "merges", "name", "names", "replaces",
-        "scalar", "zero",
-    )  # fmt: skip
+        "atomic",
+        "defaults",
+        "element",
+        "fields",
+        "keys",
+        "kind",
+        "merge_key",
+        "merges",
+        "name",
+        "names",
+        "replaces",
+        "scalar",
+        "zero",
+    )
 
     def __init__(
-        self, kind: ShapeKind, name: str = "", *, fields: "dict[str, Shape] | None" = None,
-        names: Container[str] | None = None, element: "Shape | None" = None, atomic: bool = False,
-        keys: tuple[str, ...] = (), defaults: dict[str, Any] | None = None, merge_key: str = "",
-        strategy: tuple[str, ...] = (), scalar: str = "", zero: Any = ABSENT,
-    ) -> None:  # fmt: skip
+        self,
+        kind: ShapeKind,
+        name: str = "",
+        *,
+        fields: "dict[str, Shape] | None" = None,
+        names: Container[str] | None = None,
+        element: "Shape | None" = None,
+        atomic: bool = False,
+        keys: tuple[str, ...] = (),
+        defaults: dict[str, Any] | None = None,
+        merge_key: str = "",
+        strategy: tuple[str, ...] = (),
+        scalar: str = "",
+        zero: Any = ABSENT,
+    ) -> None:
         self.kind, self.name, self.element, self.atomic, self.scalar, self.zero = (
             kind,
             name,
@@ -122,18 +150,30 @@ def _build(type: Type, field: Field | None, custom: bool) -> Shape:
     match type.kind:
         case "object":
             return Shape(
-                "object", type.name, fields=_fields(type, custom), names=type.fields, atomic=type.map_type == "atomic",
-                strategy=strategy, zero=zero, element=FREE if type.open else None,
-            )  # fmt: skip
+                "object",
+                type.name,
+                fields=_fields(type, custom),
+                names=type.fields,
+                atomic=type.map_type == "atomic",
+                strategy=strategy,
+                zero=zero,
+                element=FREE if type.open else None,
+            )
         case "map":
             return Shape(
                 "map", element=_element(type, custom), atomic=type.map_type == "atomic", strategy=strategy, zero=zero
             )
         case "list":
             return Shape(
-                "list", element=_element(type, custom), atomic=type.list_type == "atomic", keys=type.keys,
-                defaults=_key_defaults(type, custom), merge_key=merge_key, strategy=strategy, zero=zero,
-            )  # fmt: skip
+                "list",
+                element=_element(type, custom),
+                atomic=type.list_type == "atomic",
+                keys=type.keys,
+                defaults=_key_defaults(type, custom),
+                merge_key=merge_key,
+                strategy=strategy,
+                zero=zero,
+            )
         case "scalar":
             return Shape("scalar", scalar=type.scalar, zero=zero)
         case _:

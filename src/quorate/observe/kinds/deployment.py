@@ -19,11 +19,21 @@ from quorate.observe.family import (
     value_at,
 )
 
-REASONS = frozenset({
-    "ReplicaSetUpdated", "ReplicaSetCreateError", "NewReplicaSetCreated", "FoundNewReplicaSet", "NewReplicaSetAvailable",
-    "ProgressDeadlineExceeded", "DeploymentPaused", "DeploymentResumed", "MinimumReplicasAvailable",
-    "MinimumReplicasUnavailable", "",
-})  # fmt: skip
+REASONS = frozenset(
+    {
+        "ReplicaSetUpdated",
+        "ReplicaSetCreateError",
+        "NewReplicaSetCreated",
+        "FoundNewReplicaSet",
+        "NewReplicaSetAvailable",
+        "ProgressDeadlineExceeded",
+        "DeploymentPaused",
+        "DeploymentResumed",
+        "MinimumReplicasAvailable",
+        "MinimumReplicasUnavailable",
+        "",
+    }
+)
 """Reasons that appear in the label `reason`. Other reasons become "unknown"."""
 
 

@@ -6,10 +6,16 @@ from quorate.contract.plan import Obj
 from quorate.observe.family import Family, ResourceMetrics, Sample, created, info, name_labels, text, value_at
 
 FIELDS = (
-    ("ready", "conditions.ready"), ("serving", "conditions.serving"), ("terminating", "conditions.terminating"),
-    ("hostname", "hostname"), ("targetref_kind", "targetRef.kind"), ("targetref_name", "targetRef.name"),
-    ("targetref_namespace", "targetRef.namespace"), ("endpoint_nodename", "nodeName"), ("endpoint_zone", "zone"),
-)  # fmt: skip
+    ("ready", "conditions.ready"),
+    ("serving", "conditions.serving"),
+    ("terminating", "conditions.terminating"),
+    ("hostname", "hostname"),
+    ("targetref_kind", "targetRef.kind"),
+    ("targetref_name", "targetRef.name"),
+    ("targetref_namespace", "targetRef.namespace"),
+    ("endpoint_nodename", "nodeName"),
+    ("endpoint_zone", "zone"),
+)
 
 
 def _endpoints(obj: Obj) -> Iterable[Sample]:

@@ -44,17 +44,33 @@ METRICS = ResourceMetrics(
     "horizontalpodautoscalers.autoscaling",
     name_labels("horizontalpodautoscaler"),
     (
-        info(P + "info", "Information about this autoscaler.", scaletargetref_api_version="spec.scaleTargetRef.apiVersion",
-             scaletargetref_kind="spec.scaleTargetRef.kind", scaletargetref_name="spec.scaleTargetRef.name"),
+        info(
+            P + "info",
+            "Information about this autoscaler.",
+            scaletargetref_api_version="spec.scaleTargetRef.apiVersion",
+            scaletargetref_kind="spec.scaleTargetRef.kind",
+            scaletargetref_name="spec.scaleTargetRef.name",
+        ),
         created("horizontalpodautoscaler"),
         generation("horizontalpodautoscaler"),
         number(P + "spec_max_replicas", "Upper limit for the number of pods.", "spec.maxReplicas"),
         optional_number(P + "spec_min_replicas", "Lower limit for the number of pods.", "spec.minReplicas"),
         Family(P + "spec_target_metric", "What this autoscaler aims at.", partial(_metrics, "spec.metrics", "target")),
-        Family(P + "status_target_metric", "What this autoscaler last saw of its metrics.",
-               partial(_metrics, "status.currentMetrics", "current")),
-        number(P + "status_current_replicas", "Current number of pods managed by this autoscaler.", "status.currentReplicas"),
-        number(P + "status_desired_replicas", "Desired number of pods managed by this autoscaler.", "status.desiredReplicas"),
+        Family(
+            P + "status_target_metric",
+            "What this autoscaler last saw of its metrics.",
+            partial(_metrics, "status.currentMetrics", "current"),
+        ),
+        number(
+            P + "status_current_replicas",
+            "Current number of pods managed by this autoscaler.",
+            "status.currentReplicas",
+        ),
+        number(
+            P + "status_desired_replicas",
+            "Desired number of pods managed by this autoscaler.",
+            "status.desiredReplicas",
+        ),
         conditions(P + "status_condition", "The condition of this autoscaler."),
     ),
-)  # fmt: skip
+)

@@ -9,9 +9,11 @@ from quorate.observe.family import Family, ResourceMetrics, Sample, name_labels,
 def _owner(obj: Obj) -> Iterable[Sample]:
     for ref in obj["metadata"].get("ownerReferences") or [{}]:
         labels = (
-            ("owner_kind", ref.get("kind", "")), ("owner_name", ref.get("name", "")),
-            ("namespace", obj["metadata"].get("namespace", "")), ("lease_holder", text(obj, "spec.holderIdentity")),
-        )  # fmt: skip
+            ("owner_kind", ref.get("kind", "")),
+            ("owner_name", ref.get("name", "")),
+            ("namespace", obj["metadata"].get("namespace", "")),
+            ("lease_holder", text(obj, "spec.holderIdentity")),
+        )
         yield labels, 1
 
 

@@ -23,16 +23,22 @@ ROLE = "node-role.kubernetes.io/"
 
 def _info(obj: Obj) -> Iterable[Sample]:
     fields = (
-        ("kernel_version", "kernelVersion"), ("os_image", "osImage"), ("container_runtime_version", "containerRuntimeVersion"),
-        ("kubelet_version", "kubeletVersion"), ("kubeproxy_version", "kubeProxyVersion"),
-    )  # fmt: skip
+        ("kernel_version", "kernelVersion"),
+        ("os_image", "osImage"),
+        ("container_runtime_version", "containerRuntimeVersion"),
+        ("kubelet_version", "kubeletVersion"),
+        ("kubeproxy_version", "kubeProxyVersion"),
+    )
     about = value_at(obj, "status.nodeInfo") or {}
     addresses = value_at(obj, "status.addresses") or ()
     internal = next((a["address"] for a in addresses if a["type"] == "InternalIP"), "")
     labels = (
-        *((label, text(about, field)) for label, field in fields), ("provider_id", text(obj, "spec.providerID")),
-        ("pod_cidr", text(obj, "spec.podCIDR")), ("system_uuid", text(about, "systemUUID")), ("internal_ip", internal),
-    )  # fmt: skip
+        *((label, text(about, field)) for label, field in fields),
+        ("provider_id", text(obj, "spec.providerID")),
+        ("pod_cidr", text(obj, "spec.podCIDR")),
+        ("system_uuid", text(about, "systemUUID")),
+        ("internal_ip", internal),
+    )
     return ((labels, 1),)
 
 
@@ -71,12 +77,24 @@ METRICS = ResourceMetrics(
         number(P + "spec_unschedulable", "Whether a node can schedule new pods.", "spec.unschedulable"),
         Family(P + "spec_taint", "The taint of a cluster node.", _taints),
         conditions(P + "status_condition", "The condition of a cluster node."),
-        Family(P + "status_capacity", "The capacity for different resources of a node.", partial(_amounts, "status.capacity")),
-        Family(P + "status_allocatable", "The allocatable for different resources of a node that are available for scheduling.",
-               partial(_amounts, "status.allocatable")),
-        Family(P + "volumes_in_use_count", "Number of volumes in use on the node.", partial(_count, "status.volumesInUse")),
-        Family(P + "volumes_attached_count", "Number of volumes attached to the node.",
-               partial(_count, "status.volumesAttached")),
+        Family(
+            P + "status_capacity",
+            "The capacity for different resources of a node.",
+            partial(_amounts, "status.capacity"),
+        ),
+        Family(
+            P + "status_allocatable",
+            "The allocatable for different resources of a node that are available for scheduling.",
+            partial(_amounts, "status.allocatable"),
+        ),
+        Family(
+            P + "volumes_in_use_count", "Number of volumes in use on the node.", partial(_count, "status.volumesInUse")
+        ),
+        Family(
+            P + "volumes_attached_count",
+            "Number of volumes attached to the node.",
+            partial(_count, "status.volumesAttached"),
+        ),
         Family(P + "status_addresses", "Node address information.", _addresses),
     ),
-)  # fmt: skip
+)

@@ -30,15 +30,27 @@ def _claim(obj: Obj) -> Iterable[Sample]:
 
 
 SOURCES = (
-    ("storageclass", "storageClassName"), ("gce_persistent_disk_name", "gcePersistentDisk.pdName"),
-    ("ebs_volume_id", "awsElasticBlockStore.volumeID"), ("azure_disk_name", "azureDisk.diskName"), ("fc_wwids", "fc.wwids"),
-    ("fc_lun", "fc.lun"), ("fc_target_wwns", "fc.targetWWNs"), ("iscsi_target_portal", "iscsi.targetPortal"),
-    ("iscsi_iqn", "iscsi.iqn"), ("iscsi_lun", "iscsi.lun"), ("iscsi_initiator_name", "iscsi.initiatorName"),
-    ("nfs_server", "nfs.server"), ("nfs_path", "nfs.path"), ("csi_driver", "csi.driver"),
-    ("csi_volume_handle", "csi.volumeHandle"), ("local_path", "local.path"), ("local_fs", "local.fsType"),
-    ("host_path", "hostPath.path"), ("host_path_type", "hostPath.type"),
+    ("storageclass", "storageClassName"),
+    ("gce_persistent_disk_name", "gcePersistentDisk.pdName"),
+    ("ebs_volume_id", "awsElasticBlockStore.volumeID"),
+    ("azure_disk_name", "azureDisk.diskName"),
+    ("fc_wwids", "fc.wwids"),
+    ("fc_lun", "fc.lun"),
+    ("fc_target_wwns", "fc.targetWWNs"),
+    ("iscsi_target_portal", "iscsi.targetPortal"),
+    ("iscsi_iqn", "iscsi.iqn"),
+    ("iscsi_lun", "iscsi.lun"),
+    ("iscsi_initiator_name", "iscsi.initiatorName"),
+    ("nfs_server", "nfs.server"),
+    ("nfs_path", "nfs.path"),
+    ("csi_driver", "csi.driver"),
+    ("csi_volume_handle", "csi.volumeHandle"),
+    ("local_path", "local.path"),
+    ("local_fs", "local.fsType"),
+    ("host_path", "hostPath.path"),
+    ("host_path_type", "hostPath.type"),
     ("reclaim_policy", "persistentVolumeReclaimPolicy"),
-)  # fmt: skip
+)
 
 
 def _info(obj: Obj) -> Iterable[Sample]:
@@ -60,8 +72,15 @@ METRICS = ResourceMetrics(
     name_labels("persistentvolume", namespaced=False),
     (
         Family(P + "claim_ref", "Information about the Persistent Volume Claim Reference.", _claim),
-        phases(P + "status_phase", "The phase indicates if a volume is available, bound to a claim, or released by a claim.",
-               "Pending", "Available", "Bound", "Released", "Failed"),
+        phases(
+            P + "status_phase",
+            "The phase indicates if a volume is available, bound to a claim, or released by a claim.",
+            "Pending",
+            "Available",
+            "Bound",
+            "Released",
+            "Failed",
+        ),
         Family(P + "info", "Information about persistentvolume.", _info),
         Family(P + "capacity_bytes", "Persistentvolume capacity in bytes.", _capacity),
         created("persistentvolume"),
@@ -69,4 +88,4 @@ METRICS = ResourceMetrics(
         Family(P + "access_mode", "Access modes of the PersistentVolume.", _modes),
         info(P + "volume_mode", "Volume Mode information for the PersistentVolume.", volumemode="spec.volumeMode"),
     ),
-)  # fmt: skip
+)

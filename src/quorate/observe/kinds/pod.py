@@ -25,9 +25,15 @@ from quorate.observe.family import (
 )
 
 REASONS = (
-    "Evicted", "NodeAffinity", "NodeLost", "PreemptionByScheduler", "SchedulingGated", "Shutdown", "TerminationByKubelet",
+    "Evicted",
+    "NodeAffinity",
+    "NodeLost",
+    "PreemptionByScheduler",
+    "SchedulingGated",
+    "Shutdown",
+    "TerminationByKubelet",
     "UnexpectedAdmissionError",
-)  # fmt: skip
+)
 
 
 def _info(obj: Obj) -> Iterable[Sample]:

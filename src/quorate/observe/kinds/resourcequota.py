@@ -15,8 +15,5 @@ def _amounts(obj: Obj) -> Iterable[Sample]:
 METRICS = ResourceMetrics(
     "resourcequotas",
     name_labels("resourcequota"),
-    (
-        created("resourcequota"),
-        Family("kube_resourcequota", "Information about resource quota.", _amounts),
-    ),
+    (created("resourcequota"), Family("kube_resourcequota", "Information about resource quota.", _amounts)),
 )

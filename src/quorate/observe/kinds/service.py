@@ -6,9 +6,13 @@ from quorate.contract.plan import Obj
 from quorate.observe.family import Family, ResourceMetrics, Sample, created, info, name_labels, text, value_at
 
 PORT = (
-    ("port_name", "name"), ("port_protocol", "protocol"), ("port_number", "port"), ("port_target", "targetPort"),
-    ("port_app_protocol", "appProtocol"), ("port_node_number", "nodePort"),
-)  # fmt: skip
+    ("port_name", "name"),
+    ("port_protocol", "protocol"),
+    ("port_number", "port"),
+    ("port_target", "targetPort"),
+    ("port_app_protocol", "appProtocol"),
+    ("port_node_number", "nodePort"),
+)
 
 
 def _external(obj: Obj) -> Iterable[Sample]:
@@ -30,12 +34,18 @@ METRICS = ResourceMetrics(
     "services",
     name_labels("service", uid=True),
     (
-        info(P + "info", "Information about service.", cluster_ip="spec.clusterIP", external_name="spec.externalName",
-             load_balancer_ip="spec.loadBalancerIP", external_traffic_policy="spec.externalTrafficPolicy"),
+        info(
+            P + "info",
+            "Information about service.",
+            cluster_ip="spec.clusterIP",
+            external_name="spec.externalName",
+            load_balancer_ip="spec.loadBalancerIP",
+            external_traffic_policy="spec.externalTrafficPolicy",
+        ),
         created("service"),
         info(P + "spec_type", "Type about service.", type="spec.type"),
         Family(P + "spec_external_ip", "Service external ips. One series for each ip", _external),
         Family(P + "status_load_balancer_ingress", "Service load balancer ingress status", _ingress),
         Family(P + "ports", "The ports that a service exposes.", _ports),
     ),
-)  # fmt: skip
+)

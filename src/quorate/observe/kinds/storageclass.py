@@ -6,8 +6,13 @@ METRICS = ResourceMetrics(
     "storageclasses.storage.k8s.io",
     name_labels("storageclass", namespaced=False),
     (
-        info("kube_storageclass_info", "Information about storageclass.", provisioner="provisioner",
-             reclaim_policy="reclaimPolicy", volume_binding_mode="volumeBindingMode"),
+        info(
+            "kube_storageclass_info",
+            "Information about storageclass.",
+            provisioner="provisioner",
+            reclaim_policy="reclaimPolicy",
+            volume_binding_mode="volumeBindingMode",
+        ),
         created("storageclass"),
     ),
-)  # fmt: skip
+)

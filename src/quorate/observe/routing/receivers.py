@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from urllib.parse import urlsplit
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 FORMS = "https://HOST/PATH, webhook:/FILE, slack:/FILE[#CHANNEL], pagerduty:/FILE or mailto:ADDRESS"
@@ -79,9 +79,11 @@ def _integration(text: str, name: str, mail: MailServer) -> tuple[str, Obj]:
             return "slack_configs", {**config, **({"channel": f"#{channel}"} if channel else {})}
         case "pagerduty":
             return "pagerduty_configs", {
-                "routing_key_file": _file(rest, "the integration key"), "description": TITLE,
-                "severity": "critical" if name == "page" else "warning", "details": {"diagnose": DIAGNOSE},
-            }  # fmt: skip
+                "routing_key_file": _file(rest, "the integration key"),
+                "description": TITLE,
+                "severity": "critical" if name == "page" else "warning",
+                "details": {"diagnose": DIAGNOSE},
+            }
         case "mailto" if all(_ADDRESS.fullmatch(address.strip()) for address in rest.split(",")):
             # Mail programs would show the default HTML, which lacks the command, instead of the text.
             content = {"headers": {"Subject": TITLE}, "text": TEXT, "html": ""}

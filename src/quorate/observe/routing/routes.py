@@ -31,17 +31,22 @@ def configuration(
     ]
     out: Obj = {
         "route": {"receiver": "ticket", "group_by": ["cluster", "namespace", "alertname"], "routes": routes},
-        "inhibit_rules": [{
-            # One rule, and only over tickets: with a rule for each source, the two would inhibit each other.
-            "source_matchers": ['alertname =~ "QuorateQuorumLost|QuorateMemberOnLostNode"'],
-            # A label in `equal` that both alerts lack counts as equal.
-            "target_matchers": ['severity =~ "warning|info"', _OF_A_SET],
-            "equal": list(_SET_LABELS),
-        }],
-        "receivers": [
-            page if sends(page) else {**deepcopy(ticket), "name": "page"}, ticket, *([watch] if watch else []), {"name": "nobody"},
+        "inhibit_rules": [
+            {
+                # One rule, and only over tickets: with a rule for each source, the two would inhibit each other.
+                "source_matchers": ['alertname =~ "QuorateQuorumLost|QuorateMemberOnLostNode"'],
+                # A label in `equal` that both alerts lack counts as equal.
+                "target_matchers": ['severity =~ "warning|info"', _OF_A_SET],
+                "equal": list(_SET_LABELS),
+            }
         ],
-    }  # fmt: skip
+        "receivers": [
+            page if sends(page) else {**deepcopy(ticket), "name": "page"},
+            ticket,
+            *([watch] if watch else []),
+            {"name": "nobody"},
+        ],
+    }
     if intervals:
         out["time_intervals"] = [{"name": name, "time_intervals": given} for name, given in intervals.items()]
     return out

@@ -31,8 +31,9 @@ def burn_alerts(objective: Objective, runbooks: str) -> list[Obj]:
     exists = f"\nand {recorded('error:ratio_5m', objective)}" if is_set else ""
     out: list[Obj] = []
     for severity, is_on, text, pace in (
-        ("critical", objective.pages, objective.page, "fast"), ("warning", objective.tickets, objective.ticket, "slowly"),
-    ):  # fmt: skip
+        ("critical", objective.pages, objective.page, "fast"),
+        ("warning", objective.tickets, objective.ticket, "slowly"),
+    ):
         if not is_on:
             continue
         exceeded = "\nor\n".join(
@@ -47,11 +48,14 @@ def burn_alerts(objective: Objective, runbooks: str) -> list[Obj]:
             f"{objective.target:.10g} % in {duration_text(objective.period)} allows."
         )
         annotations = _annotations(BURN_ALERT, f"An error budget burns {pace}.", description, runbooks)
-        out.append({
-            "alert": objective.alert, "expr": f"(\n{exceeded}\n){exists}{held}",
-            "labels": {"severity": severity} | rule_labels(objective) | dict(text.labels),
-            "annotations": annotations | dict(text.annotations),
-        })  # fmt: skip
+        out.append(
+            {
+                "alert": objective.alert,
+                "expr": f"(\n{exceeded}\n){exists}{held}",
+                "labels": {"severity": severity} | rule_labels(objective) | dict(text.labels),
+                "annotations": annotations | dict(text.annotations),
+            }
+        )
     return out
 
 
@@ -90,16 +94,26 @@ def exporter_alerts(job: str, runbooks: str) -> list[Obj]:
     labels = {"severity": "warning"}
     return [
         _alert(
-            MISSING_ALERT, missing, "10m", labels, "No StatefulSet is measured.",
+            MISSING_ALERT,
+            missing,
+            "10m",
+            labels,
+            "No StatefulSet is measured.",
             f"Prometheus has no metrics of StatefulSets{where}, so no alert about them can fire. kube-state-metrics is "
-            "down, is not scraped, or has another job label.", runbooks,
+            "down, is not scraped, or has another job label.",
+            runbooks,
         ),
         _alert(
-            MISLABELED_ALERT, f"group by (cluster) ({renamed})", "10m", labels, "StatefulSets have the wrong namespace.",
+            MISLABELED_ALERT,
+            f"group by (cluster) ({renamed})",
+            "10m",
+            labels,
+            "StatefulSets have the wrong namespace.",
             f"kube-state-metrics is scraped without honor_labels{where}. All StatefulSets seem to be in its namespace, "
-            "and a healthy one hides a lost one of the same name.", runbooks,
+            "and a healthy one hides a lost one of the same name.",
+            runbooks,
         ),
-    ]  # fmt: skip
+    ]
 
 
 def _alert(name: str, expr: str, hold: str, labels: Obj, summary: str, description: str, runbooks: str) -> Obj:

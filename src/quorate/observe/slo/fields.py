@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from difflib import get_close_matches
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.observe.slo.objective import ObjectiveError
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import count, groupby
 
 from quorate.kernel.clock import MINUTE, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.observe.promql import duration_text
 from quorate.observe.slo.limits import pages_after
 from quorate.observe.slo.objective import BURN_ALERT, DEFAULT_TARGET, Availability, Objective
@@ -65,27 +65,29 @@ def openslo_file(candidates: Iterable[Candidate], target: float | None, period: 
     for own, candidate in _named(candidates):
         objective, namespace = candidate.objective(target, period), candidate.availability.namespace
         name = _unused(f"{namespace}-{own}".replace(".", "-")[: _NAME_LENGTH - 4].rstrip("-"), "", taken)
-        documents.append([
-            *(f"# {remark}" for remark in _remarks(candidate, objective)),
-            "apiVersion: openslo/v1",
-            "kind: SLO",
-            f"metadata: {{name: {name}}}",
-            "spec:",
-            f"  service: {json.dumps(namespace)}",
-            "  indicator:",
-            f"    metadata: {{name: {name}}}",
-            "    spec:",
-            "      ratioMetric:",
-            "        rawType: failure",
-            "        raw:",
-            "          metricSource:",
-            "            type: Prometheus",
-            "            spec:",
-            f"              query: {selector_of(candidate.availability)}",
-            f"  timeWindow: [{{duration: {duration_text(period)}, isRolling: true}}]",
-            "  budgetingMethod: Occurrences",
-            f"  objectives: [{{targetPercent: {objective.target:.10g}}}]",
-        ])  # fmt: skip
+        documents.append(
+            [
+                *(f"# {remark}" for remark in _remarks(candidate, objective)),
+                "apiVersion: openslo/v1",
+                "kind: SLO",
+                f"metadata: {{name: {name}}}",
+                "spec:",
+                f"  service: {json.dumps(namespace)}",
+                "  indicator:",
+                f"    metadata: {{name: {name}}}",
+                "    spec:",
+                "      ratioMetric:",
+                "        rawType: failure",
+                "        raw:",
+                "          metricSource:",
+                "            type: Prometheus",
+                "            spec:",
+                f"              query: {selector_of(candidate.availability)}",
+                f"  timeWindow: [{{duration: {duration_text(period)}, isRolling: true}}]",
+                "  budgetingMethod: Occurrences",
+                f"  objectives: [{{targetPercent: {objective.target:.10g}}}]",
+            ]
+        )
     return _file("OpenSLO v1", "", documents)
 
 

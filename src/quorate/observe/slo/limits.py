@@ -27,8 +27,9 @@ def target_problem(objective: Objective, no_page: str, no_ticket: str) -> str:
     if target < 1:
         return f"{target:g} % is hardly meant: this is in percent, so write {target * 100:g}"
     for severity, is_on, kind, how in (
-        ("critical", objective.pages, "page", no_page), ("warning", objective.tickets, "ticket", no_ticket),
-    ):  # fmt: skip
+        ("critical", objective.pages, "page", no_page),
+        ("warning", objective.tickets, "ticket", no_ticket),
+    ):
         factor = max(window.factor for window in windows(objective.period) if window.severity == severity)
         if is_on and factor * objective.budget >= 1:
             lowest = math.floor(round(1000 * (1 - 1 / factor), 6) + 1) / 10

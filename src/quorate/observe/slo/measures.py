@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import assert_never
 
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.observe.promql import duration_text, selectors
 from quorate.observe.recording import WITHOUT_QUORUM, quoted
 from quorate.observe.slo.objective import Events, Indicator, Needs, Objective, Ratio, Sampled

@@ -3,7 +3,7 @@
 from typing import Literal
 
 from quorate.kernel.clock import HOUR, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 DAY = 24 * HOUR
 DEFAULT_TARGET, DEFAULT_PERIOD = 99.9, 30 * DAY

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.observe.promql import duration
 from quorate.observe.slo.fields import Field
 from quorate.observe.slo.limits import period_problem, target_problem
@@ -38,9 +38,12 @@ def read_openslo(document: Field, every: Sequence[Field], period: Duration) -> I
     if spec["alertPolicies"].value:
         warnings.append("its alertPolicies are not read: it has the usual page and ticket")
     common = Objective(
-        metadata["name"].name(), period=_period(spec["timeWindows" if is_alpha else "timeWindow"], is_alpha) or period,
-        pages=_is_on(metadata["annotations"][PAGE]), tickets=_is_on(metadata["annotations"][TICKET]), labels=labels,
-    )  # fmt: skip
+        metadata["name"].name(),
+        period=_period(spec["timeWindows" if is_alpha else "timeWindow"], is_alpha) or period,
+        pages=_is_on(metadata["annotations"][PAGE]),
+        tickets=_is_on(metadata["annotations"][TICKET]),
+        labels=labels,
+    )
     entries = spec["objectives"].items()
     for index, entry in enumerate(entries):
         doubts: tuple[str, ...] = ()
@@ -53,10 +56,13 @@ def read_openslo(document: Field, every: Sequence[Field], period: Duration) -> I
         availability = availability_of(indicator.query) if isinstance(indicator, Ratio) else None
         key = entry.one_of("target", "targetPercent")
         objective = replace(
-            common, name=f"{common.name}-{index}" if entries[1:] else common.name, target=_percent(entry[key], key),
-            availability=availability, indicator=None if availability else indicator,
+            common,
+            name=f"{common.name}-{index}" if entries[1:] else common.name,
+            target=_percent(entry[key], key),
+            availability=availability,
+            indicator=None if availability else indicator,
             warnings=(*warnings, *doubts),
-        )  # fmt: skip
+        )
         if problem := target_problem(objective, *(f'annotate it with {name}: "false"' for name in (PAGE, TICKET))):
             raise entry[key].error(problem)
         yield entry, objective

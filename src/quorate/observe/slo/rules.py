@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.observe import alerting
 from quorate.observe.alerting import JOB, Rule
 from quorate.observe.promql import duration_text

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.observe.slo.fields import Field
 from quorate.observe.slo.limits import target_problem
 from quorate.observe.slo.objective import BURN_ALERT, AlertText, Events, Objective, Ratio
@@ -46,11 +46,17 @@ def _objective(spec: Field, slo: Field, period: Duration, spelled: Spelling) -> 
     alerting = slo["alerting"].only("name", "labels", "annotations", page_key, ticket_key)
     page, ticket = (alerting[key].only("disable", "labels", "annotations") for key in (page_key, ticket_key))
     objective = Objective(
-        f"{spec['service'].name()}-{slo['name'].name()}", slo["objective"].number(), period,
-        pages=not page["disable"].flag(), tickets=not ticket["disable"].flag(), indicator=indicator,
-        labels=tuple((spec["labels"].pairs() | slo["labels"].pairs()).items()), alert=alerting["name"].text(BURN_ALERT),
-        page=_alert_text(alerting, page), ticket=_alert_text(alerting, ticket),
-    )  # fmt: skip
+        f"{spec['service'].name()}-{slo['name'].name()}",
+        slo["objective"].number(),
+        period,
+        pages=not page["disable"].flag(),
+        tickets=not ticket["disable"].flag(),
+        indicator=indicator,
+        labels=tuple((spec["labels"].pairs() | slo["labels"].pairs()).items()),
+        alert=alerting["name"].text(BURN_ALERT),
+        page=_alert_text(alerting, page),
+        ticket=_alert_text(alerting, ticket),
+    )
     if problem := target_problem(objective, *(f"set alerting.{key}.disable: true" for key in (page_key, ticket_key))):
         raise slo["objective"].error(problem)
     if isinstance(indicator, Ratio) and (availability := availability_of(indicator.query)):

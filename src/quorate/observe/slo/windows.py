@@ -3,7 +3,7 @@
 from typing import Literal
 
 from quorate.kernel.clock import HOUR, MINUTE, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.observe.slo.objective import DAY
 
 SHORTEST, LONGEST = 7 * DAY, 90 * DAY

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 
 DrillKey = tuple[str, str]

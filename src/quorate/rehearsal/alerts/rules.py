@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import HOUR, MINUTE, Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.observe.promql import Selector, duration, lookback, selectors
 from quorate.rehearsal.alerts.sampling import JOB, KUBELET_JOB, KUBELET_METRICS, UP, Scrape, known_metrics
 

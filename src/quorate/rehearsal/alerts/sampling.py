@@ -7,7 +7,7 @@ from functools import lru_cache
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.nodes.simulated.pages import page
 from quorate.observe.family import Family, ResourceMetrics
 from quorate.observe.metrics import all_metrics, format_labels

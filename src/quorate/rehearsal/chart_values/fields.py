@@ -16,8 +16,10 @@ WHOLE = {"PodDisruptionBudget": "budget"}
 def changed_fields(fix: Fix, manifests: tuple[Manifest, ...]) -> dict[Field, Any]:
     """Return each field with its new value, in which None stands for a key that must go: values are merged into others."""
     return {
-        field: _overriding(old, new) for change in fix.changes for field, old, new in _fields(change, _old(change, manifests))
-    }  # fmt: skip
+        field: _overriding(old, new)
+        for change in fix.changes
+        for field, old, new in _fields(change, _old(change, manifests))
+    }
 
 
 def _old(change: ManifestChange, manifests: tuple[Manifest, ...]) -> Obj:

@@ -7,7 +7,7 @@ from importlib import resources
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import go_yaml
 from quorate.rehearsal.chart_values.candidates import candidates, merged, nested
 from quorate.rehearsal.chart_values.fields import changed_fields
@@ -94,7 +94,12 @@ def known_charts() -> Mapping[str, Sequence[KnownChart]]:
         for name, chart in publisher["charts"].items():
             keys = chart.get("keys") or publisher["keys"]
             known = KnownChart(
-                name, chart["version"], publisher["sign"], keys, chart.get("sections") or {}, chart.get("replicate-with") or {}
-            )  # fmt: skip
+                name,
+                chart["version"],
+                publisher["sign"],
+                keys,
+                chart.get("sections") or {},
+                chart.get("replicate-with") or {},
+            )
             out.setdefault(name, []).append(known)
     return out

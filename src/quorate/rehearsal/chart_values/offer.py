@@ -1,7 +1,7 @@
 """Fixes as values of the chart that made a StatefulSet."""
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.chart_values.candidates import words_of
 
 LABELS = ("helm.sh/chart", "chart")

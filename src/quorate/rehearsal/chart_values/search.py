@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.rehearsal.chart_values.candidates import candidates, merged, nested, words_of
 from quorate.rehearsal.chart_values.fields import Field, changed_fields
 from quorate.rehearsal.chart_values.release import Release
@@ -55,9 +55,10 @@ class ValuesSearch:
         # The shards of one template share their values: what fits one of them only is no fix.
         unfit = {(self.releases[workload].template, id) for (workload, id), _ in missing}
         return [
-            ((workload, id), values) for ((workload, id), _), values in found.items()
+            ((workload, id), values)
+            for ((workload, id), _), values in found.items()
             if (self.releases[workload].template, id) not in unfit
-        ]  # fmt: skip
+        ]
 
     def _render(self, values: Mapping[Key, Obj]) -> Manifests | None:
         """Return the manifests; None if the chart refuses the values, or makes no StatefulSet of that name with them."""

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.drill import Drill
 from quorate.rehearsal.drill_file import parse_steps
 from quorate.rehearsal.experiments import chaos_mesh, chaos_toolkit, krkn, litmus

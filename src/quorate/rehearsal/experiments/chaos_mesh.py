@@ -4,7 +4,7 @@ from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import EPOCH, MINUTE, Duration
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects import selectors
 from quorate.rehearsal.experiments.faults import Experiment, Fault, PodSelector, seconds
 
@@ -73,13 +73,14 @@ def _members(spec: Obj) -> Any:
 
 def _pods(selector: Obj) -> PodSelector:
     labels = {
-        "matchLabels": selector.get("labelSelectors") or {}, "matchExpressions": selector.get("expressionSelectors") or [],
-    }  # fmt: skip
+        "matchLabels": selector.get("labelSelectors") or {},
+        "matchExpressions": selector.get("expressionSelectors") or [],
+    }
     pods = selector.get("pods") or {}
     names = [name for own in pods.values() for name in own]
     return PodSelector(
         tuple(selector.get("namespaces") or pods), selectors.selector(labels), f"^({'|'.join(names)})$" if names else ""
-    )  # fmt: skip
+    )
 
 
 def _pod_chaos(spec: Obj, members: Any) -> Any:

@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.selectors import Selector
 from quorate.objects.times import duration_text, parse_duration
 from quorate.rehearsal.workload import namespace_of

@@ -9,13 +9,22 @@ from quorate.objects import selectors
 from quorate.rehearsal.experiments.faults import ANY_POD, Experiment, Fault, PodSelector, seconds
 
 KEYS = (
-    "node_scenarios", "application_outage", "pvc_scenario", "zone_outage", "cluster_shut_down_scenario", "network_chaos",
-    "time_scenarios", "service_disruption_scenarios",
-)  # fmt: skip
+    "node_scenarios",
+    "application_outage",
+    "pvc_scenario",
+    "zone_outage",
+    "cluster_shut_down_scenario",
+    "network_chaos",
+    "time_scenarios",
+    "service_disruption_scenarios",
+)
 NODE_ACTIONS = {
-    "node_stop_start_scenario": ("crash", "power-on"), "node_stop_scenario": ("crash", ""), "node_crash_scenario": ("crash", ""),
-    "node_reboot_scenario": ("crash", "power-on"), "node_block_scenario": ("cut-network", "restore-network"),
-}  # fmt: skip
+    "node_stop_start_scenario": ("crash", "power-on"),
+    "node_stop_scenario": ("crash", ""),
+    "node_crash_scenario": ("crash", ""),
+    "node_reboot_scenario": ("crash", "power-on"),
+    "node_block_scenario": ("cut-network", "restore-network"),
+}
 
 
 def reads(document: Any) -> bool:

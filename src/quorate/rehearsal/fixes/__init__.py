@@ -8,7 +8,7 @@ from shlex import quote
 from typing import Any
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec
 from quorate.rehearsal.applications import application_specs
 from quorate.rehearsal.manifests import Manifest
@@ -125,9 +125,10 @@ def combine(manifests: tuple[Manifest, ...], position: int, ids: Collection[str]
     kind = manifests[position].obj["kind"]
     waiting = {
         # The others concern as many members as there will be.
-        id: module for id, module in sorted(proposers(), key=lambda entry: entry[0] != "replicas")
+        id: module
+        for id, module in sorted(proposers(), key=lambda entry: entry[0] != "replicas")
         if (ids is None or id in ids) and kind in getattr(module, "KINDS", ("StatefulSet",))
-    }  # fmt: skip
+    }
     while fix := next((f for m in waiting.values() if (f := m.propose(changed, position)) is not None), None):
         changed = fix.apply(changed)
         parts.append(fix)
@@ -136,9 +137,14 @@ def combine(manifests: tuple[Manifest, ...], position: int, ids: Collection[str]
         return parts[0] if parts else None
     by_rank = tuple(sorted(parts, key=_rank_of))
     return Fix(
-        "+".join(p.id for p in by_rank), by_rank[0].rank, by_rank[0].workload, f"Apply these {len(parts)} changes together",
-        "none of them has this effect alone", _merge_changes(manifests, changed, parts), by_rank,
-    )  # fmt: skip
+        "+".join(p.id for p in by_rank),
+        by_rank[0].rank,
+        by_rank[0].workload,
+        f"Apply these {len(parts)} changes together",
+        "none of them has this effect alone",
+        _merge_changes(manifests, changed, parts),
+        by_rank,
+    )
 
 
 def _rank_of(fix: Fix) -> int:

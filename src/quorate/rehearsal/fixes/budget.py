@@ -64,10 +64,11 @@ def _add(spec: ApplicationSpec, stateful_set: Obj, selector: Obj, objects: Seque
     budgets = [(namespace_of(o), o["metadata"].get("name")) for o in objects if o["kind"] == "PodDisruptionBudget"]
     name = f"{own_name}-members" if (namespace_of(stateful_set), own_name) in budgets else own_name
     new: Obj = {
-        "apiVersion": API_VERSION, "kind": "PodDisruptionBudget",
+        "apiVersion": API_VERSION,
+        "kind": "PodDisruptionBudget",
         "metadata": {**({"namespace": meta["namespace"]} if "namespace" in meta else {}), "name": name},
         "spec": {"maxUnavailable": 1, "selector": selector},
-    }  # fmt: skip
+    }
     why = "without one, two nodes with members can be drained at the same time"
     title = f"Add a PodDisruptionBudget for {join_words(sets)}"
     return Fix("budget", RANK, title_of(stateful_set), title, why, (ManifestChange(None, new, new),))

@@ -34,6 +34,10 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     fields = {**grace, "containers": [{"name": container["name"], "lifecycle": lifecycle}]}
     snippet = snippet_of(stateful_set, {"spec": {"template": {"spec": fields}}})
     return Fix(
-        "handover", RANK, title_of(stateful_set), f"Let a member of {spec.name} hand over before it stops",
-        f"{spec.software.name} notices a planned stop no sooner than a crash", (ManifestChange(position, new, snippet),),
-    )  # fmt: skip
+        "handover",
+        RANK,
+        title_of(stateful_set),
+        f"Let a member of {spec.name} hand over before it stops",
+        f"{spec.software.name} notices a planned stop no sooner than a crash",
+        (ManifestChange(position, new, snippet),),
+    )

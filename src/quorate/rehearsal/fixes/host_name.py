@@ -15,8 +15,11 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
         return None
     host = spec.name[:MAX_LENGTH].replace(".", "-").rstrip("-")
     return Fix(
-        "host-name", RANK, spec.title, f"Let the pod of {spec.name} keep its host name",
+        "host-name",
+        RANK,
+        spec.title,
+        f"Let the pod of {spec.name} keep its host name",
         f"{spec.software.name} keeps its data in a directory with the name of the host. Each new pod has another one, and begins "
         "empty",
         (change_pod_spec(position, manifests[position].obj, {"hostname": host}),),
-    )  # fmt: skip
+    )

@@ -21,10 +21,13 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     fields = {"spec": {"template": {"spec": {"containers": [{"name": name, **policy} for name in names]}}}}
     changed = change_pod_spec(position, stateful_set, {"containers": new}).new
     return Fix(
-        "image-pull", RANK, title_of(stateful_set), "Use the images that the nodes have already",
+        "image-pull",
+        RANK,
+        title_of(stateful_set),
+        "Use the images that the nodes have already",
         "with imagePullPolicy Always no container restarts while the registry cannot be reached",
         (ManifestChange(position, changed, snippet_of(stateful_set, fields)),),
-    )  # fmt: skip
+    )
 
 
 def _is_fixed(image: str) -> bool:

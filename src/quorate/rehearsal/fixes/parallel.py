@@ -19,8 +19,11 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     if not application.can_take_over and application.holds_data:
         return None
     return Fix(
-        "parallel", RANK, workload.title, f"Manage the pods of {workload.name} in parallel",
+        "parallel",
+        RANK,
+        workload.title,
+        f"Manage the pods of {workload.name} in parallel",
         "with OrderedReady a revert waits forever for the broken pod. Do this only if the members may start at the same time. "
         f"{how_to_replace(stateful_set)}",
         (change_spec(position, stateful_set, {"podManagementPolicy": "Parallel"}),),
-    )  # fmt: skip
+    )

@@ -14,7 +14,10 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
         return None
     strategy = {**stateful_set["spec"]["updateStrategy"], "rollingUpdate": {"partition": 0}}
     return Fix(
-        "partition", RANK, workload.title, f"Remove the partition of {workload.name} after the canary",
+        "partition",
+        RANK,
+        workload.title,
+        f"Remove the partition of {workload.name} after the canary",
         "every update stops at the partition, and nothing reminds you of the members that keep the old revision",
         (change_spec(position, stateful_set, {"updateStrategy": strategy}),),
-    )  # fmt: skip
+    )

@@ -28,8 +28,11 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
         fields = {"publishNotReadyAddresses": True}
         new = {**obj, "spec": {**obj["spec"], **fields}}
         return Fix(
-            "publish", RANK, workload.title, f"Let Service {workload.service} publish members that are not ready",
+            "publish",
+            RANK,
+            workload.title,
+            f"Let Service {workload.service} publish members that are not ready",
             "it publishes only ready members: if none is ready, the members never find each other and stay unready",
             (ManifestChange(service_position, new, snippet_of(obj, {"spec": fields})),),
-        )  # fmt: skip
+        )
     return None

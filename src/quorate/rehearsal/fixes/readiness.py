@@ -82,10 +82,13 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     new = change_pod_spec(position, stateful_set, {"containers": new_containers}).new
     fields = {"spec": {"template": {"spec": {"containers": [{"name": main["name"], "readinessProbe": probe}]}}}}
     return Fix(
-        "readiness", RANK, workload.title, f"Add a readiness probe to container {main['name']}",
+        "readiness",
+        RANK,
+        workload.title,
+        f"Add a readiness probe to container {main['name']}",
         "without one a pod is ready as soon as it runs, so an update stops the next member before this one serves",
         (ManifestChange(position, new, snippet_of(stateful_set, fields)),),
-    )  # fmt: skip
+    )
 
 
 def _service_port(manifests: tuple[Manifest, ...], stateful_set: Obj) -> Obj | None:

@@ -27,6 +27,10 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
         )
     title = f"Run one pod of {spec.name}, and stop" if is_one_too_many else "Stop"
     return Fix(
-        "recreate", RANK, spec.title, f"{title} the old pod before the new one starts", why,
+        "recreate",
+        RANK,
+        spec.title,
+        f"{title} the old pod before the new one starts",
+        why,
         (ManifestChange(position, new, snippet_of(deployment, {"spec": {**fields, "strategy": strategy_patch}})),),
-    )  # fmt: skip
+    )

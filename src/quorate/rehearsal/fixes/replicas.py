@@ -18,8 +18,11 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     if spec.replicas >= 3 or spec.replicas - spec.quorum >= 1:
         return None
     return Fix(
-        "replicas", RANK, spec.title, f"Run three members of {spec.name}",
+        "replicas",
+        RANK,
+        spec.title,
+        f"Run three members of {spec.name}",
         f"no member may fail now: {who_must_serve(spec)}. Let the new members join the one that runs, as the manual of "
         f"{spec.software.name} says: those that begin a group of their own take writes which the others never see",
         (change_spec(position, stateful_set, {"replicas": 3}),),
-    )  # fmt: skip
+    )

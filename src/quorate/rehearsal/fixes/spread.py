@@ -44,19 +44,25 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
         pending.append(f"with fewer than {sum(s['spec'].get('replicas', 1) for s in sets)} nodes")
     if not by_zone:
         constraint = {
-            "maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector,
-        }  # fmt: skip
+            "maxSkew": 1,
+            "topologyKey": ZONE,
+            "whenUnsatisfiable": "DoNotSchedule",
+            "labelSelector": selector,
+        }
         others = [c for c in pod_spec.get("topologySpreadConstraints") or () if c.get("topologyKey") != ZONE]
         fields["topologySpreadConstraints"] = [*others, constraint]
         shared.append("zone")
         pending += [f"without nodes with the label {ZONE}", "if its volume is in the zone of another's"]
     name = spec.name if len(sets) > 1 else stateful_set["metadata"]["name"]
     return Fix(
-        "spread", RANK, title_of(stateful_set), f"Keep the members of {name} apart",
+        "spread",
+        RANK,
+        title_of(stateful_set),
+        f"Keep the members of {name} apart",
         f"no required scheduling rule prevents two members from sharing a {' or '.join(shared)}. With the rule a member stays "
         f"Pending {' or '.join(pending)}",
         (change_pod_spec(position, stateful_set, fields),),
-    )  # fmt: skip
+    )
 
 
 def required_spread(pod_spec: Obj, members: Sequence[dict[str, str]]) -> dict[str, str]:

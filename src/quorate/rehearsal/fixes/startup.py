@@ -25,10 +25,13 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     fields = {"spec": {"template": {"spec": {"containers": snippet}}}}
     changed = change_pod_spec(position, stateful_set, {"containers": new}).new
     return Fix(
-        "startup", RANK, title_of(stateful_set), "Give the members time to start",
+        "startup",
+        RANK,
+        title_of(stateful_set),
+        "Give the members time to start",
         "without a startup probe the liveness probe kills a member that reads a long log, and it begins again",
         (ManifestChange(position, changed, snippet_of(stateful_set, fields)),),
-    )  # fmt: skip
+    )
 
 
 def _is_killed_early(container: Obj) -> bool:

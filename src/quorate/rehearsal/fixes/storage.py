@@ -64,9 +64,13 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
         return None
     fields = {"persistentVolumeClaimRetentionPolicy": {**policy, "whenScaled": "Retain"}}
     return Fix(
-        "storage", RANK, workload.title, f"Keep the claims of {workload.name} on scale-down",
-        "scaling down deletes the member's data", (change_spec(position, stateful_set, fields),),
-    )  # fmt: skip
+        "storage",
+        RANK,
+        workload.title,
+        f"Keep the claims of {workload.name} on scale-down",
+        "scaling down deletes the member's data",
+        (change_spec(position, stateful_set, fields),),
+    )
 
 
 def _needs_claims(manifests: tuple[Manifest, ...], position: int) -> bool:
@@ -111,12 +115,13 @@ def _add_claim(position: int, deployment: Obj, title: str) -> Fix | None:
     names = {name: meta["name"] if len(volumes) < 2 else f"{meta['name']}-{name}" for name in volumes}
     claims: list[Obj] = [
         {
-            "apiVersion": "v1", "kind": "PersistentVolumeClaim",
+            "apiVersion": "v1",
+            "kind": "PersistentVolumeClaim",
             "metadata": {**({"namespace": meta["namespace"]} if "namespace" in meta else {}), "name": claim},
             "spec": _claim_spec(),
         }
         for claim in names.values()
-    ]  # fmt: skip
+    ]
     sources = [{"name": name, "persistentVolumeClaim": {"claimName": claim}} for name, claim in names.items()]
     with_claims = {"volumes": [*(pod_fields.get("volumes", ())), *sources]}
     strategy, _ = recreate_strategy(deployment)
@@ -126,10 +131,13 @@ def _add_claim(position: int, deployment: Obj, title: str) -> Fix | None:
     assert kind is not None
     changed = snippet_of(deployment, strategic_difference(kind.type, deployment, new))
     return Fix(
-        "storage", RANK, title, f"Give {meta['name']} a persistent volume",
+        "storage",
+        RANK,
+        title,
+        f"Give {meta['name']} a persistent volume",
         "its data is deleted with its pod. Save the data first, as it begins again with an empty volume",
         (*(ManifestChange(None, c, c) for c in claims), ManifestChange(position, new, changed)),
-    )  # fmt: skip
+    )
 
 
 def _claim_spec() -> Obj:

@@ -74,9 +74,12 @@ def _single_zone_classes(manifests: tuple[Manifest, ...], stateful_set: Obj) -> 
         if obj["kind"] != "StorageClass" or obj["metadata"]["name"] not in used:
             continue
         zones = {
-            v for t in obj.get("allowedTopologies") or () for e in t.get("matchLabelExpressions") or ()
-            if e["key"].endswith("/zone") for v in e["values"]
-        }  # fmt: skip
+            v
+            for t in obj.get("allowedTopologies") or ()
+            for e in t.get("matchLabelExpressions") or ()
+            if e["key"].endswith("/zone")
+            for v in e["values"]
+        }
         if len(zones) == 1:
             out.append((position, obj))
     return out

@@ -4,7 +4,7 @@ from math import comb
 from typing import Literal, Protocol
 
 from quorate.kernel.clock import MILLISECOND, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.models.history import GroupHistory, LossCause
 from quorate.rehearsal.models.rules import GroupRules, Range
 from quorate.software.entry import Loss

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from typing import Literal
 
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.models.intervals import Interval, Intervals
 
 LossCause = Literal["disk", "lag", "unsaved", "two leaders", "empty primary"]

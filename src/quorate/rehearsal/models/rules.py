@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from quorate.kernel.clock import MILLISECOND, SECOND, Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.software.entry import Leadership, Loss
 
 Range = tuple[Duration, Duration]

@@ -8,7 +8,7 @@ once and have new ones, nobody finds the others.
 from collections.abc import Callable, Mapping
 
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.rehearsal.models.copies import MemberState, RandomSource
 from quorate.rehearsal.models.group import Group
 from quorate.rehearsal.models.history import GroupReport, length
@@ -33,9 +33,15 @@ class ShardedGroup:
         self._rng = rng
         self._ordinals = shards_of(members, rules.shards)
         own = replace(
-            rules, leadership="elected", quorum=1, votes=0, copies=0, risk_level=min(rules.risk_level, 1), shards=0,
+            rules,
+            leadership="elected",
+            quorum=1,
+            votes=0,
+            copies=0,
+            risk_level=min(rules.risk_level, 1),
+            shards=0,
             write_rate=max(1, rules.write_rate // rules.shards),
-        )  # fmt: skip
+        )
         self._shards = [Group(len(ordinals), rng, own, start, leads_first=0) for ordinals in self._ordinals]
         self._places = {o: (self._shards[s], i) for s, found in enumerate(self._ordinals) for i, o in enumerate(found)}
         self._at = self._report_start = start

@@ -19,17 +19,20 @@ def alerts_data(report: Report) -> dict[str, Any] | None:
     return {
         "drills": [
             {
-                "workload": o.workload, "drill": o.drill, "unnoticed": alerts.is_unnoticed(o),
+                "workload": o.workload,
+                "drill": o.drill,
+                "unnoticed": alerts.is_unnoticed(o),
                 "firing": [
                     {"alert": a.name, "severity": a.severity, "afterSeconds": a.after // SECOND}
                     for a in alerts.firing[o.workload, o.drill]
                 ],
             }
-            for o in report.outcomes if (o.workload, o.drill) in alerts.firing
+            for o in report.outcomes
+            if (o.workload, o.drill) in alerts.firing
         ],
         "always": list(alerts.always),
         "notJudged": [{"alert": alert, "why": why} for alert, why in alerts.unjudged.items()],
-    }  # fmt: skip
+    }
 
 
 def alert_rows(report: dict[str, Any]) -> Iterator[tuple[str, str, str]]:

@@ -17,12 +17,20 @@ def report_data(report: Report) -> dict[str, Any]:
     verdicts = {o.verdict for o in report.outcomes}
     evaluation = report.fix_evaluation
     return {
-        "apiVersion": "quorate.dev/v1", "kind": "RehearsalReport", "seed": report.seed,
+        "apiVersion": "quorate.dev/v1",
+        "kind": "RehearsalReport",
+        "seed": report.seed,
         "verdict": next((v for v in WORST_FIRST if v in verdicts), "skipped"),
         "workloads": [
             {
-                "namespace": w.namespace, "name": w.name, "replicas": w.replicas, "quorum": w.quorum, "judgedAs": w.judged_as,
-                "software": w.software.id, "kind": w.workloads[0].kind, "statefulSets": [s.title for s in w.workloads],
+                "namespace": w.namespace,
+                "name": w.name,
+                "replicas": w.replicas,
+                "quorum": w.quorum,
+                "judgedAs": w.judged_as,
+                "software": w.software.id,
+                "kind": w.workloads[0].kind,
+                "statefulSets": [s.title for s in w.workloads],
             }
             for w in report.workloads
         ],
@@ -31,7 +39,7 @@ def report_data(report: Report) -> dict[str, Any]:
         "fixes": None if evaluation is None else [_fix(f, report) for f in evaluation.fixes],
         "alerts": alerts_data(report),
         "left": None if evaluation is None else [_remaining(o) for o in evaluation.remaining],
-    }  # fmt: skip
+    }
 
 
 def _remaining(outcome: Outcome) -> dict[str, str]:
@@ -42,27 +50,34 @@ def _drill(outcome: Outcome) -> dict[str, Any]:
     """One drill. Its figures are None if it was skipped."""
     ran = outcome.verdict != "skipped"
     return {
-        "workload": outcome.workload, "drill": outcome.drill, "verdict": outcome.verdict,
+        "workload": outcome.workload,
+        "drill": outcome.drill,
+        "verdict": outcome.verdict,
         "availability": round(outcome.availability, 6) if ran else None,
         "noQuorumSeconds": _seconds(outcome.total_outage) if ran else None,
         "longestOutageSeconds": _seconds(outcome.longest_outage) if ran else None,
         "recoverySeconds": _seconds(outcome.recovery) if ran else None,
         "dataAtRiskSeconds": _seconds(outcome.at_risk) if ran else None,
-        "lostWrites": outcome.lost_writes, "lostNewestWrites": outcome.lost_newest,
-        "why": outcome.why, "facts": list(outcome.facts),
-    }  # fmt: skip
+        "lostWrites": outcome.lost_writes,
+        "lostNewestWrites": outcome.lost_newest,
+        "why": outcome.why,
+        "facts": list(outcome.facts),
+    }
 
 
 def _fix(evaluated: EvaluatedFix, report: Report) -> dict[str, Any]:
     fix = evaluated.fix
     return {
-        "id": fix.id, "workload": fix.workload, "title": fix.title, "why": fix.why,
+        "id": fix.id,
+        "workload": fix.workload,
+        "title": fix.title,
+        "why": fix.why,
         "parts": [{"id": p.id, "title": p.title, "why": p.why} for p in fix.parts],
         "changes": [_manifest_change(c, report) for c in fix.changes],
         "values": _values(evaluated),
         "cures": [_verdict_change(c) for c in evaluated.improvements],
         "harms": [_verdict_change(c) for c in evaluated.regressions],
-    }  # fmt: skip
+    }
 
 
 def _values(evaluated: EvaluatedFix) -> dict[str, Any] | None:
@@ -70,9 +85,13 @@ def _values(evaluated: EvaluatedFix) -> dict[str, Any] | None:
     if values is None:
         return None
     return {
-        "title": values.heading, "chart": values.chart, "release": values.release, "yaml": values.values,
-        "replaces": sorted(values.ids), "tested": not values.untested,
-    }  # fmt: skip
+        "title": values.heading,
+        "chart": values.chart,
+        "release": values.release,
+        "yaml": values.values,
+        "replaces": sorted(values.ids),
+        "tested": not values.untested,
+    }
 
 
 def _manifest_change(change: ManifestChange, report: Report) -> dict[str, Any]:

@@ -81,9 +81,12 @@ def _cells(drill: Obj) -> list[str]:
         return [escaped(drill["drill"]), verdict, "", "", escaped(drill["why"])]
     recovery = drill["recoverySeconds"]
     return [
-        escaped(drill["drill"]), verdict, _duration(drill["longestOutageSeconds"]),
-        "never" if recovery is None else _duration(recovery), escaped(drill["why"]),
-    ]  # fmt: skip
+        escaped(drill["drill"]),
+        verdict,
+        _duration(drill["longestOutageSeconds"]),
+        "never" if recovery is None else _duration(recovery),
+        escaped(drill["why"]),
+    ]
 
 
 def _duration(seconds: float) -> str:

@@ -14,14 +14,20 @@ from quorate.rehearsal.time_axis import TimeAxis, time_axis
 from quorate.rehearsal.timeline import MemberSituation
 
 LOOKS = {
-    "leader": ("█", "blue"), "serving": ("▬", "cyan"), "running": ("▒", "yellow"), "down": ("·", "dim"),
+    "leader": ("█", "blue"),
+    "serving": ("▬", "cyan"),
+    "running": ("▒", "yellow"),
+    "down": ("·", "dim"),
     "outage": ("×", "bold red"),
-}  # fmt: skip
+}
 """Character and style of each situation, so that they differ without colours too."""
 LEGEND = (
-    ("leader", "leads"), ("serving", "serves"), ("running", "runs, but does not serve"), ("down", "down"),
+    ("leader", "leads"),
+    ("serving", "serves"),
+    ("running", "runs, but does not serve"),
+    ("down", "down"),
     ("outage", "no writes"),
-)  # fmt: skip
+)
 MIN_LOG_WIDTH = 60
 """Columns of the log beside the lanes. In a narrower terminal it is below them."""
 KIND_STYLES = {"step": "bold", "outage": "bold red", "member": "", "event": "dim", "alert": "yellow"}
@@ -32,11 +38,15 @@ def screen(replay: Replay, width: int, height: int) -> Text:
     drill = replay.drill
     head = [
         Text.assemble(
-            (f"{drill.workload} {drill.drill}", "bold"), " ", (drill.verdict, COLOURS[drill.verdict]),
-            f"  drill {replay.index + 1} of {len(replay.drills)}  ", (_clock(replay), "bold"),
+            (f"{drill.workload} {drill.drill}", "bold"),
+            " ",
+            (drill.verdict, COLOURS[drill.verdict]),
+            f"  drill {replay.index + 1} of {len(replay.drills)}  ",
+            (_clock(replay), "bold"),
         ),
-        Text(drill.why, style="dim"), Text(),
-    ]  # fmt: skip
+        Text(drill.why, style="dim"),
+        Text(),
+    ]
     foot = [Text(), Text(HELP, style="dim")]
     beside = width >= 2 * MIN_LOG_WIDTH
     lanes = _lanes(replay, width // 2 - 2 if beside else width)
@@ -131,8 +141,10 @@ def _log(replay: Replay, height: int, width: int) -> list[Text]:
 
 def _entry(entry: TimelineEntry, is_new: bool, width: int) -> Text:
     line = Text.assemble(
-        ("▸" if is_new else " ", "bold"), f"{short_time(entry.at):>7}  ", (" ".join(entry.text.split()), KIND_STYLES[entry.kind])
-    )  # fmt: skip
+        ("▸" if is_new else " ", "bold"),
+        f"{short_time(entry.at):>7}  ",
+        (" ".join(entry.text.split()), KIND_STYLES[entry.kind]),
+    )
     line.truncate(width, overflow="ellipsis")
     return line
 

@@ -25,33 +25,42 @@ def sarif(report: Report, drills: Sequence[Drill], folder: PurePath) -> Obj:
     results = [_result(o, names.index(o.drill), report, folder) for o in report.outcomes if o.verdict in LEVELS]
     driver = {"name": "quorate", "semanticVersion": __version__, "rules": [_rule(d) for d in drills]}
     return {
-        "$schema": SCHEMA, "version": "2.1.0",
+        "$schema": SCHEMA,
+        "version": "2.1.0",
         "runs": [
-            {"tool": {"driver": driver}, "automationDetails": {"id": "quorate/rehearse/"}, "results": results,
-             "columnKind": "unicodeCodePoints"},
+            {
+                "tool": {"driver": driver},
+                "automationDetails": {"id": "quorate/rehearse/"},
+                "results": results,
+                "columnKind": "unicodeCodePoints",
+            }
         ],
-    }  # fmt: skip
+    }
 
 
 def _rule(drill: Drill) -> Obj:
     planned = "It is planned work." if drill.planned else "It is an accident."
     return {
-        "id": drill.name, "name": drill.name, "shortDescription": {"text": f"Drill {drill.name}"},
+        "id": drill.name,
+        "name": drill.name,
+        "shortDescription": {"text": f"Drill {drill.name}"},
         "fullDescription": {"text": drill.about},
         "help": {"text": f"{drill.about} {planned} `quorate rehearse --drill {shlex.quote(drill.name)}` repeats it."},
         "defaultConfiguration": {"level": "error"},
-    }  # fmt: skip
+    }
 
 
 def _result(outcome: Outcome, rule: int, report: Report, folder: PurePath) -> Obj:
     case = f"{outcome.workload}/{outcome.drill}"
     return {
-        "ruleId": outcome.drill, "ruleIndex": rule, "level": LEVELS[outcome.verdict],
+        "ruleId": outcome.drill,
+        "ruleIndex": rule,
+        "level": LEVELS[outcome.verdict],
         "message": {"text": " ".join(_sentences(outcome, report))},
         "locations": [{"physicalLocation": location(report.place_of(outcome.workload), folder)}],
         # The result stays the same if lines above the manifest change.
         "partialFingerprints": {"primaryLocationLineHash": f"{hashlib.sha256(case.encode()).hexdigest()[:16]}:1"},
-    }  # fmt: skip
+    }
 
 
 def _sentences(outcome: Outcome, report: Report) -> Iterator[str]:

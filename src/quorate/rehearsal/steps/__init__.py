@@ -9,19 +9,42 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import Any, get_type_hints
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.steps import conditions, members, nodes, repetition, waits, workload
 from quorate.rehearsal.steps.arguments import ArgumentType
 
 STEPS: tuple[Callable[..., None], ...] = (
-    nodes.drain, nodes.uncordon, nodes.replace_nodes, nodes.reclaim, nodes.crash, nodes.out_of_service, nodes.power_on,
-    conditions.cut_network, conditions.restore_network, conditions.registry_down, conditions.registry_up,
-    conditions.hang, conditions.break_, conditions.go_on, conditions.fill_disk, conditions.free_disk, conditions.slow_start,
-    members.delete_pod, members.kill, members.lose_volume,
-    workload.update, workload.revert, workload.delete_blocking_pods, workload.finish_update, workload.scale,
-    waits.sleep, waits.wait_until_healthy, waits.wait_for_scale, waits.wait_for_rollout,
+    nodes.drain,
+    nodes.uncordon,
+    nodes.replace_nodes,
+    nodes.reclaim,
+    nodes.crash,
+    nodes.out_of_service,
+    nodes.power_on,
+    conditions.cut_network,
+    conditions.restore_network,
+    conditions.registry_down,
+    conditions.registry_up,
+    conditions.hang,
+    conditions.break_,
+    conditions.go_on,
+    conditions.fill_disk,
+    conditions.free_disk,
+    conditions.slow_start,
+    members.delete_pod,
+    members.kill,
+    members.lose_volume,
+    workload.update,
+    workload.revert,
+    workload.delete_blocking_pods,
+    workload.finish_update,
+    workload.scale,
+    waits.sleep,
+    waits.wait_until_healthy,
+    waits.wait_for_scale,
+    waits.wait_for_rollout,
     repetition.random,
-)  # fmt: skip
+)
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 from typing import Annotated, Any
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.times import parse_duration
 
 MEMBER_NAMES = ("leader", "follower", "random", "broken", "all")
@@ -47,9 +47,11 @@ def _is_number(value: Any) -> bool:
 
 _MEMBER = {
     "anyOf": [
-        {"enum": [*MEMBER_NAMES]}, {"type": "integer", "minimum": 1}, {"type": "string", "pattern": "^([1-9][0-9]?|100)%$"},
+        {"enum": [*MEMBER_NAMES]},
+        {"type": "integer", "minimum": 1},
+        {"type": "string", "pattern": "^([1-9][0-9]?|100)%$"},
     ]
-}  # fmt: skip
+}
 DURATION = ArgumentType(
     "a duration such as 90s, 10m or 1h30m",
     {"type": "string", "pattern": r"^([0-9]+(\.[0-9]+)?(us|µs|ms|s|m|h|d))+$"},

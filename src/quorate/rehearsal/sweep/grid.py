@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from itertools import product
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 SETTING = "--set"
 

@@ -45,22 +45,30 @@ def page(report: SweepReport, replay: ReplayCommand) -> str:
     return document(
         f"Sweep: {verdict}",
         tag("header", tag("h1", "Sweep ", badge(verdict)), *(tag("p", note) for note in notes if note)),
-        tag("main", tag("div", _picture(report), class_="wide"), *(_details(*group, replay) for group in groups(report))),
+        tag(
+            "main", tag("div", _picture(report), class_="wide"), *(_details(*group, replay) for group in groups(report))
+        ),
         style=STYLE,
-    )  # fmt: skip
+    )
 
 
 def _details(title: str, rows: Sequence[Row], replay: ReplayCommand) -> Markup:
     headings, *figures = cells(rows)
     worst = [
         tag(
-            "div", tag("p", tag("span", badge(outcome.verdict), " ", _reason(row, outcome)), " ",
-            tag("button", "Copy", type="button", hidden=True)), tag("pre", replay(row.combination, seed, row.drill), tabindex=0),
+            "div",
+            tag(
+                "p",
+                tag("span", badge(outcome.verdict), " ", _reason(row, outcome)),
+                " ",
+                tag("button", "Copy", type="button", hidden=True),
+            ),
+            tag("pre", replay(row.combination, seed, row.drill), tabindex=0),
             class_="yaml",
         )
         for row in rows
         for seed, outcome in row.worst
-    ]  # fmt: skip
+    ]
     return tag("section", tag("h2", title), table(headings, figures), tag("h3", "The worst seeds"), *worst)
 
 
@@ -91,9 +99,16 @@ def _picture(report: SweepReport, *first: Markup) -> Markup:
         y += AXIS
     label = "How long the longest outage of each seed is. The tables have the figures."
     return tag(
-        "svg", *parts, xmlns="http://www.w3.org/2000/svg", class_="outages", role="img", aria_label=label,
-        viewBox=f"0 0 {WIDTH} {y}", width=WIDTH, height=y,
-    )  # fmt: skip
+        "svg",
+        *parts,
+        xmlns="http://www.w3.org/2000/svg",
+        class_="outages",
+        role="img",
+        aria_label=label,
+        viewBox=f"0 0 {WIDTH} {y}",
+        width=WIDTH,
+        height=y,
+    )
 
 
 def _place(duration: Duration, end: Duration) -> float:

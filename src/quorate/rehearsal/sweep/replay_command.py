@@ -3,7 +3,7 @@
 import shlex
 from collections.abc import Sequence
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.rehearsal.sweep.grid import Combination
 
 STDIN_FILE = "manifests.yaml"

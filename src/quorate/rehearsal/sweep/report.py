@@ -19,32 +19,48 @@ FIGURES = ("PASS", "DEGRADED", "FAIL", "MEDIAN", "95%", "WORST", "LOST WRITES")
 def sweep_data(report: SweepReport, replay: ReplayCommand) -> dict[str, Any]:
     """Durations are in seconds."""
     return {
-        "apiVersion": "quorate.dev/v1", "kind": "SweepReport",
+        "apiVersion": "quorate.dev/v1",
+        "kind": "SweepReport",
         "verdict": next((v for v in WORST_FIRST if v in report.verdicts), "skipped"),
-        "seeds": {"first": report.seeds[0], "last": report.seeds[-1]}, "played": report.played, "total": report.total,
+        "seeds": {"first": report.seeds[0], "last": report.seeds[-1]},
+        "played": report.played,
+        "total": report.total,
         "warnings": list(report.warnings),
         "rows": [_row_data(row, replay) for row in report.rows],
         "errors": [
             {
-                "parameters": _parameters(e.combination), "message": e.message, "seeds": len(e.seeds),
+                "parameters": _parameters(e.combination),
+                "message": e.message,
+                "seeds": len(e.seeds),
                 "command": replay(e.combination, e.seeds[0]),
             }
             for e in report.errors
         ],
-    }  # fmt: skip
+    }
 
 
 def _row_data(row: Row, replay: ReplayCommand) -> dict[str, Any]:
     losing, most = row.losses
     return {
-        "parameters": _parameters(row.combination), "workload": row.workload, "drill": row.drill, "judgedAs": row.judged_as,
-        "verdicts": row.verdicts, "longestOutageSeconds": _distribution(row.longest_outages),
-        "noQuorumSeconds": _distribution(row.total_outages), "seedsWithLostWrites": losing, "mostLostWrites": most,
+        "parameters": _parameters(row.combination),
+        "workload": row.workload,
+        "drill": row.drill,
+        "judgedAs": row.judged_as,
+        "verdicts": row.verdicts,
+        "longestOutageSeconds": _distribution(row.longest_outages),
+        "noQuorumSeconds": _distribution(row.total_outages),
+        "seedsWithLostWrites": losing,
+        "mostLostWrites": most,
         "worst": [
-            {"seed": seed, **_outcome_data(outcome), "why": outcome.why, "command": replay(row.combination, seed, row.drill)}
+            {
+                "seed": seed,
+                **_outcome_data(outcome),
+                "why": outcome.why,
+                "command": replay(row.combination, seed, row.drill),
+            }
             for seed, outcome in row.worst
         ],
-    }  # fmt: skip
+    }
 
 
 def _parameters(combination: Combination) -> dict[str, str]:
@@ -58,11 +74,13 @@ def _distribution(found: Distribution) -> dict[str, float]:
 def _outcome_data(outcome: Outcome) -> dict[str, Any]:
     """Fields as in the report of `quorate rehearse`."""
     return {
-        "verdict": outcome.verdict, "longestOutageSeconds": _seconds(outcome.longest_outage),
+        "verdict": outcome.verdict,
+        "longestOutageSeconds": _seconds(outcome.longest_outage),
         "noQuorumSeconds": _seconds(outcome.total_outage),
         "recoverySeconds": None if outcome.recovery is None else _seconds(outcome.recovery),
-        "lostWrites": outcome.lost_writes, "lostNewestWrites": outcome.lost_newest,
-    }  # fmt: skip
+        "lostWrites": outcome.lost_writes,
+        "lostNewestWrites": outcome.lost_newest,
+    }
 
 
 def _seconds(duration: Duration) -> float:
@@ -73,12 +91,15 @@ def csv_text(report: SweepReport) -> str:
     """Return a line for each seed and drill: the figures of which the summary is made."""
     lines = [
         {
-            **_parameters(row.combination), "workload": row.workload, "drill": row.drill, "seed": seed,
+            **_parameters(row.combination),
+            "workload": row.workload,
+            "drill": row.drill,
+            "seed": seed,
             **_outcome_data(outcome),
         }
         for row in report.rows
         for seed, outcome in row.outcomes
-    ]  # fmt: skip
+    ]
     out = io.StringIO()
     writer = csv.DictWriter(out, list(lines[0]) if lines else [], lineterminator="\n")
     writer.writeheader()

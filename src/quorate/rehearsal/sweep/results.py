@@ -6,7 +6,7 @@ from dataclasses import asdict, fields, is_dataclass
 from hashlib import sha256
 from typing import Any
 
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.rehearsal.rehearse import Report
 from quorate.rehearsal.sweep.grid import Case, Choice
 from quorate.rehearsal.verdict import Outcome

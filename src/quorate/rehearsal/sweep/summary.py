@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from math import ceil
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.rehearsal.sweep.grid import Case, Combination
 from quorate.rehearsal.sweep.results import CaseResult

@@ -107,11 +107,7 @@ class Affinity(Check):
 
     def copy(self) -> Check:
         return Affinity(
-            self.pod,
-            dict(self.affinity),
-            dict(self.anti_affinity),
-            dict(self.existing),
-            self.namespace_labels,
+            self.pod, dict(self.affinity), dict(self.anti_affinity), dict(self.existing), self.namespace_labels
         )
 
 

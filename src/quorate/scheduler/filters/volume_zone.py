@@ -10,9 +10,11 @@ from quorate.scheduler.nodeinfo import NodeInfo
 from quorate.scheduler.podinfo import PodInfo
 
 LABELS = {
-    "failure-domain.beta.kubernetes.io/zone": ZONE, "failure-domain.beta.kubernetes.io/region": REGION,
-    ZONE: ZONE, REGION: REGION,
-}  # fmt: skip
+    "failure-domain.beta.kubernetes.io/zone": ZONE,
+    "failure-domain.beta.kubernetes.io/region": REGION,
+    ZONE: ZONE,
+    REGION: REGION,
+}
 """Each label with the name that replaced it."""
 
 

@@ -5,7 +5,7 @@ from typing import Literal
 from quorate.contract.plan import Action, Patch, Ref, Update
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import (
     SELECTED_NODE,
     annotation,

@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import is_fully_bound, storage_class_name, waits_for_consumer
 from quorate.objects.owners import is_controlled_by
 from quorate.scheduler import reasons

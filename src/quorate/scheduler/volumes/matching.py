@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.claims import (
     SELECTED_NODE,
     access_modes_match,

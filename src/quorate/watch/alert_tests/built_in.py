@@ -9,16 +9,20 @@ from functools import lru_cache
 from importlib import resources
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import yaml_documents
 from quorate.watch.alert_tests.rule import AlertRule
 from quorate.watch.alert_tests.series import accepts, metric_of
 
 NAMESPACE, SET, DEPLOYMENT, CONTAINER = "shop", "db", "web", "main"
 _OF_SET = {
-    "statefulset": "{}", "owner_name": "{}", "created_by_name": "{}", "pod": "{}-0",
-    "persistentvolumeclaim": "data-{}-0", "poddisruptionbudget": "{}",
-}  # fmt: skip
+    "statefulset": "{}",
+    "owner_name": "{}",
+    "created_by_name": "{}",
+    "pod": "{}-0",
+    "persistentvolumeclaim": "data-{}-0",
+    "poddisruptionbudget": "{}",
+}
 """The labels that can name the set, each with the form of its values."""
 
 
@@ -53,9 +57,12 @@ def names_for(rule: AlertRule, *, is_built_in: bool) -> Names:
     if not is_built_in:
         return Names(cluster=cluster)
     return Names(
-        name(NAMESPACE, {"namespace": "{}"}), name(SET, _OF_SET), name(DEPLOYMENT, {"deployment": "{}"}),
-        name(CONTAINER, {"container": "{}"}), cluster,
-    )  # fmt: skip
+        name(NAMESPACE, {"namespace": "{}"}),
+        name(SET, _OF_SET),
+        name(DEPLOYMENT, {"deployment": "{}"}),
+        name(CONTAINER, {"container": "{}"}),
+        cluster,
+    )
 
 
 def _examples(pattern: str, default: str) -> Iterator[str]:

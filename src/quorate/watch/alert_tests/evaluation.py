@@ -7,7 +7,7 @@ and those whose first recording rules give what they give in a healthy cluster.
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from quorate.kernel.dataclass import dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from quorate.observe.promql import selectors
 from quorate.observe.rule_engine import Engine, EngineResult
 from quorate.watch.alert_tests.drills import HEALTHY

@@ -6,7 +6,7 @@ from importlib import resources
 from typing import Any
 
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects import go_yaml
 from quorate.objects.times import parse_duration
 from quorate.watch.alert_tests.drills import alert_drills

@@ -52,10 +52,15 @@ def _rows(result: Result) -> list[Row]:
         drill = main.case.played.drill.name
         others = list(dict.fromkeys(n for f in verdict.firings if (n := f.case.played.drill.name) != drill))
         also = ", ".join(others) if len(others) < 3 else count(len(others), "other")
-        rows.append((
-            drill + " (made up)" * verdict.is_made_up, verdict.rule.title, seconds_text(main.after),
-            expected_text(verdict) + " (FAILS)" * bool(verdict.faults), also,
-        ))  # fmt: skip
+        rows.append(
+            (
+                drill + " (made up)" * verdict.is_made_up,
+                verdict.rule.title,
+                seconds_text(main.after),
+                expected_text(verdict) + " (FAILS)" * bool(verdict.faults),
+                also,
+            )
+        )
     return rows
 
 
@@ -64,20 +69,31 @@ def _sections(result: Result) -> list[Section]:
     quiet = [verdict for verdict in result.verdicts if not verdict.faults]
     sections = [
         ("Played on", [_setting(result), *skipped_drills(result)]),
-        ("Outages", [
-            f"{o.played.drill.name}: {o.workload} takes no writes for {seconds_text(o.length)}; "
-            f"{o.page.case.rule.name} pages after {seconds_text(o.page.after)}"
-            for o in result.outages if o.page is not None
-        ]),
+        (
+            "Outages",
+            [
+                f"{o.played.drill.name}: {o.workload} takes no writes for {seconds_text(o.length)}; "
+                f"{o.page.case.rule.name} pages after {seconds_text(o.page.after)}"
+                for o in result.outages
+                if o.page is not None
+            ],
+        ),
         ("Always fire, as they should", [v.rule.title for v in quiet if v.status == "always"]),
         ("Cannot be played", list(_unplayable([v for v in quiet if v.status == "unplayable"]))),
         ("Fire in no drill", [f"{v.rule.title}: {v.why}" for v in quiet if v.status == "silent"]),
-        ("Failed", [
-            *(f"{v.rule.title} ({v.rule.definition.source}): {fault}" for v in result.verdicts for fault in v.faults),
-            *(f"{gap.played.drill.name}: {gap_text(gap, result)}" for gap in result.gaps),
-        ]),
+        (
+            "Failed",
+            [
+                *(
+                    f"{v.rule.title} ({v.rule.definition.source}): {fault}"
+                    for v in result.verdicts
+                    for fault in v.faults
+                ),
+                *(f"{gap.played.drill.name}: {gap_text(gap, result)}" for gap in result.gaps),
+            ],
+        ),
         ("What helps", [NOISE_ADVICE] * any(v.status == "noisy" for v in result.verdicts)),
-    ]  # fmt: skip
+    ]
     return [(title, lines) for title, lines in sections if lines]
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.observe.rule_engine import EngineTask
 from quorate.watch.alert_tests.built_in import Names, renamed
 from quorate.watch.alert_tests.drills import HEALTHY

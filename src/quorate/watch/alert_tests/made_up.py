@@ -15,12 +15,18 @@ LAST_SNAPSHOT = "quorate_claim_last_volumesnapshot_time_seconds"
 _VOLUME = "kubelet_volume_stats_"
 _KUBELET = 'job="kubelet",metrics_path="/metrics",instance="node-0:10250",node="node-0"'
 _STEADY: Mapping[str, Piece] = {
-    ELECTIONS: Piece(0, 1), LAST_SNAPSHOT: Piece(0, -HOUR, 1),
-    LAST_BACKUP: Piece(0, -HOUR, 1), FAILED_BACKUPS: Piece(0, 0), "velero_backup_partial_failure_total": Piece(0, 0),
-    _VOLUME + "capacity_bytes": Piece(0, 10 * GI), _VOLUME + "used_bytes": Piece(0, 4 * GI),
-    _VOLUME + "available_bytes": Piece(0, 6 * GI), _VOLUME + "inodes": Piece(0, 655360),
-    _VOLUME + "inodes_used": Piece(0, 360), _VOLUME + "inodes_free": Piece(0, 655000),
-}  # fmt: skip
+    ELECTIONS: Piece(0, 1),
+    LAST_SNAPSHOT: Piece(0, -HOUR, 1),
+    LAST_BACKUP: Piece(0, -HOUR, 1),
+    FAILED_BACKUPS: Piece(0, 0),
+    "velero_backup_partial_failure_total": Piece(0, 0),
+    _VOLUME + "capacity_bytes": Piece(0, 10 * GI),
+    _VOLUME + "used_bytes": Piece(0, 4 * GI),
+    _VOLUME + "available_bytes": Piece(0, 6 * GI),
+    _VOLUME + "inodes": Piece(0, 655360),
+    _VOLUME + "inodes_used": Piece(0, 360),
+    _VOLUME + "inodes_free": Piece(0, 655000),
+}
 METRICS = frozenset(_STEADY)
 FILL_RATE = 75_000
 """Bytes a second, with which the 6 GiB that are free last for a day."""

@@ -6,7 +6,7 @@ from typing import Any
 from quorate.contract.errors import StatusError
 from quorate.faults.injection.fault import FaultError
 from quorate.kernel.clock import MINUTE, SECOND
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.rehearsal.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.rehearsal.application import Application
 from quorate.rehearsal.deploy import Deployed, checkpoint_of
@@ -76,9 +76,11 @@ def play(task: PlayTask) -> PlayedDrill:
     run = DrillRunner(world, application)
     pods = list(run.member_pods().values())
     invented = made_up.steady(
-        run.workload.namespace, [pod["metadata"]["name"] for pod in pods],
-        list(dict.fromkeys(claim for pod in pods for claim in claims_of_pod(pod))), task.jobs,
-    )  # fmt: skip
+        run.workload.namespace,
+        [pod["metadata"]["name"] for pod in pods],
+        list(dict.fromkeys(claim for pod in pods for claim in claims_of_pod(pod))),
+        task.jobs,
+    )
     if drill.renews_leases:
         _renew_leases(world, True)
     try:
@@ -98,9 +100,12 @@ def play(task: PlayTask) -> PlayedDrill:
     series[f'{WORLD_TIME}{{job="{task.jobs[JOB]}",instance="{INSTANCE}"}}'] = (Piece(0, 0, 1),)
     series = {name: pieces for name, pieces in series.items() if metric_of(name) in task.metrics}
     return PlayedDrill(
-        drill, title, (samples.scrapes - 1) * SCRAPE, drill.make_up(series) if drill.make_up else series,
+        drill,
+        title,
+        (samples.scrapes - 1) * SCRAPE,
+        drill.make_up(series) if drill.make_up else series,
         ((begin - start) // SECOND, (end - start) // SECOND),
-    )  # fmt: skip
+    )
 
 
 def _play_steps(run: DrillRunner, drill: AlertDrill) -> None:

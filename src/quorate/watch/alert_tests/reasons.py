@@ -13,15 +13,36 @@ from quorate.watch.alert_tests.series import accepts, series_labels
 
 MAX_LOOKBACK_DAYS = 8
 EXPORTERS = {
-    "kube_": JOB, "kubelet_": KUBELET_JOB, "etcd_": "etcd", "velero_": "velero", "quorate_": "quorate metrics",
-    "node_": "node-exporter", "container_": "cAdvisor", "machine_": "cAdvisor", "apiserver_": "kube-apiserver",
-    "aggregator_": "kube-apiserver", "scheduler_": "kube-scheduler", "workqueue_": "kube-controller-manager",
-    "rest_client_": "the control plane", "storage_operation_": "the control plane", "kubernetes_": "the control plane",
-    "csi_": "the CSI sidecars", "prometheus_operator_": "the Prometheus operator", "prometheus_": "Prometheus",
-    "alertmanager_": "Alertmanager", "grafana_": "Grafana", "probe_": "blackbox-exporter", "pg_": "postgres-exporter",
-    "mysql_": "mysqld-exporter", "redis_": "redis-exporter", "kafka_": "Kafka's exporter", "rabbitmq_": "RabbitMQ",
-    "mongodb_": "mongodb-exporter", "elasticsearch_": "elasticsearch-exporter", "ALERTS": "other alerts",
-}  # fmt: skip
+    "kube_": JOB,
+    "kubelet_": KUBELET_JOB,
+    "etcd_": "etcd",
+    "velero_": "velero",
+    "quorate_": "quorate metrics",
+    "node_": "node-exporter",
+    "container_": "cAdvisor",
+    "machine_": "cAdvisor",
+    "apiserver_": "kube-apiserver",
+    "aggregator_": "kube-apiserver",
+    "scheduler_": "kube-scheduler",
+    "workqueue_": "kube-controller-manager",
+    "rest_client_": "the control plane",
+    "storage_operation_": "the control plane",
+    "kubernetes_": "the control plane",
+    "csi_": "the CSI sidecars",
+    "prometheus_operator_": "the Prometheus operator",
+    "prometheus_": "Prometheus",
+    "alertmanager_": "Alertmanager",
+    "grafana_": "Grafana",
+    "probe_": "blackbox-exporter",
+    "pg_": "postgres-exporter",
+    "mysql_": "mysqld-exporter",
+    "redis_": "redis-exporter",
+    "kafka_": "Kafka's exporter",
+    "rabbitmq_": "RabbitMQ",
+    "mongodb_": "mongodb-exporter",
+    "elasticsearch_": "elasticsearch-exporter",
+    "ALERTS": "other alerts",
+}
 """Prefix of a metric -> where it is from. The longest prefix counts."""
 
 

@@ -80,27 +80,35 @@ def report_data(result: Result) -> Obj:
         "rules": [_rule(verdict) for verdict in result.verdicts],
         "outages": [
             {
-                "drill": outage.played.drill.name, "workload": outage.workload, "seconds": outage.length,
+                "drill": outage.played.drill.name,
+                "workload": outage.workload,
+                "seconds": outage.length,
                 "page": outage.page and {"alert": outage.page.case.rule.name, "afterSeconds": outage.page.after},
             }
             for outage in result.outages
         ],
         "drills": [
-            drill_data(p.drill) | {"workload": p.workload, "seconds": p.length, "skipped": p.skipped} for p in result.drills
+            drill_data(p.drill) | {"workload": p.workload, "seconds": p.length, "skipped": p.skipped}
+            for p in result.drills
         ],
-    }  # fmt: skip
+    }
 
 
 def _rule(verdict: Verdict) -> Obj:
     rule, expected = verdict.rule, verdict.expected
     return {
-        "alert": rule.name, "title": rule.title, "severity": rule.severity, "source": rule.definition.source,
-        "status": verdict.status, "madeUp": verdict.is_made_up,
+        "alert": rule.name,
+        "title": rule.title,
+        "severity": rule.severity,
+        "source": rule.definition.source,
+        "status": verdict.status,
+        "madeUp": verdict.is_made_up,
         "expected": expected and {"drills": list(expected.drills), "withinSeconds": expected.within},
         "fires": [_firing(firing) for firing in verdict.firings],
-        "why": verdict.why, "faults": list(verdict.faults),
+        "why": verdict.why,
+        "faults": list(verdict.faults),
         "missing": [{"metric": metric, "from": exporter} for metric, exporter in verdict.missing.items()],
-    }  # fmt: skip
+    }
 
 
 def _firing(firing: Firing) -> Obj:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 from quorate.observe.promql import Selector, duration, lookback, required_selectors, selectors, windows
 from quorate.watch.alert_tests.series import SCRAPE, accepts

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.observe.rule_engine import Engine
 from quorate.rehearsal.deploy import DeployedWorld
 from quorate.rehearsal.ports import Mapper
@@ -64,9 +64,15 @@ class Result:
 
 
 def run_suite(
-    suite: Suite, deployed: DeployedWorld, workloads: Sequence[int], *, is_built_in: bool, engine: Engine, mapper: Mapper,
+    suite: Suite,
+    deployed: DeployedWorld,
+    workloads: Sequence[int],
+    *,
+    is_built_in: bool,
+    engine: Engine,
+    mapper: Mapper,
     on_progress: Callable[[str], None],
-) -> Result:  # fmt: skip
+) -> Result:
     """Play the rules in each drill against these workloads of the world."""
     jobs = reasons.jobs_of(suite.rules)
     recorded = [d.body["record"] for d in suite.definitions if "record" in d.body]

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects import go_yaml
 from quorate.observe.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.watch.alert_tests.drills import ONE_UNREADY, ROLLOUT
@@ -36,9 +36,11 @@ def unit_tests(result: Result, engine: Engine) -> dict[str, str]:
         tests = [_fires(case, task, answer.alerts), *_stays_silent(case, result)]
         order = [group["name"] for group in task.groups]
         document = {
-            "rule_files": [RULES], "evaluation_interval": seconds_text(case.step),
-            **({"group_eval_order": order} if len(order) > 1 else {}), "tests": tests,
-        }  # fmt: skip
+            "rule_files": [RULES],
+            "evaluation_interval": seconds_text(case.step),
+            **({"group_eval_order": order} if len(order) > 1 else {}),
+            "tests": tests,
+        }
         name = re.sub(r"[^\w.-]+", "-", case.rule.title if len(rules) > 1 else case.rule.name).strip("-.")
         while f"{name}{SUFFIX}" in files:
             name += "+"
@@ -63,10 +65,14 @@ def _fires(case: Case, task: EngineTask, alerts: Sequence[Sequence[FiringAlert]]
         "interval": seconds_text(case.step),
         "input_series": [{"series": name, "values": values} for name, values in task.series.items()],
         "alert_rule_test": [
-            {"eval_time": seconds_text(scrape * case.step), "alertname": name, "exp_alerts": [_alert(a) for a in firing]}
+            {
+                "eval_time": seconds_text(scrape * case.step),
+                "alertname": name,
+                "exp_alerts": [_alert(a) for a in firing],
+            }
             for (name, scrape), firing in zip(task.alerts, alerts, strict=True)
         ],
-    }  # fmt: skip
+    }
 
 
 def _alert(alert: FiringAlert) -> Obj:
@@ -99,9 +105,14 @@ def _stays_silent(fired: Case, result: Result) -> Iterator[Obj]:
         yield {
             "name": f"is silent in {played.drill.name}",
             "interval": seconds_text(step),
-            "input_series": [{"series": n, "values": v} for n, v in notation(series, step, fired.history, length).items()],
-            "promql_expr_test": [{
-                "expr": f"count_over_time(ALERTS{{{matchers}}}[{seconds_text(length - 1)}])",
-                "eval_time": seconds_text(fired.history + length), "exp_samples": [],
-            }],
-        }  # fmt: skip
+            "input_series": [
+                {"series": n, "values": v} for n, v in notation(series, step, fired.history, length).items()
+            ],
+            "promql_expr_test": [
+                {
+                    "expr": f"count_over_time(ALERTS{{{matchers}}}[{seconds_text(length - 1)}])",
+                    "eval_time": seconds_text(fired.history + length),
+                    "exp_samples": [],
+                }
+            ],
+        }

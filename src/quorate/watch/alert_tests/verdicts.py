@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Literal
 
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.watch.alert_tests import made_up, reasons
 from quorate.watch.alert_tests.built_in import NAMESPACE, Names
 from quorate.watch.alert_tests.drills import HEALTHY

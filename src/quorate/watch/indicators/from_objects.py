@@ -12,7 +12,7 @@ from quorate.audit.resources import CLAIMS, PODS, VOLUMES
 from quorate.audit.scope import scopes_of
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import SECOND
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.objects.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.objects.pod import claim_names, is_ready, is_terminating, phase
 from quorate.observe.family import seconds, text
@@ -176,15 +176,27 @@ class Method:
 
 METHODS: Mapping[str, Method] = {
     "M1": Method(_availability, (PODS,), "share of the wanted members that are ready now"),
-    "M2": Method(_attach_success, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "share of the present VolumeAttachments that are attached"),
+    "M2": Method(
+        _attach_success, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "share of the present VolumeAttachments that are attached"
+    ),
     "M5": Method(_backup_age, ()),
-    "M6": Method(_rollout_success, (REVISIONS,), "share of the kept changes of the template that were no return to an earlier one"),
-    "M7": Method(_deleted_claims, (CLAIMS, VOLUMES), "claims that are being deleted, and Released volumes of deleted ones"),
-    "M9": Method(_attach_latency, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "time that a present VolumeAttachment took, or has waited"),
+    "M6": Method(
+        _rollout_success,
+        (REVISIONS,),
+        "share of the kept changes of the template that were no return to an earlier one",
+    ),
+    "M7": Method(
+        _deleted_claims, (CLAIMS, VOLUMES), "claims that are being deleted, and Released volumes of deleted ones"
+    ),
+    "M9": Method(
+        _attach_latency, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "time that a present VolumeAttachment took, or has waited"
+    ),
     "M11": Method(_pending, (PODS,)),
-    "M13": Method(_disk_usage, (PODS,), advice="the right to get nodes/proxy, or --prometheus URL; and a driver that reports it"),
+    "M13": Method(
+        _disk_usage, (PODS,), advice="the right to get nodes/proxy, or --prometheus URL; and a driver that reports it"
+    ),
     "M14": Method(_restore_time, ("configmaps",), advice="`quorate drill restore statefulset/NAME`"),
-}  # fmt: skip
+}
 
 
 def measure_objects(given: AuditInput, unread: Mapping[str, str]) -> tuple[Measurement, ...]:

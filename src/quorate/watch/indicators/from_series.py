@@ -3,7 +3,7 @@
 import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.observe.indicators import INDICATORS, Indicator
 from quorate.observe.promql import selectors
 from quorate.watch.indicators.measurement import Measurement, Value, worst_first

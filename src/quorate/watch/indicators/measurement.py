@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Literal
 
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.observe.indicators import Indicator
 
 Result = Literal["missed", "met", "measured", "nothing-to-measure", "not-measurable"]

@@ -15,9 +15,12 @@ from quorate.watch.indicators.measurement import Measurement, Result
 NAMED = 3
 """Values and gaps that the text names for one indicator."""
 WORDS: dict[Result, str] = {
-    "missed": "missed", "met": "met", "measured": "measured", "nothing-to-measure": "nothing to measure",
+    "missed": "missed",
+    "met": "met",
+    "measured": "measured",
+    "nothing-to-measure": "nothing to measure",
     "not-measurable": "not measurable here",
-}  # fmt: skip
+}
 MARGIN = " " * 5
 
 
@@ -40,9 +43,13 @@ def measurements_text(measurements: Sequence[Measurement], source: str, width: i
         lines.append("  ".join(cell.ljust(n) for cell, n in zip(row, widths, strict=True)).rstrip())
         for detail in details:
             lines += wrap(
-                printable(detail), text_columns(width), initial_indent=MARGIN, subsequent_indent=MARGIN,
-                break_on_hyphens=False, break_long_words=False,
-            )  # fmt: skip
+                printable(detail),
+                text_columns(width),
+                initial_indent=MARGIN,
+                subsequent_indent=MARGIN,
+                break_on_hyphens=False,
+                break_long_words=False,
+            )
     counts = Counter(measurement.result for measurement in measurements)
     summary = ", ".join(f"{counts[result]} {words}" for result, words in WORDS.items() if counts[result])
     return "\n".join([*lines, "", f"{source}: {summary}.", ""])
@@ -86,7 +93,14 @@ def _data(measurement: Measurement) -> dict[str, Any]:
         for v in measurement.values
     ]
     return {
-        "id": indicator.id, "title": indicator.title, "target": indicator.target, "result": measurement.result,
-        "measures": indicator.measures, "unit": indicator.unit, "values": values, "gaps": list(measurement.gaps),
-        "needs": measurement.advice, "expr": indicator.expr,
-    }  # fmt: skip
+        "id": indicator.id,
+        "title": indicator.title,
+        "target": indicator.target,
+        "result": measurement.result,
+        "measures": indicator.measures,
+        "unit": indicator.unit,
+        "values": values,
+        "gaps": list(measurement.gaps),
+        "needs": measurement.advice,
+        "expr": indicator.expr,
+    }

@@ -5,7 +5,7 @@ from typing import Any, Literal
 import orjson
 
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.watch.notify.situation import FiringAlert
 
 Route = Literal["page", "ticket"]

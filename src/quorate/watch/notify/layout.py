@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 MAX_GROUPS, MAX_ALERTS = 6, 5
 """Of a digest, the groups that have details; of a notification, the alerts that are listed."""

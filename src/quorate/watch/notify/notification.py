@@ -79,9 +79,12 @@ def _title(message: Message, situation: Situation, cluster: str, seconds: int) -
 
 def _alert(alert: FiringAlert) -> Obj:
     return {
-        "name": one_line(alert.name), "severity": alert.severity, "since": time_text(alert.since),
-        "summary": one_line(alert.summary), "sources": list(alert.sources),
-    }  # fmt: skip
+        "name": one_line(alert.name),
+        "severity": alert.severity,
+        "since": time_text(alert.since),
+        "summary": one_line(alert.summary),
+        "sources": list(alert.sources),
+    }
 
 
 def _finding(problem: Problem) -> Obj:

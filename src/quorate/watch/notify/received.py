@@ -8,7 +8,7 @@ import orjson
 
 from quorate.diagnosis.events import instant
 from quorate.kernel.clock import HOUR, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.watch.workload import AlertSeverity
 
 EXPIRY = {"critical": 13 * HOUR, "warning": 25 * HOUR, "info": 25 * HOUR}

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.watch.workload import Alert, AlertSeverity, Problem, Workload
 
 QUORUM_LOST = "QuorateQuorumLost"
@@ -75,7 +75,10 @@ def merged(alerts: Iterable[FiringAlert]) -> tuple[FiringAlert, ...]:
         first = found.setdefault(key := (SEVERITIES.index(alert.severity), alert.name), alert)
         if first is not alert:
             found[key] = replace(
-                first, since=min(first.since, alert.since), sources=tuple(sorted({*first.sources, *alert.sources})),
-                silenced=first.silenced or alert.silenced, is_burn=first.is_burn or alert.is_burn,
-            )  # fmt: skip
+                first,
+                since=min(first.since, alert.since),
+                sources=tuple(sorted({*first.sources, *alert.sources})),
+                silenced=first.silenced or alert.silenced,
+                is_burn=first.is_burn or alert.is_burn,
+            )
     return tuple(found[key] for key in sorted(found))

@@ -10,7 +10,7 @@ from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnosis.target import Target, TargetError
 from quorate.diagnosis.telemetry import signs_of_alerts
 from quorate.kernel.clock import Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.watch.problem import problem_of
 from quorate.watch.workload import Problem, Workload, workload_id
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from quorate.contract.plan import Obj
 from quorate.diagnosis import alerts as labelled
 from quorate.kernel.clock import MINUTE, SECOND, Instant
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.watch.notify.incident import Incident, has_lasted, is_open
 from quorate.watch.notify.notification import notification_of
 from quorate.watch.notify.policy import decide

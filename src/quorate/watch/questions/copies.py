@@ -101,10 +101,7 @@ def _node(cluster: LiveCluster, node: Obj, taken: Counter[str]) -> Obj:
     pressures = [kind for kind in PRESSURES if (condition(node, kind) or {}).get("status") == "True"]
     taints = [*(spec.get("taints") or ()), *({"key": kind, "effect": "NoSchedule"} for kind in pressures)]
     is_noticed = name in cluster.dead and not is_ready(node) and status.get("conditions")
-    meta = {
-        "name": name, "labels": object_labels(node),
-        "annotations": {DOWN: "true"} if name in cluster.dead else {},
-    }  # fmt: skip
+    meta = {"name": name, "labels": object_labels(node), "annotations": {DOWN: "true"} if name in cluster.dead else {}}
     conditions = status["conditions"] if is_noticed else healthy_conditions((), cluster.now)
     return {
         "metadata": meta,
@@ -121,10 +118,12 @@ def _owner_with_pods(cluster: LiveCluster, owner: Owner) -> Iterator[Entry]:
         template = template_of(_model(owner), label, start_of(cluster, owner))
         spec = {"replicas": owner.wanted, "selector": {"matchLabels": {OWNER: label}}, "template": template}
         controller = {
-            "apiVersion": "apps/v1", "kind": "StatefulSet" if owner.is_set else "ReplicaSet",
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet" if owner.is_set else "ReplicaSet",
             "metadata": {"name": name, "namespace": owner.namespace, "uid": label, "generation": 1},
-            "spec": {**spec, **_set_fields(owner)}, "status": {"replicas": 0},
-        }  # fmt: skip
+            "spec": {**spec, **_set_fields(owner)},
+            "status": {"replicas": 0},
+        }
         references.append(controller_reference(controller))
         yield (SETS if owner.is_set else "replicasets.apps"), controller
     for pod in owner.pods:
@@ -158,9 +157,12 @@ def _set_fields(owner: Owner) -> Obj:
     return {
         **{field: spec[field] for field in ("ordinals", "minReadySeconds") if spec.get(field)},
         "podManagementPolicy": spec.get("podManagementPolicy") or "OrderedReady",
-        "updateStrategy": {"type": "OnDelete"}, "revisionHistoryLimit": 10,
-        "volumeClaimTemplates": [{"metadata": {"name": name_of(c)}, "spec": claim} for c in spec.get("volumeClaimTemplates") or ()],
-    }  # fmt: skip
+        "updateStrategy": {"type": "OnDelete"},
+        "revisionHistoryLimit": 10,
+        "volumeClaimTemplates": [
+            {"metadata": {"name": name_of(c)}, "spec": claim} for c in spec.get("volumeClaimTemplates") or ()
+        ],
+    }
 
 
 def _budgets(cluster: LiveCluster, selection: Selection) -> Iterator[Entry]:

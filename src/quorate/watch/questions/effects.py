@@ -69,10 +69,18 @@ def effect_of(record: Record, play: Play, target: Target) -> Effect | None:
         sentences += _still_missing(record, play, target)
     verdict: Literal["down", "blocks", "degraded"] = "down" if outages else "blocks" if blocking else "degraded"
     return Effect(
-        owner.id, verdict, " ".join(sentences), owner.wanted, lowest, sum(end - start for start, end in outages),
-        back if len(record.serving) >= owner.wanted else None, _story(record, outages), before, needed,
+        owner.id,
+        verdict,
+        " ".join(sentences),
+        owner.wanted,
+        lowest,
+        sum(end - start for start, end in outages),
+        back if len(record.serving) >= owner.wanted else None,
+        _story(record, outages),
+        before,
+        needed,
         " ".join(_remedies(record, found, target)),
-    )  # fmt: skip
+    )
 
 
 def stuck_pods(record: Record, play: Play, target: Target) -> list[Obj]:

@@ -6,7 +6,7 @@ from statistics import median_low
 
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.nodes.simulated.annotations import is_unreachable
 from quorate.objects.pod import condition, is_finished, is_ready, is_terminating
 from quorate.objects.times import parse_time

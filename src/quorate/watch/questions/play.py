@@ -5,7 +5,7 @@ from typing import Any
 from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.kernel.clock import MINUTE, SECOND, Duration
-from quorate.kernel.dataclass import dataclass, field
+from dataclasses import dataclass, field
 from quorate.nodes.simulated.annotations import DOWN
 from quorate.objects.pod import condition, is_ready, is_terminating
 from quorate.rehearsal.not_ready_reason import shorten

@@ -37,10 +37,12 @@ def reduced_spec(spec: Obj) -> Obj:
     grace = spec.get("terminationGracePeriodSeconds")
     return {
         **{field: _without_label_keys(spec[field]) for field in PLACING if spec.get(field)},
-        "containers": [container], "restartPolicy": "Always", "schedulerName": "default-scheduler",
+        "containers": [container],
+        "restartPolicy": "Always",
+        "schedulerName": "default-scheduler",
         "terminationGracePeriodSeconds": 30 if grace is None else grace,
         "volumes": [v for v in spec.get("volumes") or () if v.get("persistentVolumeClaim")],
-    }  # fmt: skip
+    }
 
 
 def template_of(pod: Obj, owner: str, start: Duration) -> Obj:
@@ -56,9 +58,13 @@ def copy_of_pod(pod: Obj, serves: bool, now: Instant) -> Obj:
     since = pod["metadata"].get("creationTimestamp") or time_text(now)
     annotations = {**_stopping(pod), **({} if serves else NEVER_READY)}
     meta = {
-        "name": name, "namespace": namespace, "uid": uid_of("pod", namespace, name), "creationTimestamp": since,
-        "labels": object_labels(pod), "annotations": annotations,
-    }  # fmt: skip
+        "name": name,
+        "namespace": namespace,
+        "uid": uid_of("pod", namespace, name),
+        "creationTimestamp": since,
+        "labels": object_labels(pod),
+        "annotations": annotations,
+    }
     spec = reduced_spec(pod["spec"])
     if is_terminating(pod):
         meta["deletionTimestamp"] = pod["metadata"]["deletionTimestamp"]
@@ -74,14 +80,21 @@ def copy_of_pod(pod: Obj, serves: bool, now: Instant) -> Obj:
 
 def _running(ready: bool, since: str) -> Obj:
     container = {
-        "name": CONTAINER, "image": IMAGE, "ready": ready, "started": True, "restartCount": 0,
+        "name": CONTAINER,
+        "image": IMAGE,
+        "ready": ready,
+        "started": True,
+        "restartCount": 0,
         "state": {"running": {"startedAt": since}},
-    }  # fmt: skip
+    }
     conditions = [{"type": "Ready", "status": str(ready), "lastTransitionTime": since}]
     return {
-        "phase": "Running", "startTime": since, "podIP": "10.0.0.1", "conditions": conditions,
+        "phase": "Running",
+        "startTime": since,
+        "podIP": "10.0.0.1",
+        "conditions": conditions,
         "containerStatuses": [container],
-    }  # fmt: skip
+    }
 
 
 def _stopping(pod: Obj) -> dict[str, str]:

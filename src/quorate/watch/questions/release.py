@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import replace
+from dataclasses import replace
 from quorate.objects.taints import OUT_OF_SERVICE, tolerated
 from quorate.rehearsal.unavailability import join_words
 from quorate.watch.pod_owner import REPLICATED
@@ -19,8 +19,13 @@ TAINT = {"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}
 
 
 def with_remedies(
-    found: list[tuple[Record, Effect]], cluster: LiveCluster, selection: Selection, play: Play, target: Target, volumes: Volumes
-) -> Iterator[Effect]:  # fmt: skip
+    found: list[tuple[Record, Effect]],
+    cluster: LiveCluster,
+    selection: Selection,
+    play: Play,
+    target: Target,
+    volumes: Volumes,
+) -> Iterator[Effect]:
     """Yield the effects with their remedies. It goes on playing, so the records change."""
     stuck = {record.owner.id: stuck_pods(record, play, target) for record, _ in found}
     movable = {

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from typing import get_args
 
 from quorate.diagnosis.suggestions import nearest
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.node_labels import ZONE
 from quorate.rehearsal.unavailability import join_words
 from quorate.watch.questions.owners import LiveCluster, PodKey, node_of, object_labels

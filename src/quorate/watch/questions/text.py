@@ -40,20 +40,29 @@ def answer_text(answer: Answer, width: int, stories: bool = False) -> str:
 def answer_data(answer: Answer) -> Obj:
     """Return the answer for JSON, with times in seconds."""
     return {
-        **asdict(answer.question), "summary": answer.summary, "playedSeconds": _seconds(answer.played),
-        "effects": [_effect_data(effect) for effect in answer.effects], "unaffected": answer.unaffected,
+        **asdict(answer.question),
+        "summary": answer.summary,
+        "playedSeconds": _seconds(answer.played),
+        "effects": [_effect_data(effect) for effect in answer.effects],
+        "unaffected": answer.unaffected,
         "assumed": list(answer.assumed),
-    }  # fmt: skip
+    }
 
 
 def _effect_data(effect: Effect) -> Obj:
     return {
-        "workload": effect.workload, "verdict": effect.verdict, "summary": effect.summary, "remedy": effect.remedy,
-        "wanted": effect.wanted, "needed": effect.needed, "readyBefore": effect.before, "lowest": effect.lowest,
+        "workload": effect.workload,
+        "verdict": effect.verdict,
+        "summary": effect.summary,
+        "remedy": effect.remedy,
+        "wanted": effect.wanted,
+        "needed": effect.needed,
+        "readyBefore": effect.before,
+        "lowest": effect.lowest,
         "outageSeconds": _seconds(effect.outage),
         "recoversAfterSeconds": None if effect.recovers is None else _seconds(effect.recovers),
         "story": [{"afterSeconds": _seconds(at), "text": text} for at, text in effect.story],
-    }  # fmt: skip
+    }
 
 
 def _seconds(duration: Duration) -> float:

@@ -51,20 +51,35 @@ class Volumes:
         modes = (real or {}).get("spec", {}).get("accessModes") or ["ReadWriteOnce"]
         driver = DISK_DRIVER if with_attachment and self._is_attached(real) else DRIVER
         spec = {
-            "accessModes": modes, "capacity": SIZE, "volumeMode": "Filesystem", "persistentVolumeReclaimPolicy": "Retain",
+            "accessModes": modes,
+            "capacity": SIZE,
+            "volumeMode": "Filesystem",
+            "persistentVolumeReclaimPolicy": "Retain",
             "csi": {"driver": driver, "volumeHandle": uid},
-            "claimRef": {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "namespace": namespace, "name": claim, "uid": uid},
-        }  # fmt: skip
+            "claimRef": {
+                "apiVersion": "v1",
+                "kind": "PersistentVolumeClaim",
+                "namespace": namespace,
+                "name": claim,
+                "uid": uid,
+            },
+        }
         if required := self._node_selector(pod, claim):
             spec["nodeAffinity"] = {"required": required}
         volume_meta = {"name": f"pvc-{uid}", "finalizers": ["kubernetes.io/pv-protection"]}
         meta = {
-            "name": claim, "namespace": namespace, "uid": uid, "annotations": {BIND_COMPLETED: "yes"},
+            "name": claim,
+            "namespace": namespace,
+            "uid": uid,
+            "annotations": {BIND_COMPLETED: "yes"},
             "finalizers": ["kubernetes.io/pvc-protection"],
-        }  # fmt: skip
+        }
         claim_spec = {
-            "accessModes": modes, "resources": {"requests": SIZE}, "volumeMode": "Filesystem", "volumeName": f"pvc-{uid}",
-        }  # fmt: skip
+            "accessModes": modes,
+            "resources": {"requests": SIZE},
+            "volumeMode": "Filesystem",
+            "volumeName": f"pvc-{uid}",
+        }
         return (
             {
                 "metadata": meta,

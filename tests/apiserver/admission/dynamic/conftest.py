@@ -30,51 +30,78 @@ class Api:
         return {**orjson.loads(made.body), "_code": made.code, "_warnings": warnings}
 
     def hook(
-        self, function: Callable[[Obj], Obj] | None = None, name: str = "check.ex.io", kind: str = "Validating",
-        rules: list[Obj] | None = None, **more: Any,
-    ) -> Obj:  # fmt: skip
+        self,
+        function: Callable[[Obj], Obj] | None = None,
+        name: str = "check.ex.io",
+        kind: str = "Validating",
+        rules: list[Obj] | None = None,
+        **more: Any,
+    ) -> Obj:
         """A configuration of one webhook, for ConfigMaps unless `rules` say otherwise."""
         if function is not None:
             self.world.server.webhook_functions.serve(name, function)
         webhook = {
-            "name": name, "clientConfig": {"url": "https://hooks.ex.io/check"}, "sideEffects": "None",
-            "admissionReviewVersions": ["v1"], "rules": rules or [rule("configmaps")], **more,
-        }  # fmt: skip
-        return self("POST", f"{ADMISSION}/{kind.lower()}webhookconfigurations", {
-            "apiVersion": "admissionregistration.k8s.io/v1", "kind": f"{kind}WebhookConfiguration",
-            "metadata": {"name": name}, "webhooks": [webhook],
-        })  # fmt: skip
+            "name": name,
+            "clientConfig": {"url": "https://hooks.ex.io/check"},
+            "sideEffects": "None",
+            "admissionReviewVersions": ["v1"],
+            "rules": rules or [rule("configmaps")],
+            **more,
+        }
+        return self(
+            "POST",
+            f"{ADMISSION}/{kind.lower()}webhookconfigurations",
+            {
+                "apiVersion": "admissionregistration.k8s.io/v1",
+                "kind": f"{kind}WebhookConfiguration",
+                "metadata": {"name": name},
+                "webhooks": [webhook],
+            },
+        )
 
     def policy(self, *validations: Any, name: str = "rules", binding: Obj | None = None, **more: Any) -> Obj:
         """A policy with its binding, for ConfigMaps unless `matchConstraints` say otherwise."""
         spec = {
             "matchConstraints": {"resourceRules": [rule("configmaps")]},
-            "validations": [{"expression": v} if isinstance(v, str) else v for v in validations], **more,
-        }  # fmt: skip
-        made = self("POST", f"{ADMISSION}/validatingadmissionpolicies", {
-            "apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingAdmissionPolicy",
-            "metadata": {"name": name}, "spec": spec,
-        })  # fmt: skip
+            "validations": [{"expression": v} if isinstance(v, str) else v for v in validations],
+            **more,
+        }
+        made = self(
+            "POST",
+            f"{ADMISSION}/validatingadmissionpolicies",
+            {
+                "apiVersion": "admissionregistration.k8s.io/v1",
+                "kind": "ValidatingAdmissionPolicy",
+                "metadata": {"name": name},
+                "spec": spec,
+            },
+        )
         bound = {"policyName": name, "validationActions": ["Deny"], **(binding or {})}
-        self("POST", f"{ADMISSION}/validatingadmissionpolicybindings", {
-            "apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingAdmissionPolicyBinding",
-            "metadata": {"name": f"{name}-here"}, "spec": bound,
-        })  # fmt: skip
+        self(
+            "POST",
+            f"{ADMISSION}/validatingadmissionpolicybindings",
+            {
+                "apiVersion": "admissionregistration.k8s.io/v1",
+                "kind": "ValidatingAdmissionPolicyBinding",
+                "metadata": {"name": f"{name}-here"},
+                "spec": bound,
+            },
+        )
         return made
 
     def map(self, name: str = "a", data: Obj | None = None, namespace: str = "default", **meta: Any) -> Obj:
-        return self("POST", f"/api/v1/namespaces/{namespace}/configmaps", {
-            "apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, **meta}, "data": data or {},
-        })  # fmt: skip
+        return self(
+            "POST",
+            f"/api/v1/namespaces/{namespace}/configmaps",
+            {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, **meta}, "data": data or {}},
+        )
 
     def merge(self, path: str, body: Any, **query: str) -> Obj:
         return self("PATCH", path, body, "application/merge-patch+json", **query)
 
 
 def rule(resource: str, group: str = "", operations: tuple[str, ...] = ("CREATE", "UPDATE"), **more: Any) -> Obj:
-    return {
-        "apiGroups": [group], "apiVersions": ["*"], "resources": [resource], "operations": list(operations), **more,
-    }  # fmt: skip
+    return {"apiGroups": [group], "apiVersions": ["*"], "resources": [resource], "operations": list(operations), **more}
 
 
 @pytest.fixture

@@ -21,15 +21,23 @@ def guarded() -> Api:
     api = Api(create_world(seed=1, config=WorldConfig(nodes=0, watch_cache_size=1000, authorization="rbac")))
     api.world.settle()
     for name, rule, subject in (
-        ("maps", {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["create", "get"]}, {"kind": "User", "name": "ann"}),
-        ("secrets", {"apiGroups": [""], "resources": ["secrets"], "verbs": ["get"]},
-         {"kind": "ServiceAccount", "name": "bot", "namespace": "default"}),
-    ):  # fmt: skip
+        (
+            "maps",
+            {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["create", "get"]},
+            {"kind": "User", "name": "ann"},
+        ),
+        (
+            "secrets",
+            {"apiGroups": [""], "resources": ["secrets"], "verbs": ["get"]},
+            {"kind": "ServiceAccount", "name": "bot", "namespace": "default"},
+        ),
+    ):
         role = {"metadata": {"name": name}, "rules": [rule]}
         binding = {
-            "metadata": {"name": name}, "subjects": [subject],
+            "metadata": {"name": name},
+            "subjects": [subject],
             "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": name},
-        }  # fmt: skip
+        }
         assert api("POST", f"{RBAC}/namespaces/default/roles", role)["_code"] == 201
         assert api("POST", f"{RBAC}/namespaces/default/rolebindings", binding)["_code"] == 201
     return api
@@ -49,17 +57,34 @@ def as_ann(api: Api, name: str) -> Obj:
         ("authorizer.group('').resource('configmaps').namespace('default').check('create').allowed()", True),
         ("authorizer.group('').resource('configmaps').namespace('other').check('create').allowed()", False),
         ("authorizer.group('').resource('secrets').namespace('default').name('s').check('get').allowed()", False),
-        ("authorizer.group('').resource('configmaps').subresource('x').namespace('default').check('get').allowed()", False),
-        ("authorizer.serviceAccount('default', 'bot').group('').resource('secrets').namespace('default').check('get')"
-         ".allowed()", True),
-        ("authorizer.requestResource.check('get').allowed() && !authorizer.requestResource.check('delete').allowed()", True),
-        ("authorizer.path('/healthz').check('get').allowed() || !authorizer.path('/metrics').check('get').allowed()", True),
-        ("authorizer.group('').resource('configmaps').namespace('default').check('get').reason().startsWith('RBAC: allowed by')",
-         True),
-        ("!authorizer.requestResource.check('get').errored() && authorizer.requestResource.check('get').error() == ''", True),
+        (
+            "authorizer.group('').resource('configmaps').subresource('x').namespace('default').check('get').allowed()",
+            False,
+        ),
+        (
+            "authorizer.serviceAccount('default', 'bot').group('').resource('secrets').namespace('default').check('get')"
+            ".allowed()",
+            True,
+        ),
+        (
+            "authorizer.requestResource.check('get').allowed() && !authorizer.requestResource.check('delete').allowed()",
+            True,
+        ),
+        (
+            "authorizer.path('/healthz').check('get').allowed() || !authorizer.path('/metrics').check('get').allowed()",
+            True,
+        ),
+        (
+            "authorizer.group('').resource('configmaps').namespace('default').check('get').reason().startsWith('RBAC: allowed by')",
+            True,
+        ),
+        (
+            "!authorizer.requestResource.check('get').errored() && authorizer.requestResource.check('get').error() == ''",
+            True,
+        ),
         ("authorizer.requestResource.fieldSelector('a=b').labelSelector('c').check('get').allowed()", True),
     ],
-)  # fmt: skip
+)
 def test_the_authorizer_uses_the_requesting_user(guarded: Api, text: str, of_ann: bool) -> None:
     assert guarded.policy(text)["_code"] == 201
     assert as_ann(guarded, "a")["_code"] == (201 if of_ann else 422)

@@ -25,14 +25,18 @@ def applies(text: str) -> Obj:
 
 def policy(api: Any, *mutations: Obj, name: str = "m", resource: str = "configmaps", **more: Any) -> Obj:
     spec = {
-        "matchConstraints": {"resourceRules": [rule(resource)]}, "mutations": list(mutations),
-        "reinvocationPolicy": "Never", **more,
-    }  # fmt: skip
+        "matchConstraints": {"resourceRules": [rule(resource)]},
+        "mutations": list(mutations),
+        "reinvocationPolicy": "Never",
+        **more,
+    }
     made = api("POST", f"{ADMISSION}/mutatingadmissionpolicies", {"metadata": {"name": name}, "spec": spec})
     if made["_code"] == 201:
-        bound = api("POST", f"{ADMISSION}/mutatingadmissionpolicybindings", {
-            "metadata": {"name": f"{name}-here"}, "spec": {"policyName": name},
-        })  # fmt: skip
+        bound = api(
+            "POST",
+            f"{ADMISSION}/mutatingadmissionpolicybindings",
+            {"metadata": {"name": f"{name}-here"}, "spec": {"policyName": name}},
+        )
         assert bound["_code"] == 201, bound
     return made
 
@@ -49,12 +53,15 @@ def pod(api: Any, **spec: Any) -> Obj:
         (patches("[JSONPatch{op: 'add', path: '/data/' + jsonpatch.escapeKey('a/b~c'), value: '1'}]"), None),
         (patches("has(object.data.k) ? [JSONPatch{op: 'remove', path: '/data/k'}] : []"), None),
         (patches("[JSONPatch{op: 'move', from: '/data/k', path: '/data/l'}]"), {"l": "v"}),
-        (patches("[JSONPatch{op: 'test', path: '/data/k', value: 'w'}, JSONPatch{op: 'remove', path: '/data/k'}]"), {"k": "v"}),
+        (
+            patches("[JSONPatch{op: 'test', path: '/data/k', value: 'w'}, JSONPatch{op: 'remove', path: '/data/k'}]"),
+            {"k": "v"},
+        ),
         (applies("Object{data: {'x': object.data.k + '!'}}"), {"k": "v", "x": "v!"}),
         (applies("Object{data: object.data.k == 'v' ? {'x': variables.y} : {'z': ''}}"), {"k": "v", "x": "yes"}),
         (applies("Object{?data: optional.none()}"), {"k": "v"}),
     ],
-)  # fmt: skip
+)
 def test_mutation_results(api: Any, mutation: Obj, data: Any) -> None:
     made = policy(api, mutation, variables=[{"name": "y", "expression": "'yes'"}])
     assert made["_code"] == 201, made
@@ -91,24 +98,38 @@ def test_a_list_is_merged_by_its_keys_and_defaulted(api: Any) -> None:
 @pytest.mark.parametrize(
     ("mutation", "message"),
     [
-        (patches("[JSONPatch{op: 'remove', path: '/spec/gone/x'}]"),
-         'JSON Patch: remove operation does not apply: doc is missing path: "/spec/gone/x": missing value'),
-        (patches("[JSONPatch{op: 'remove', path: '/spec/gone'}]"),
-         "JSON Patch: error in remove for path: '/spec/gone': Unable to remove nonexistent key: gone: missing value"),
-        (patches("[JSONPatch{op: 'add', path: '/spec/containers/9', value: 1}]"),
-         "JSON Patch: error in add for path: '/spec/containers/9': Unable to access invalid index: 9: invalid index referenced"),
-        (applies("Object{spec: Object.spec{nope: 1}}"),
-         "error applying patch: failed to convert patch object to typed object: failed to create typed patch object "
-         "(/; /v1, Kind=Pod): .spec.nope: field not declared in schema"),
-        (applies("Object{spec: Object.wrong{}}"),
-         'type mismatch: unexpected type name "Object.wrong", expected "Object.spec", which matches field name path from '
-         "root Object type"),
-        (applies("Object{spec: Object.spec{tolerations: [Object.spec.tolerations{key: 'a'}]}}"),
-         "error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: .spec.tolerations"),
-        (applies("Object{metadata: Object.metadata{name: object.metadata.labels.gone}}"),
-         "expression 'Object{metadata: Object.metadata{name: object.metadata.labels.gone}}' resulted in error: no such key: "),
+        (
+            patches("[JSONPatch{op: 'remove', path: '/spec/gone/x'}]"),
+            'JSON Patch: remove operation does not apply: doc is missing path: "/spec/gone/x": missing value',
+        ),
+        (
+            patches("[JSONPatch{op: 'remove', path: '/spec/gone'}]"),
+            "JSON Patch: error in remove for path: '/spec/gone': Unable to remove nonexistent key: gone: missing value",
+        ),
+        (
+            patches("[JSONPatch{op: 'add', path: '/spec/containers/9', value: 1}]"),
+            "JSON Patch: error in add for path: '/spec/containers/9': Unable to access invalid index: 9: invalid index referenced",
+        ),
+        (
+            applies("Object{spec: Object.spec{nope: 1}}"),
+            "error applying patch: failed to convert patch object to typed object: failed to create typed patch object "
+            "(/; /v1, Kind=Pod): .spec.nope: field not declared in schema",
+        ),
+        (
+            applies("Object{spec: Object.wrong{}}"),
+            'type mismatch: unexpected type name "Object.wrong", expected "Object.spec", which matches field name path from '
+            "root Object type",
+        ),
+        (
+            applies("Object{spec: Object.spec{tolerations: [Object.spec.tolerations{key: 'a'}]}}"),
+            "error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: .spec.tolerations",
+        ),
+        (
+            applies("Object{metadata: Object.metadata{name: object.metadata.labels.gone}}"),
+            "expression 'Object{metadata: Object.metadata{name: object.metadata.labels.gone}}' resulted in error: no such key: ",
+        ),
     ],
-)  # fmt: skip
+)
 def test_failed_mutations_follow_the_failure_policy(api: Any, mutation: Obj, message: str) -> None:
     policy(api, mutation, resource="pods")
     response = pod(api)
@@ -123,8 +144,9 @@ def test_a_patch_must_leave_a_valid_object(api: Any) -> None:
     policy(api, patches("[JSONPatch{op: 'add', path: '/data', value: {'a': 1}}]"))
     response = api.map("a")
     assert (response["_code"], response["message"]) == (
-        500, "Internal error occurred: json: cannot unmarshal number into Go struct field ConfigMap.data of type string",
-    )  # fmt: skip
+        500,
+        "Internal error occurred: json: cannot unmarshal number into Go struct field ConfigMap.data of type string",
+    )
 
 
 def test_policies_are_reinvoked_after_later_changes(api: Any) -> None:
@@ -159,10 +181,14 @@ def test_webhooks_see_the_changes_of_policies(api: Any) -> None:
         (applies("{'data': 1}"), {}, ["must evaluate to Object but got map(string, int)"]),
         (applies("Thing{}"), {}, ["undeclared reference to 'Thing' (in container '')"]),
         ({"patchType": "Other"}, {}, ['spec.mutations[0].patchType: Unsupported value: "Other": supported values: ']),
-        ({"patchType": "JSONPatch"}, {}, ["spec.mutations[0].jsonPatch: Required value: must be specified when patchType is "]),
+        (
+            {"patchType": "JSONPatch"},
+            {},
+            ["spec.mutations[0].jsonPatch: Required value: must be specified when patchType is "],
+        ),
         (applies("Object{}"), {"reinvocationPolicy": ""}, ["spec.reinvocationPolicy: Required value"]),
     ],
-)  # fmt: skip
+)
 def test_what_is_refused(api: Any, mutation: Obj, more: Obj, messages: list[str]) -> None:
     response = policy(api, mutation, **more)
     assert response["_code"] == 422

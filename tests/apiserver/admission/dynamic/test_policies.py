@@ -35,8 +35,10 @@ def test_validation_messages(api: Any, validation: Any, message: str | None) -> 
         return
     assert (response["_code"], response["reason"], response["message"]) == (422, "Invalid", PREFIX + message)
     assert response["details"] == {
-        "name": "a", "kind": "configmaps", "causes": [{"message": response["message"].split(": ", 1)[1]}],
-    }  # fmt: skip
+        "name": "a",
+        "kind": "configmaps",
+        "causes": [{"message": response["message"].split(": ", 1)[1]}],
+    }
 
 
 @pytest.mark.parametrize(("reason", "code"), [("Forbidden", 403), ("RequestEntityTooLarge", 413), ("Invalid", 422)])
@@ -59,9 +61,11 @@ def test_variables_are_lazy_and_can_use_previous_ones(api: Any) -> None:
     )
     assert api.map("a", {"k": "1"})["_code"] == 201
     assert "resulted in error: no such key: data" in api.map("b")["message"]
-    api.policy("variables.nothing == null", name="null", variables=[
-        {"name": "nothing", "expression": "has(object.data.gone) ? object.data.gone : null"},
-    ])  # fmt: skip
+    api.policy(
+        "variables.nothing == null",
+        name="null",
+        variables=[{"name": "nothing", "expression": "has(object.data.gone) ? object.data.gone : null"}],
+    )
     assert api.map("c", {"k": "1"})["_code"] == 201
 
 
@@ -80,8 +84,9 @@ def test_errors_and_conditions_follow_the_failure_policy(api: Any) -> None:
 
 
 @pytest.mark.parametrize(
-    ("actions", "code", "warnings"), [(["Warn"], 201, 1), (["Audit"], 201, 0), (["Warn", "Audit"], 201, 1), (["Deny"], 422, 0)]
-)  # fmt: skip
+    ("actions", "code", "warnings"),
+    [(["Warn"], 201, 1), (["Audit"], 201, 0), (["Warn", "Audit"], 201, 1), (["Deny"], 422, 0)],
+)
 def test_actions(api: Any, actions: list[str], code: int, warnings: int) -> None:
     api.policy({"expression": "false", "message": "no"}, binding={"validationActions": actions})
     response = api.map()
@@ -107,7 +112,7 @@ NO_PARAMS = "failed to configure binding: no params found for policy binding wit
         ({"name": "none", "parameterNotFoundAction": "Deny"}, NO_PARAMS),
         (None, "expression 'object.data.k == params.data.k' resulted in error: no such overload"),
     ],
-)  # fmt: skip
+)
 def test_parameters(api: Any, ref: Obj | None, message: str | None) -> None:
     api.map("limits", {"k": "1"}, namespace="kube-system", labels={"for": "policies"})
     if ref is not None:
@@ -125,9 +130,10 @@ def test_parameters(api: Any, ref: Obj | None, message: str | None) -> None:
 def test_namespaced_parameters_come_from_the_objects_namespace(api: Any) -> None:
     api.map("limits", {"k": "1"})
     api.policy(
-        "object.metadata.name == 'limits' || object.data.k == params.data.k", paramKind=CONFIG,
+        "object.metadata.name == 'limits' || object.data.k == params.data.k",
+        paramKind=CONFIG,
         binding={"paramRef": {"name": "limits", "parameterNotFoundAction": "Deny"}},
-    )  # fmt: skip
+    )
     assert api.map("a", {"k": "1"})["_code"] == 201
     assert api.map("b", {"k": "2"})["_code"] == 422
     assert "no params found" in api.map("b", {"k": "2"}, namespace="kube-system")["message"]
@@ -142,9 +148,10 @@ def test_bindings_narrow_the_match_of_a_policy(api: Any) -> None:
 
 def test_excluded_rules_and_resource_names(api: Any) -> None:
     rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps"]}
-    api.policy("false", matchConstraints={
-        "resourceRules": [rule], "excludeResourceRules": [{**rule, "resourceNames": ["fine"]}],
-    })  # fmt: skip
+    api.policy(
+        "false",
+        matchConstraints={"resourceRules": [rule], "excludeResourceRules": [{**rule, "resourceNames": ["fine"]}]},
+    )
     assert api.map("fine")["_code"] == 201 and api.map("other")["_code"] == 422
 
 

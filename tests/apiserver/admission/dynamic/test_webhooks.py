@@ -15,9 +15,7 @@ ALLOW: Obj = {"allowed": True}
 
 
 def rule(resource: str, group: str = "", operations: tuple[str, ...] = ("CREATE", "UPDATE"), **more: Any) -> Obj:
-    return {
-        "apiGroups": [group], "apiVersions": ["*"], "resources": [resource], "operations": list(operations), **more,
-    }  # fmt: skip
+    return {"apiGroups": [group], "apiVersions": ["*"], "resources": [resource], "operations": list(operations), **more}
 
 
 def answered(answer: Obj, _: Obj) -> Obj:
@@ -78,9 +76,12 @@ def test_webhooks_receive_an_admission_review(api: Any) -> None:
     assert created["options"]["kind"] == "CreateOptions" and created["dryRun"] is False
     assert (updated["operation"], updated["dryRun"]) == ("UPDATE", True)
     assert updated["options"] == {
-        "kind": "UpdateOptions", "apiVersion": "meta.k8s.io/v1", "dryRun": ["All"], "fieldManager": "me",
+        "kind": "UpdateOptions",
+        "apiVersion": "meta.k8s.io/v1",
+        "dryRun": ["All"],
+        "fieldManager": "me",
         "fieldValidation": "Warn",
-    }  # fmt: skip
+    }
     assert (updated["oldObject"]["data"], updated["object"]["data"]) == ({"k": "1"}, {"k": "2"})
     assert deleted["object"] is None and deleted["oldObject"]["metadata"]["name"] == "a"
     assert deleted["options"]["gracePeriodSeconds"] == 0
@@ -117,9 +118,14 @@ def test_evictions_and_bindings_are_reviewed(api: Any) -> None:
     api.hook(notes, rules=[rule("pods/*"), rule("pods", operations=("DELETE",))])
     spec = {"containers": [{"name": "c", "image": "i"}]}
     api("POST", "/api/v1/namespaces/default/pods", {"metadata": {"name": "p"}, "spec": spec})
-    assert api("POST", "/api/v1/namespaces/default/pods/p/eviction", {
-        "apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "p"},
-    })["_code"] == 201  # fmt: skip
+    assert (
+        api(
+            "POST",
+            "/api/v1/namespaces/default/pods/p/eviction",
+            {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "p"}},
+        )["_code"]
+        == 201
+    )
     reviewed = [
         (a["operation"], a["kind"]["kind"], a["resource"]["resource"], a.get("subResource", "")) for a in notes.requests
     ]
@@ -182,7 +188,7 @@ def test_the_failure_policy_decides_when_a_webhook_fails(api: Any, function: Any
         ({"matchConditions": [{"name": "x", "expression": "object.data.k == '1'"}]}, 1),
         ({"matchConditions": [{"name": "x", "expression": "request.userInfo.username == 'nobody'"}]}, 0),
     ],
-)  # fmt: skip
+)
 def test_which_webhooks_match(api: Any, more: Obj, calls: int) -> None:
     notes = Notes()
     made = api.hook(notes, **more)
@@ -216,12 +222,18 @@ def test_equivalent_versions_are_converted_to_the_matched_one(api: Any) -> None:
     rules = [{**rule("horizontalpodautoscalers", "autoscaling"), "apiVersions": ["v2"]}]
     api.hook(notes, rules=rules)
     api.hook(exact, name="exact.ex.io", rules=rules, matchPolicy="Exact")
-    made = api("POST", "/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers", {
-        "metadata": {"name": "a"}, "spec": {
-            "maxReplicas": 3, "targetCPUUtilizationPercentage": 70,
-            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "x"},
+    made = api(
+        "POST",
+        "/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers",
+        {
+            "metadata": {"name": "a"},
+            "spec": {
+                "maxReplicas": 3,
+                "targetCPUUtilizationPercentage": 70,
+                "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "x"},
+            },
         },
-    })  # fmt: skip
+    )
     assert made["_code"] == 201, made
     converted = notes.requests[0]
     assert (converted["kind"]["version"], converted["requestKind"]["version"]) == ("v2", "v1")
@@ -245,9 +257,7 @@ def patched(*operations: Obj) -> Any:
 
 def test_a_patched_object_is_validated(api: Any) -> None:
     raw = orjson.dumps([{"op": "add", "path": "/data/added", "value": "yes"}])
-    api.hook(
-        always(allowed=True, patchType="JSONPatch", patch=base64.b64encode(raw).decode()), kind="Mutating"
-    )  # fmt: skip
+    api.hook(always(allowed=True, patchType="JSONPatch", patch=base64.b64encode(raw).decode()), kind="Mutating")
     made = api.map("a", {"k": "1"})
     assert (made["_code"], made["data"]) == (201, {"k": "1", "added": "yes"})
     owned = made["metadata"]["managedFields"][0]["fieldsV1"]["f:data"]
@@ -271,17 +281,18 @@ def test_the_generation_follows_the_mutated_object(api: Any) -> None:
     body = {
         "metadata": {"name": "web"},
         "spec": {
-            "replicas": 1, "selector": {"matchLabels": {"a": "b"}},
-            "template": {
-                "metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "m", "image": "i"}]},
-            },
+            "replicas": 1,
+            "selector": {"matchLabels": {"a": "b"}},
+            "template": {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "m", "image": "i"}]}},
         },
-    }  # fmt: skip
+    }
     path = "/apis/apps/v1/namespaces/default/deployments"
     api("POST", path, body)
     api.hook(
-        patched({"op": "replace", "path": "/spec/replicas", "value": 1}), kind="Mutating", rules=[rule("deployments", "apps")]
-    )  # fmt: skip
+        patched({"op": "replace", "path": "/spec/replicas", "value": 1}),
+        kind="Mutating",
+        rules=[rule("deployments", "apps")],
+    )
     made = api.merge(f"{path}/web", {"spec": {"replicas": 5}})
     assert (made["spec"]["replicas"], made["metadata"]["generation"]) == (1, 1)
 
@@ -289,18 +300,22 @@ def test_the_generation_follows_the_mutated_object(api: Any) -> None:
 def test_pods_of_controllers_are_mutated_too(api: Any) -> None:
     sidecar = {"name": "side", "image": "proxy"}
     api.hook(
-        patched({"op": "add", "path": "/spec/containers/-", "value": sidecar}), kind="Mutating",
+        patched({"op": "add", "path": "/spec/containers/-", "value": sidecar}),
+        kind="Mutating",
         rules=[rule("pods", operations=("CREATE",))],
-    )  # fmt: skip
-    api("POST", "/apis/apps/v1/namespaces/default/statefulsets", {
-        "metadata": {"name": "db"},
-        "spec": {
-            "serviceName": "db", "selector": {"matchLabels": {"a": "b"}},
-            "template": {
-                "metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "m", "image": "i"}]},
+    )
+    api(
+        "POST",
+        "/apis/apps/v1/namespaces/default/statefulsets",
+        {
+            "metadata": {"name": "db"},
+            "spec": {
+                "serviceName": "db",
+                "selector": {"matchLabels": {"a": "b"}},
+                "template": {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "m", "image": "i"}]}},
             },
         },
-    })  # fmt: skip
+    )
     api.world.run_for(60_000_000)
     pod = api("GET", "/api/v1/namespaces/default/pods/db-0")
     assert [c["name"] for c in pod["spec"]["containers"]] == ["m", "side"]
@@ -338,12 +353,19 @@ def test_a_webhook_without_a_function_allows_everything(api: Any) -> None:
 
 
 def test_configuration_defaults(api: Any) -> None:
-    made = api.hook(
-        kind="Mutating", clientConfig={"service": {"name": "s", "namespace": "n", "path": "/x"}}
-    )["webhooks"][0]  # fmt: skip
+    made = api.hook(kind="Mutating", clientConfig={"service": {"name": "s", "namespace": "n", "path": "/x"}})[
+        "webhooks"
+    ][0]
     assert made == {
-        "name": "check.ex.io", "clientConfig": {"service": {"namespace": "n", "name": "s", "path": "/x", "port": 443}},
-        "rules": [{**rule("configmaps"), "scope": "*"}], "failurePolicy": "Fail", "matchPolicy": "Equivalent",
-        "namespaceSelector": {}, "objectSelector": {}, "sideEffects": "None", "timeoutSeconds": 10,
-        "admissionReviewVersions": ["v1"], "reinvocationPolicy": "Never",
-    }  # fmt: skip
+        "name": "check.ex.io",
+        "clientConfig": {"service": {"namespace": "n", "name": "s", "path": "/x", "port": 443}},
+        "rules": [{**rule("configmaps"), "scope": "*"}],
+        "failurePolicy": "Fail",
+        "matchPolicy": "Equivalent",
+        "namespaceSelector": {},
+        "objectSelector": {},
+        "sideEffects": "None",
+        "timeoutSeconds": 10,
+        "admissionReviewVersions": ["v1"],
+        "reinvocationPolicy": "Never",
+    }

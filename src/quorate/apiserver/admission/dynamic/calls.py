@@ -6,7 +6,7 @@ from quorate.apiserver.admission.dynamic.configurations import Webhook
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
 from quorate.contract.webhooks import WebhookCall
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource
 
 TIMEOUT = 10
@@ -49,9 +49,17 @@ def new_call(
         url = client.get("url") or ""
     url += f"{'&' if '?' in url else '?'}timeout={timeout}s"
     return WebhookCall(
-        webhook.name, url, endpoint.address, endpoint.error, client.get("caBundle") or "", timeout, admission_review, name,
-        endpoint.served_at, endpoint.simulated,
-    )  # fmt: skip
+        webhook.name,
+        url,
+        endpoint.address,
+        endpoint.error,
+        client.get("caBundle") or "",
+        timeout,
+        admission_review,
+        name,
+        endpoint.served_at,
+        endpoint.simulated,
+    )
 
 
 def resolve_endpoint(reference: Obj, reader: Reader) -> ServiceEndpoint:

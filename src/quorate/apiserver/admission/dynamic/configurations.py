@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.apiserver.store.store import Change
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.indexer import Indexer
 
 if TYPE_CHECKING:  # the CEL modules are imported only when a cluster has configured something
@@ -127,9 +127,11 @@ class AdmissionConfigurations:
 
 
 PLUGIN_OF = {
-    MUTATING_POLICIES: "MutatingAdmissionPolicy", MUTATING_WEBHOOKS: "MutatingAdmissionWebhook",
-    VALIDATING_POLICIES: "ValidatingAdmissionPolicy", VALIDATING_WEBHOOKS: "ValidatingAdmissionWebhook",
-}  # fmt: skip
+    MUTATING_POLICIES: "MutatingAdmissionPolicy",
+    MUTATING_WEBHOOKS: "MutatingAdmissionWebhook",
+    VALIDATING_POLICIES: "ValidatingAdmissionPolicy",
+    VALIDATING_WEBHOOKS: "ValidatingAdmissionWebhook",
+}
 RESOURCES = frozenset(
     {
         MUTATING_WEBHOOKS,

@@ -23,10 +23,18 @@ class ExpressionAuthorizer:
         )
         if question.path:
             return self.access.decide(user, Attributes(question.verb, question.path))
-        return self.access.decide(user, Attributes(
-            question.verb, group=question.group, version="*", resource=question.resource, subresource=question.subresource,
-            name=question.name, namespace=question.namespace,
-        ))  # fmt: skip
+        return self.access.decide(
+            user,
+            Attributes(
+                question.verb,
+                group=question.group,
+                version="*",
+                resource=question.resource,
+                subresource=question.subresource,
+                name=question.name,
+                namespace=question.namespace,
+            ),
+        )
 
 
 def authorizer_variables(attributes: AdmissionAttributes) -> dict[str, Opaque]:

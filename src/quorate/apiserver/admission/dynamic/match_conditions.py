@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.apiserver.admission.dynamic.expressions import compiled
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.cel.program import CelError, Program
 from quorate.objects.cel.types import BOOL, Type
 

@@ -13,10 +13,16 @@ from quorate.objects.api_resources import APIResource, RESTMapper
 from quorate.objects.selectors import matches
 
 GROUP = "admissionregistration.k8s.io"
-EXEMPT = frozenset({
-    "validatingwebhookconfigurations", "mutatingwebhookconfigurations", "validatingadmissionpolicies",
-    "validatingadmissionpolicybindings", "mutatingadmissionpolicies", "mutatingadmissionpolicybindings",
-})  # fmt: skip
+EXEMPT = frozenset(
+    {
+        "validatingwebhookconfigurations",
+        "mutatingwebhookconfigurations",
+        "validatingadmissionpolicies",
+        "validatingadmissionpolicybindings",
+        "mutatingadmissionpolicies",
+        "mutatingadmissionpolicybindings",
+    }
+)
 """Resources that no webhook or policy applies to. Otherwise a broken configuration could block its own repair."""
 SEVERAL = frozenset({"events", "horizontalpodautoscalers"})
 """Built-in resources that are served at more than one version or group."""

@@ -29,7 +29,7 @@ from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.contract.ports import Reader
 from quorate.contract.webhook_rules import FAULT_USER
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.api_resources import APIResource, RESTMapper
 from quorate.objects.cel import messages
 from quorate.objects.cel.program import CelError

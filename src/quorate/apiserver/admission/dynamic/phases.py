@@ -16,9 +16,12 @@ class DynamicAdmission:
     """What both phases need to run the configured policies and webhooks."""
 
     def __init__(
-        self, configurations: AdmissionConfigurations, mapper: RESTMapper, webhook_client: WebhookClient,
+        self,
+        configurations: AdmissionConfigurations,
+        mapper: RESTMapper,
+        webhook_client: WebhookClient,
         authorizer: Authorizer,
-    ) -> None:  # fmt: skip
+    ) -> None:
         self.configurations, self.rest_mapper = configurations, mapper
         self.webhook_client, self.authorizer = webhook_client, authorizer
 

@@ -5,12 +5,7 @@ from typing import Any
 
 from quorate.apiserver.admission.attributes import AdmissionAttributes
 from quorate.apiserver.admission.dynamic import expression_authorizer, review
-from quorate.apiserver.admission.dynamic.matching import (
-    is_exempt,
-    matching_kind,
-    selects_namespace,
-    selects_object,
-)  # fmt: skip
+from quorate.apiserver.admission.dynamic.matching import is_exempt, matching_kind, selects_namespace, selects_object
 from quorate.apiserver.admission.dynamic.validating_policy import PolicyDenial, ValidatingPolicy, evaluate
 from quorate.apiserver.admission.errors import new_forbidden_early
 from quorate.contract.errors import StatusError

@@ -11,7 +11,7 @@ from quorate.contract.errors import StatusError
 from quorate.contract.plan import Obj
 from quorate.contract.webhook_rules import denied
 from quorate.contract.webhooks import WebhookCall, WebhookCallError
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 
 REVIEW = f"{API_VERSION}, Kind=AdmissionReview"
 

@@ -18,7 +18,7 @@ from quorate.apiserver.admission.dynamic.match_conditions import (
     compile_conditions,
 )
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.objects.cel.program import CelError
 from quorate.objects.cel.types import BOOL, DYN, STRING, Type
 

@@ -11,12 +11,7 @@ from quorate.apiserver.admission.dynamic import expression_authorizer, review
 from quorate.apiserver.admission.dynamic.calls import new_call
 from quorate.apiserver.admission.dynamic.configurations import Webhook
 from quorate.apiserver.admission.dynamic.match_conditions import MatchConditionError, all_true
-from quorate.apiserver.admission.dynamic.matching import (
-    is_exempt,
-    matching_kind,
-    selects_namespace,
-    selects_object,
-)  # fmt: skip
+from quorate.apiserver.admission.dynamic.matching import is_exempt, matching_kind, selects_namespace, selects_object
 from quorate.apiserver.admission.dynamic.mutated_object import with_mutated_object
 from quorate.apiserver.admission.dynamic.responses import (
     WebhookFailedError,

@@ -75,9 +75,7 @@ def _needs_check(pod: Obj, old: Obj) -> bool:
         ):
             return True
     old_images = {c.get("name"): c.get("image") for c in old["spec"].get("ephemeralContainers") or ()}
-    return any(
-        old_images.get(c.get("name")) != c.get("image") for c in pod["spec"].get("ephemeralContainers") or ()
-    )  # fmt: skip
+    return any(old_images.get(c.get("name")) != c.get("image") for c in pod["spec"].get("ephemeralContainers") or ())
 
 
 def _namespace(attributes: AdmissionAttributes, namespace: Obj, reader: Reader) -> tuple[str, ...]:

@@ -16,16 +16,37 @@ from quorate.apiserver.admission.pod_security.violation import (
 )
 from quorate.contract.plan import Obj
 
-_CAPABILITIES = frozenset({
-    "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP",
-    "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
-})  # fmt: skip
+_CAPABILITIES = frozenset(
+    {
+        "AUDIT_WRITE",
+        "CHOWN",
+        "DAC_OVERRIDE",
+        "FOWNER",
+        "FSETID",
+        "KILL",
+        "MKNOD",
+        "NET_BIND_SERVICE",
+        "SETFCAP",
+        "SETGID",
+        "SETPCAP",
+        "SETUID",
+        "SYS_CHROOT",
+    }
+)
 _SYSCTLS = {
-    "kernel.shm_rmid_forced": 0, "net.ipv4.ip_local_port_range": 0, "net.ipv4.tcp_syncookies": 0,
-    "net.ipv4.ping_group_range": 0, "net.ipv4.ip_unprivileged_port_start": 0, "net.ipv4.ip_local_reserved_ports": 27,
-    "net.ipv4.tcp_keepalive_time": 29, "net.ipv4.tcp_fin_timeout": 29, "net.ipv4.tcp_keepalive_intvl": 29,
-    "net.ipv4.tcp_keepalive_probes": 29, "net.ipv4.tcp_rmem": 32, "net.ipv4.tcp_wmem": 32,
-}  # fmt: skip
+    "kernel.shm_rmid_forced": 0,
+    "net.ipv4.ip_local_port_range": 0,
+    "net.ipv4.tcp_syncookies": 0,
+    "net.ipv4.ping_group_range": 0,
+    "net.ipv4.ip_unprivileged_port_start": 0,
+    "net.ipv4.ip_local_reserved_ports": 27,
+    "net.ipv4.tcp_keepalive_time": 29,
+    "net.ipv4.tcp_fin_timeout": 29,
+    "net.ipv4.tcp_keepalive_intvl": 29,
+    "net.ipv4.tcp_keepalive_probes": 29,
+    "net.ipv4.tcp_rmem": 32,
+    "net.ipv4.tcp_wmem": 32,
+}
 """Allowed sysctls, each with the first minor version of the standard that allows it."""
 _SELINUX = {"": 0, "container_t": 0, "container_init_t": 0, "container_kvm_t": 0, "container_engine_t": 31}
 _APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
@@ -73,9 +94,10 @@ def _app_armor(pod: Obj, _: int) -> Violation | None:
     subject = [subjects(in_pod, names)] if in_pod or names else []
     annotations = (pod.get("metadata") or {}).get("annotations") or {}
     bad_annotations = sorted(
-        f'{key}="{value}"' for key, value in annotations.items()
+        f'{key}="{value}"'
+        for key, value in annotations.items()
         if key.startswith(_APPARMOR) and value and value != "runtime/default" and not value.startswith("localhost/")
-    )  # fmt: skip
+    )
     if bad_annotations:
         subject.append("annotation" if len(bad_annotations) == 1 else "annotations")
         values = [*values, *bad_annotations]
@@ -212,10 +234,12 @@ def _seccomp_annotations(pod: Obj) -> Violation | None:
     annotations = (pod.get("metadata") or {}).get("annotations") or {}
     keys = {_SECCOMP, *(f"{_SECCOMP_OF}{c.get('name', '')}" for c in containers(pod))}
     forbidden = sorted(
-        f'{key}="{annotations[key]}"' for key in keys
-        if key in annotations and annotations[key] not in ("runtime/default", "docker/default")
+        f'{key}="{annotations[key]}"'
+        for key in keys
+        if key in annotations
+        and annotations[key] not in ("runtime/default", "docker/default")
         and not annotations[key].startswith("localhost/")
-    )  # fmt: skip
+    )
     plural = "s" if len(forbidden) != 1 else ""
     return Violation("seccompProfile", f"forbidden annotation{plural} {', '.join(forbidden)}") if forbidden else None
 

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from quorate.apiserver.validation.errors import FieldError, invalid
 from quorate.contract.plan import Obj
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.kernel.lazy_regex import lazy_regex
 
 PREFIX = "pod-security.kubernetes.io/"

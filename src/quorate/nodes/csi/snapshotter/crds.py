@@ -12,9 +12,10 @@ _POLICY: Obj = {"type": "string", "enum": ["Delete", "Retain"]}
 _ERROR: Obj = {"type": "object", "properties": {"message": _TEXT, "time": _TIME}}
 _REFERENCE = ("apiVersion", "fieldPath", "kind", "name", "namespace", "resourceVersion", "uid")
 _QUANTITY: Obj = {
-    "type": "string", "x-kubernetes-int-or-string": True,
+    "type": "string",
+    "x-kubernetes-int-or-string": True,
     "pattern": r"^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$",
-}  # fmt: skip
+}
 
 
 def _rules(*rules: tuple[str, str]) -> Obj:
@@ -46,17 +47,24 @@ def _snapshot() -> Obj:
             "volumeSnapshotContentName": _fixed("volumeSnapshotContentName is immutable"),
         },
         **_rules(
-            _stays("persistentVolumeClaimName"), _stays("volumeSnapshotContentName"),
+            _stays("persistentVolumeClaimName"),
+            _stays("volumeSnapshotContentName"),
             _one_of("volumeSnapshotContentName", "persistentVolumeClaimName"),
         ),
-    }  # fmt: skip
+    }
     spec = {
-        "type": "object", "required": ["source"], "properties": {"source": source, "volumeSnapshotClassName": _CLASS}
-    }  # fmt: skip
+        "type": "object",
+        "required": ["source"],
+        "properties": {"source": source, "volumeSnapshotClassName": _CLASS},
+    }
     status = {
-        "boundVolumeSnapshotContentName": _TEXT, "creationTime": _TIME, "error": _ERROR, "readyToUse": _FLAG,
-        "restoreSize": _QUANTITY, "volumeGroupSnapshotName": _TEXT,
-    }  # fmt: skip
+        "boundVolumeSnapshotContentName": _TEXT,
+        "creationTime": _TIME,
+        "error": _ERROR,
+        "readyToUse": _FLAG,
+        "restoreSize": _QUANTITY,
+        "volumeGroupSnapshotName": _TEXT,
+    }
     return {"spec": spec, "status": {"type": "object", "properties": status}}
 
 
@@ -64,48 +72,67 @@ def _content() -> Obj:
     source = {
         "type": "object",
         "properties": {
-            "snapshotHandle": _fixed("snapshotHandle is immutable"), "volumeHandle": _fixed("volumeHandle is immutable")
+            "snapshotHandle": _fixed("snapshotHandle is immutable"),
+            "volumeHandle": _fixed("volumeHandle is immutable"),
         },
         **_rules(_stays("volumeHandle"), _stays("snapshotHandle"), _one_of("volumeHandle", "snapshotHandle")),
-    }  # fmt: skip
+    }
     ref = {
-        "type": "object", "x-kubernetes-map-type": "atomic", "properties": dict.fromkeys(_REFERENCE, _TEXT),
-        **_rules((
-            "has(self.name) && has(self.__namespace__)",
-            "both spec.volumeSnapshotRef.name and spec.volumeSnapshotRef.namespace must be set",
-        )),
-    }  # fmt: skip
+        "type": "object",
+        "x-kubernetes-map-type": "atomic",
+        "properties": dict.fromkeys(_REFERENCE, _TEXT),
+        **_rules(
+            (
+                "has(self.name) && has(self.__namespace__)",
+                "both spec.volumeSnapshotRef.name and spec.volumeSnapshotRef.namespace must be set",
+            )
+        ),
+    }
     spec = {
-        "type": "object", "required": ["deletionPolicy", "driver", "source", "volumeSnapshotRef"],
+        "type": "object",
+        "required": ["deletionPolicy", "driver", "source", "volumeSnapshotRef"],
         "properties": {
-            "deletionPolicy": _POLICY, "driver": _TEXT, "source": source,
+            "deletionPolicy": _POLICY,
+            "driver": _TEXT,
+            "source": source,
             "sourceVolumeMode": _fixed("sourceVolumeMode is immutable"),
-            "volumeSnapshotClassName": _CLASS, "volumeSnapshotRef": ref,
+            "volumeSnapshotClassName": _CLASS,
+            "volumeSnapshotRef": ref,
         },
         **_rules(_stays("sourceVolumeMode")),
-    }  # fmt: skip
+    }
     status = {
-        "creationTime": _INT64, "error": _ERROR, "readyToUse": _FLAG, "restoreSize": {**_INT64, "minimum": 0},
-        "snapshotHandle": _TEXT, "volumeGroupSnapshotHandle": _TEXT,
-    }  # fmt: skip
+        "creationTime": _INT64,
+        "error": _ERROR,
+        "readyToUse": _FLAG,
+        "restoreSize": {**_INT64, "minimum": 0},
+        "snapshotHandle": _TEXT,
+        "volumeGroupSnapshotHandle": _TEXT,
+    }
     return {"spec": spec, "status": {"type": "object", "properties": status}}
 
 
 _AGE = (".metadata.creationTimestamp", "Age", "date")
 _SNAPSHOT_COLUMNS = (
-    (".status.readyToUse", "ReadyToUse", "boolean"), (".spec.source.persistentVolumeClaimName", "SourcePVC", "string"),
+    (".status.readyToUse", "ReadyToUse", "boolean"),
+    (".spec.source.persistentVolumeClaimName", "SourcePVC", "string"),
     (".spec.source.volumeSnapshotContentName", "SourceSnapshotContent", "string"),
-    (".status.restoreSize", "RestoreSize", "string"), (".spec.volumeSnapshotClassName", "SnapshotClass", "string"),
+    (".status.restoreSize", "RestoreSize", "string"),
+    (".spec.volumeSnapshotClassName", "SnapshotClass", "string"),
     (".status.boundVolumeSnapshotContentName", "SnapshotContent", "string"),
-    (".status.creationTime", "CreationTime", "date"), _AGE,
-)  # fmt: skip
+    (".status.creationTime", "CreationTime", "date"),
+    _AGE,
+)
 _CONTENT_COLUMNS = (
-    (".status.readyToUse", "ReadyToUse", "boolean"), (".status.restoreSize", "RestoreSize", "integer"),
-    (".spec.deletionPolicy", "DeletionPolicy", "string"), (".spec.driver", "Driver", "string"),
+    (".status.readyToUse", "ReadyToUse", "boolean"),
+    (".status.restoreSize", "RestoreSize", "integer"),
+    (".spec.deletionPolicy", "DeletionPolicy", "string"),
+    (".spec.driver", "Driver", "string"),
     (".spec.volumeSnapshotClassName", "VolumeSnapshotClass", "string"),
     (".spec.volumeSnapshotRef.name", "VolumeSnapshot", "string"),
-    (".spec.volumeSnapshotRef.namespace", "VolumeSnapshotNamespace", "string"), _AGE,
-)  # fmt: skip
+    (".spec.volumeSnapshotRef.namespace", "VolumeSnapshotNamespace", "string"),
+    _AGE,
+)
 _CLASS_COLUMNS = ((".driver", "Driver", "string"), (".deletionPolicy", "DeletionPolicy", "string"), _AGE)
 
 
@@ -118,43 +145,63 @@ def volume_snapshot_crds() -> list[Obj]:
         ("VolumeSnapshotContent", ["vsc", "vscs"], _CONTENT_COLUMNS),
     )
     return [
-        _definition(CLASSES, False, ("VolumeSnapshotClass", ["vsclass", "vsclasses"], _CLASS_COLUMNS), of_class,
-                    ["deletionPolicy", "driver"], False),
+        _definition(
+            CLASSES,
+            False,
+            ("VolumeSnapshotClass", ["vsclass", "vsclasses"], _CLASS_COLUMNS),
+            of_class,
+            ["deletionPolicy", "driver"],
+            False,
+        ),
         _definition(CONTENTS, False, content, _content(), ["spec"], True),
         _definition(SNAPSHOTS, True, snapshot, _snapshot(), ["spec"], True),
-    ]  # fmt: skip
+    ]
 
 
 def _definition(
-    resource: str, namespaced: bool, named: tuple[str, list[str], tuple[tuple[str, str, str], ...]], properties: Obj,
-    required: list[str], status: bool,
-) -> Obj:  # fmt: skip
+    resource: str,
+    namespaced: bool,
+    named: tuple[str, list[str], tuple[tuple[str, str, str], ...]],
+    properties: Obj,
+    required: list[str],
+    status: bool,
+) -> Obj:
     kind, short, columns = named
     plural = resource.partition(".")[0]
     schema = {
-        "type": "object", "required": required,
+        "type": "object",
+        "required": required,
         "properties": {"apiVersion": _TEXT, "kind": _TEXT, "metadata": {"type": "object"}, **properties},
-    }  # fmt: skip
+    }
     version = {
-        "name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema},
+        "name": "v1",
+        "served": True,
+        "storage": True,
+        "schema": {"openAPIV3Schema": schema},
         "additionalPrinterColumns": [{"jsonPath": path, "name": name, "type": type} for path, name, type in columns],
         "subresources": {"status": {}} if status else {},
-    }  # fmt: skip
+    }
     names = {"kind": kind, "listKind": f"{kind}List", "plural": plural, "singular": kind.lower(), "shortNames": short}
     approved = {"api-approved.kubernetes.io": "https://github.com/kubernetes-csi/external-snapshotter/pull/814"}
     return {
-        "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
         "metadata": {"name": resource, "annotations": approved},
         "spec": {
-            "group": GROUP, "names": names, "scope": "Namespaced" if namespaced else "Cluster", "versions": [version]
+            "group": GROUP,
+            "names": names,
+            "scope": "Namespaced" if namespaced else "Cluster",
+            "versions": [version],
         },
-    }  # fmt: skip
+    }
 
 
 def snapshot_class() -> Obj:
     """Return the default VolumeSnapshotClass of `csi.sim.quorate.dev`."""
     return {
-        "apiVersion": f"{GROUP}/v1", "kind": "VolumeSnapshotClass",
+        "apiVersion": f"{GROUP}/v1",
+        "kind": "VolumeSnapshotClass",
         "metadata": {"name": "standard", "annotations": {DEFAULT_CLASS: "true"}},
-        "driver": DRIVER, "deletionPolicy": "Delete",
-    }  # fmt: skip
+        "driver": DRIVER,
+        "deletionPolicy": "Delete",
+    }

@@ -210,20 +210,24 @@ def _create_content(sync: SyncContext) -> list[Action]:
         message = f"Failed to create snapshot content with error {error}"
         raise SyncError("SnapshotContentCreationFailed", message) from None
     ref = {
-        "apiVersion": f"{GROUP}/v1", "kind": "VolumeSnapshot", "name": meta["name"], "namespace": meta["namespace"],
-        "resourceVersion": meta["resourceVersion"], "uid": meta["uid"],
-    }  # fmt: skip
+        "apiVersion": f"{GROUP}/v1",
+        "kind": "VolumeSnapshot",
+        "name": meta["name"],
+        "namespace": meta["namespace"],
+        "resourceVersion": meta["resourceVersion"],
+        "uid": meta["uid"],
+    }
     spec: Obj = {
-        "deletionPolicy": snapshot_class["deletionPolicy"], "driver": snapshot_class["driver"],
+        "deletionPolicy": snapshot_class["deletionPolicy"],
+        "driver": snapshot_class["driver"],
         "source": {"volumeHandle": volume["spec"]["csi"]["volumeHandle"]},
-        "volumeSnapshotClassName": snapshot_class["metadata"]["name"], "volumeSnapshotRef": ref,
-    }  # fmt: skip
+        "volumeSnapshotClassName": snapshot_class["metadata"]["name"],
+        "volumeSnapshotRef": ref,
+    }
     if volume["spec"].get("volumeMode"):
         spec["sourceVolumeMode"] = volume["spec"]["volumeMode"]
     name = dynamic_content(volume_snapshot)
-    content = {
-        "apiVersion": f"{GROUP}/v1", "kind": "VolumeSnapshotContent", "metadata": {"name": name}, "spec": spec,
-    }  # fmt: skip
+    content = {"apiVersion": f"{GROUP}/v1", "kind": "VolumeSnapshotContent", "metadata": {"name": name}, "spec": spec}
     actions.append(Create(CONTENTS, content, IGNORE_EXISTING))
     message = f"Waiting for a snapshot {key_text(volume_snapshot)} to be created by the CSI driver."
     actions.append(writes.event(volume_snapshot, "Normal", "CreatingSnapshot", message))

@@ -13,7 +13,7 @@ from quorate.contract.controller import Controller, Index, Watch
 from quorate.contract.plan import NOTHING, Action, Key, Obj, Plan
 from quorate.contract.ports import Reader
 from quorate.kernel.clock import Duration, Instant
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.driver import DRIVERS, FAULT, RETRY_BACKOFF, duration, stable_uid
 from quorate.nodes.csi.snapshotter import writes
 from quorate.nodes.csi.snapshotter.names import (

@@ -6,7 +6,7 @@ from typing import Any
 from quorate.contract.controller import Watch, own_key
 from quorate.contract.plan import Key, Obj
 from quorate.contract.ports import Reader
-from quorate.kernel.dataclass import dataclass
+from dataclasses import dataclass
 from quorate.nodes.csi.snapshotter.names import (
     CLASSES,
     CONTENTS,
@@ -73,12 +73,16 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> SyncContext | ContentSync
     restoring = [c for c in reader.indexed(CLAIMS, RESTORING, f"{namespace}/{name}") if _is_pending(c)]
     class_name = volume_snapshot["spec"].get("volumeSnapshotClassName")
     return SyncContext(
-        volume_snapshot, claim, volume, reader.get(CONTENTS, "",
-        source_content(volume_snapshot) or dynamic_content(volume_snapshot)),
-        reader.get(CONTENTS, "", bound_content(volume_snapshot)), reader.get(CLASSES, "", class_name) if class_name else None,
+        volume_snapshot,
+        claim,
+        volume,
+        reader.get(CONTENTS, "", source_content(volume_snapshot) or dynamic_content(volume_snapshot)),
+        reader.get(CONTENTS, "", bound_content(volume_snapshot)),
+        reader.get(CLASSES, "", class_name) if class_name else None,
         [] if class_name else [c for c in reader.list(CLASSES) if is_default(c)],
-        reader.indexed(SNAPSHOTS, OF_CLAIM, f"{namespace}/{of}") if of else (), restoring,
-    )  # fmt: skip
+        reader.indexed(SNAPSHOTS, OF_CLAIM, f"{namespace}/{of}") if of else (),
+        restoring,
+    )
 
 
 def _is_pending(claim: Obj) -> bool:

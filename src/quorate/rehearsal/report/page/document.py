@@ -17,8 +17,9 @@ def document(title: str, *body: str, style: str = "") -> str:
     head = join(
         Markup('<meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">'),
         Markup(f'<meta http-equiv="Content-Security-Policy" content="{policy}">'),
-        tag("title", title), tag("style", Markup(style)),
-    )  # fmt: skip
+        tag("title", title),
+        tag("style", Markup(style)),
+    )
     whole = tag("html", tag("head", head), tag("body", *body, tag("script", Markup(script))), lang="en")
     return f"<!doctype html>\n{whole}\n"
 

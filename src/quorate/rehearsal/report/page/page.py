@@ -29,9 +29,13 @@ PATTERNS = Markup("""\
 <circle cx="2" cy="2" r="0.9" class="dot"/></pattern>
 </defs></svg>""")
 LEGEND = (
-    ("leader", "leads"), ("serving", "serves"), ("running", "runs, but does not serve"), ("down", "is down"),
-    ("outage", "the application accepts no writes"), ("shortened", "a quiet time, drawn shorter"),
-)  # fmt: skip
+    ("leader", "leads"),
+    ("serving", "serves"),
+    ("running", "runs, but does not serve"),
+    ("down", "is down"),
+    ("outage", "the application accepts no writes"),
+    ("shortened", "a quiet time, drawn shorter"),
+)
 
 
 def html(report: Report, alerts: Alerts | None = None) -> str:
@@ -58,9 +62,13 @@ def _summary(report: Report) -> Markup:
     warnings = tag("details", tag("summary", count), _list(report.warnings)) if report.warnings else Markup()
     to_do, *more = what_to_do(report).splitlines()
     return tag(
-        "header", tag("h1", "Rehearsal ", badge(_verdict(report))), tag("p", to_do, class_="to-do"), *(tag("p", m) for m in more),
-        tag("p", f"Drills: {counts}. Seed {report.seed}."), warnings,
-    )  # fmt: skip
+        "header",
+        tag("h1", "Rehearsal ", badge(_verdict(report))),
+        tag("p", to_do, class_="to-do"),
+        *(tag("p", m) for m in more),
+        tag("p", f"Drills: {counts}. Seed {report.seed}."),
+        warnings,
+    )
 
 
 # -- an application
@@ -70,11 +78,13 @@ def _workload(workload: ApplicationSpec, report: Report, alerts: Alerts | None) 
     rows = [row for row in zip_longest(report.outcomes, report.timelines) if row[0].workload == workload.title]
     legend = [join(_swatch(kind), f" {text}") for kind, text in LEGEND]
     return tag(
-        "section", tag("h2", workload.title), tag("p", f"judged as: {workload.judged_as}"),
+        "section",
+        tag("h2", workload.title),
+        tag("p", f"judged as: {workload.judged_as}"),
         table(("Drill", "Verdict", "Outage", "Recovery", "Why"), (_row(outcome) for outcome, _ in rows), "drills"),
         _list([*legend, "◆ new revision"], "legend"),
         *(_drill(outcome, timeline, report, alerts) for outcome, timeline in rows),
-    )  # fmt: skip
+    )
 
 
 def _swatch(kind: str) -> Markup:
@@ -102,10 +112,14 @@ def _drill(outcome: Outcome, timeline: Timeline | None, report: Report, alerts: 
         if alerts is not None and not own:
             parts.append(tag("p", "No alert fires during this drill."))
     return tag(
-        "details", tag("summary", tag("h3", outcome.drill), " ", badge(outcome.verdict)), *parts,
+        "details",
+        tag("summary", tag("h3", outcome.drill), " ", badge(outcome.verdict)),
+        *parts,
         *(_fix(evaluated, report) for evaluated in fixes_of(outcome, report)),
-        class_="drill", id=_id(outcome), open=outcome.verdict in ("fail", "degraded"),
-    )  # fmt: skip
+        class_="drill",
+        id=_id(outcome),
+        open=outcome.verdict in ("fail", "degraded"),
+    )
 
 
 def _timeline(outcome: Outcome, timeline: Timeline, alerts: Sequence[Alert]) -> Iterator[Markup]:
@@ -130,9 +144,13 @@ def _fix(evaluated: EvaluatedFix, report: Report) -> Markup:
     fix = evaluated.fix
     effects = [*map(_effect, evaluated.improvements), *(f"but {_effect(c)}" for c in evaluated.regressions)]
     return tag(
-        "section", tag("h4", f"Fix: {fix.title}"), _list([f"{p.title}: {p.why}" for p in fix.parts] or [fix.why]),
-        tag("p", "; ".join(effects)), *(_yaml(*s) for s in snippets(evaluated, report)), class_="fix",
-    )  # fmt: skip
+        "section",
+        tag("h4", f"Fix: {fix.title}"),
+        _list([f"{p.title}: {p.why}" for p in fix.parts] or [fix.why]),
+        tag("p", "; ".join(effects)),
+        *(_yaml(*s) for s in snippets(evaluated, report)),
+        class_="fix",
+    )
 
 
 def _effect(change: VerdictChange) -> str:

@@ -7,7 +7,7 @@ phone has appears only in wider pictures: see WIDTHS.
 from collections.abc import Iterator, Sequence
 
 from quorate.kernel.clock import Duration
-from quorate.kernel.dataclass import dataclass, replace
+from dataclasses import dataclass, replace
 from quorate.rehearsal.durations import short_duration
 from quorate.rehearsal.report.page.markup import Markup, tag
 from quorate.rehearsal.story import Alert, is_waiting, reason_text
@@ -57,9 +57,7 @@ def picture(timeline: Timeline, alerts: Sequence[Alert], title: str) -> Markup:
     for number, (name, spans) in enumerate(timeline.members.items()):
         parts += _lane(axis, name, spans, lanes + number * LANE)
     parts += _time_scale(timeline, axis, bottom)
-    return tag(
-        "svg", *parts, class_="picture", role="img", aria_label=title, width="100%", height=bottom + AXIS_ROW
-    )  # fmt: skip
+    return tag("svg", *parts, class_="picture", role="img", aria_label=title, width="100%", height=bottom + AXIS_ROW)
 
 
 def _percent(place: float) -> str:
@@ -136,7 +134,7 @@ def _lane(axis: TimeAxis, name: str, spans: Sequence[Span], y: int) -> Iterator[
             x = axis.place(span.start)
             yield tag(
                 "text", "◆", tag("title", title), class_="revision", x=_percent(x), y=y + 20 + BAR, text_anchor="middle"
-            )  # fmt: skip
+            )
 
 
 def _labels(situation: MemberSituation, share: float) -> Iterator[tuple[str, str]]:

@@ -1,1 +1,0 @@
-"""Puts the components together: worlds, the server, diagnoses, fixes and rehearsals."""

@@ -1,1 +1,0 @@
-"""Types that all components share: controllers, plans and their actions, ports, errors."""

@@ -1,1 +1,0 @@
-"""Sockets, threads, files, signals: the only package that does input and output."""

@@ -1,1 +1,0 @@
-"""Clock, event loop and random numbers of a simulation. Nothing here knows Kubernetes."""
