@@ -5,7 +5,7 @@ import platform
 import sys
 from pathlib import Path
 
-from quorate.edge.memory import collect_seldom
+from quorate.system.memory import collect_seldom
 
 
 def machine() -> str:

@@ -7,9 +7,9 @@ import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from quorate.assemble.alert_tests import Selection, play_suite, read_suite, write_unit_tests
-from quorate.edge.promtool import FOLDERS
+from quorate.monitoring.promtool import FOLDERS
 from quorate.watch.alert_tests.report import summary
+from quorate.watch.alert_tests.running import Selection, play_suite, read_suite, write_unit_tests
 
 
 def main() -> None:

@@ -16,15 +16,15 @@ from pathlib import Path
 from typing import Any
 
 from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with
-from tests.observe.routing.test_routes import routes
+from tests.monitoring.routing.test_routes import routes
 
 from bench.prometheus_replay import Firing
 from bench.three_days import receiver
-from quorate.assemble.silencing import Silencer
-from quorate.edge.alertmanager import Alertmanager
-from quorate.kernel.clock import HOUR, MILLISECOND, MINUTE, SECOND, Duration
-from quorate.objects.times import parse_duration
+from quorate.kube.clock import HOUR, MILLISECOND, MINUTE, SECOND, Duration
+from quorate.kube.times import parse_duration
+from quorate.sources.alertmanager import Alertmanager
 from quorate.watch.silences import SetKey
+from quorate.watch.silencing import Silencer
 
 SPEED = 240
 ROUND = 30 * MINUTE

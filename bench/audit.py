@@ -16,8 +16,8 @@ import orjson
 import yaml
 
 from bench.processor_time import ROOT
-from quorate.contract.plan import Obj
-from quorate.edge.manifests import read_manifests
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import read_manifests
 from quorate.testing import Cluster
 
 EXAMPLES = ("etcd", "zookeeper", "kafka", "cassandra", "postgresql")

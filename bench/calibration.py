@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 
 from quorate.cli.app import app
 
-CASES = Path(__file__).parents[1] / "tests" / "diagnosis" / "cases"
+CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
 PROGRESS = ("rollout-in-progress", "grace-period-running")
 """Causes that mean that nothing is wrong."""
 EDGES = (0.5, 0.6, 0.7, 0.8, 0.85, 0.9, 0.95, 1.01)

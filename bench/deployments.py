@@ -10,8 +10,8 @@ from pathlib import Path
 
 from scenarios.plain_workloads import PODS, deployment
 
-from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.kernel.clock import SECOND
+from quorate.kube.clock import SECOND
+from quorate.simulator.world import World, WorldConfig, create_world
 
 DEPLOYMENTS, NODES = 1_000, 1_000
 STEPS = (1_000, 5_000, 10_000, 20_000)

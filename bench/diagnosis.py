@@ -25,13 +25,13 @@ from scenarios.scenario import Scenario
 from scenarios.style import PLAIN, random_style
 
 from bench.calibration import Answer, answers, table
-from quorate.contract.errors import StatusError
-from quorate.diagnosis.engine import diagnose
-from quorate.diagnosis.events import EVENT_TTL
-from quorate.diagnosis.finding import Finding
-from quorate.diagnosis.target import parse_target, resolve
-from quorate.faults.injection.fault import FaultError
-from quorate.kernel.clock import HOUR, MINUTE, Duration
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.finding import Finding
+from quorate.diagnose.target import parse_target, resolve
+from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.kube.errors import StatusError
+from quorate.model.events import EVENT_TTL
+from quorate.simulator.faults.injection.fault import FaultError
 
 WORLDS = 300
 ALL = (*SCENARIOS, *VARIANTS)

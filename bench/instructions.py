@@ -12,9 +12,9 @@ import sys
 
 from scenarios.plain_workloads import PODS, deployment, stateful_set
 
-from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.edge.memory import collect_seldom
-from quorate.kernel.clock import SECOND
+from quorate.kube.clock import SECOND
+from quorate.simulator.world import World, WorldConfig, create_world
+from quorate.system.memory import collect_seldom
 
 WORKLOADS, NODES = 10, 100
 MAKERS = {"statefulsets": stateful_set, "deployments": deployment}

@@ -7,7 +7,7 @@ import os
 
 from scenarios.recorded_cluster import CASES, questions_about
 
-from quorate.edge.cluster_client import MAX_REQUESTS
+from quorate.sources.cluster.client import MAX_REQUESTS
 
 
 def main() -> None:

@@ -4,9 +4,9 @@ import os
 import time
 
 from bench.startup import resident
-from quorate.assemble.world import WorldConfig, create_world
-from quorate.kernel.clock import MINUTE, SECOND
-from quorate.observe.metrics import Exposition
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.monitoring.metrics import Exposition
+from quorate.simulator.world import WorldConfig, create_world
 
 PODS, REPLICAS, NODES = 10_000, 100, 500
 

@@ -2,9 +2,9 @@
 
 import time
 
-from quorate.assemble.world import WorldConfig, create_world
-from quorate.kernel.clock import SECOND
-from quorate.objects.pod import condition
+from quorate.kube.clock import SECOND
+from quorate.kube.pod import condition
+from quorate.simulator.world import WorldConfig, create_world
 
 NODES = 5_000
 

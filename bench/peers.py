@@ -11,6 +11,7 @@ import subprocess
 import sys
 from collections import Counter
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from glob import glob
 from pathlib import Path
 from statistics import median
@@ -19,7 +20,6 @@ from typing import Any
 import orjson
 
 from bench.processor_time import ROOT
-from dataclasses import dataclass
 
 TEN = (
     "examples/spoiled/etcd-no-budget.yaml",

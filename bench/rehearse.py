@@ -6,14 +6,14 @@ import time
 from pathlib import Path
 from statistics import median
 
-from quorate.assemble.rehearsing import WorldFactory
-from quorate.edge.manifests import read_manifests
-from quorate.rehearsal.cluster_options import ZONES
-from quorate.rehearsal.deploy import deploy
-from quorate.rehearsal.drill import drill_named
-from quorate.rehearsal.manifests import Manifest
-from quorate.rehearsal.requirements import cluster_requirements
-from quorate.rehearsal.trial import NO_RECORDING, run_drill
+from quorate.drills.cluster_options import ZONES
+from quorate.drills.deploy import deploy
+from quorate.drills.drill import drill_named
+from quorate.drills.manifests import Manifest
+from quorate.drills.requirements import cluster_requirements
+from quorate.drills.trial import NO_RECORDING, run_drill
+from quorate.rehearse.rehearsing import WorldFactory
+from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parent.parent
 GOOD, FAILING = "examples/etcd.yaml", "examples/spoiled/etcd-no-readiness-probe.yaml"

@@ -7,8 +7,8 @@ import time
 
 from scenarios.plain_workloads import PODS, stateful_set
 
-from quorate.assemble.world import WorldConfig, create_world
-from quorate.kernel.clock import SECOND
+from quorate.kube.clock import SECOND
+from quorate.simulator.world import WorldConfig, create_world
 
 SETS, NODES = 100, 100
 

@@ -16,8 +16,8 @@ from typing import Any
 
 from scenarios.three_days import COMMANDS, LENGTH, NAMESPACE, NODES, ThreeDays
 
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
-from quorate.objects.times import parse_time
+from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.kube.times import parse_time
 from quorate.testing.cluster import Cluster
 
 SPEED = float(os.environ.get("QUORATE_SPEED", "300"))

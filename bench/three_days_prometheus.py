@@ -21,21 +21,21 @@ from typer.testing import CliRunner
 
 from bench.alertmanager_replay import Message, replay
 from bench.prometheus_replay import Firing, evaluate
-from quorate.assemble.changing import CopyWriter, begin_and_run
-from quorate.assemble.objectives import read_objectives
-from quorate.assemble.world import World, create_world
-from quorate.assemble.world_config import WorldConfig
 from quorate.change import resize, rollout
+from quorate.change.changing import CopyWriter, begin_and_run
 from quorate.change.decision import Done
 from quorate.change.rollout_state import Plan
 from quorate.change.view import read_view
 from quorate.cli.app import app
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration
-from quorate.observe.promql import selectors
-from quorate.observe.slo.limits import pages_after
-from quorate.observe.slo.objective import DEFAULT, Objective
-from quorate.rehearsal.alerts.sampling import INTERVAL, Sampler, Samples, Scrape
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
+from quorate.monitoring.objectives import read_objectives
+from quorate.monitoring.promql import selectors
+from quorate.monitoring.slo.limits import pages_after
+from quorate.monitoring.slo.objective import DEFAULT, Objective
+from quorate.rehearse.alerts.sampling import INTERVAL, Sampler, Samples, Scrape
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.world import World, create_world
+from quorate.simulator.world_config import WorldConfig
 from quorate.watch.planned_silences import PlannedSilences
 from quorate.watch.silences import SetKey
 

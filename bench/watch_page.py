@@ -9,8 +9,8 @@ from tests.browser import CHROMIUM, Tab, browser
 from tests.watch.page.scripted import ScriptedOverview, workload
 from tests.watch.page.watched import VERDICT, watched
 
-from quorate.assemble.watch_page import PageServer
 from quorate.testing.cluster import Cluster
+from quorate.watch.page_routes import PageServer
 
 ETCD = Path(__file__).parents[1] / "examples" / "etcd.yaml"
 WORKLOADS, RUNS = 1000, 5

@@ -5,11 +5,11 @@ import threading
 import time
 from contextlib import closing
 
-from quorate.assemble.what_if import RESOURCES, WhatIf
-from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE
-from quorate.objects.node_labels import ZONE
+from quorate.kube.clock import MINUTE
+from quorate.kube.node_labels import ZONE
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.world import World, WorldConfig, create_world
+from quorate.watch.questions.asking import RESOURCES, WhatIf
 from quorate.watch.what_if import Question
 
 SETS, DEPLOYMENTS, NODES = 1000, 200, 100

@@ -1,6 +1,6 @@
 """Pods that are refused when they are created."""
 
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
 
@@ -80,8 +80,8 @@ def policy(cluster: ScenarioCluster) -> str:
 
 def _deny(cluster: ScenarioCluster, names: str, message: str) -> None:
     """Let the API server refuse these pods with this message, as its built-in admission plugins do."""
-    from quorate.contract.webhook_rules import DenyRule, RuleScope
-    from quorate.faults.injection.targets import add_webhook_rule
+    from quorate.simulator.apiserver.admission.simulated_webhooks import DenyRule, RuleScope
+    from quorate.simulator.faults.injection.targets import add_webhook_rule
 
     add_webhook_rule(
         cluster.world,

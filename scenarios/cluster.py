@@ -6,12 +6,12 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import Any
 
-from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.contract.errors import StatusError
-from quorate.diagnosis.evidence import Evidence, LogKey
-from quorate.faults.injection.catalogue import fault_named
-from quorate.kernel.checkpoint import Checkpoint
-from quorate.kernel.clock import MINUTE, SECOND, Duration
+from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.errors import StatusError
+from quorate.model.evidence import Evidence, LogKey
+from quorate.simulator.checkpoint import Checkpoint
+from quorate.simulator.faults.injection.catalogue import fault_named
+from quorate.simulator.world import World, WorldConfig, create_world
 from scenarios.style import PLAIN, Style
 
 Obj = dict[str, Any]
@@ -147,7 +147,7 @@ class ScenarioCluster:
         self.patch_template(resource, name, lambda t: t["spec"]["containers"][0].update(image=image))
 
     def inject(self, fault: str, **arguments: Any) -> Any:
-        """Inject one of the faults of `quorate.faults`."""
+        """Inject one of the faults of `quorate.simulator.faults`."""
         module = fault_named(fault)
         return module.inject(self.world, self.world.rng, **module.parse_arguments(arguments))
 

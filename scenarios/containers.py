@@ -1,6 +1,6 @@
 """Images, configuration, crashes, probes, init containers."""
 
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import Obj, ScenarioCluster
 from scenarios.manual_kubelet import start_kubelet
 from scenarios.scenario import Scenario

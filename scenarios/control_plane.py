@@ -1,6 +1,6 @@
 """Control plane components that are down, slow or in conflict."""
 
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
 

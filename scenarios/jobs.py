@@ -1,6 +1,6 @@
 """Jobs that fail."""
 
-from quorate.kernel.clock import MINUTE
+from quorate.kube.clock import MINUTE
 from scenarios.cluster import ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import job

@@ -6,9 +6,9 @@ real node with this problem.
 
 from typing import Any
 
-from quorate.contract.errors import StatusError
-from quorate.kernel.clock import MINUTE, SECOND
-from quorate.objects.times import time_text
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.errors import StatusError
+from quorate.kube.times import time_text
 from scenarios.cluster import ScenarioCluster
 
 Obj = dict[str, Any]

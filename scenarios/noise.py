@@ -2,9 +2,9 @@
 
 from random import Random
 
-from quorate.contract.errors import StatusError
-from quorate.diagnosis.events import EVENT_TTL, parse_event
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.errors import StatusError
+from quorate.model.events import EVENT_TTL, parse_event
 from scenarios.cluster import ScenarioCluster
 
 

@@ -1,6 +1,6 @@
 """Records a dump of every scenario, as kubectl would write it: python -m scenarios.record [ID ...].
 
-The dumps are in tests/diagnosis/dumps, one archive for each scenario: a list for each kind, without managedFields (kubectl
+The dumps are in tests/diagnose/dumps, one archive for each scenario: a list for each kind, without managedFields (kubectl
 hides them) unless the cause shows only there, and the logs of containers that crash.
 """
 
@@ -14,13 +14,13 @@ from typing import Any
 
 import orjson
 
-from quorate.diagnosis.evidence import LogKey
+from quorate.model.evidence import LogKey
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
 
 Obj = dict[str, Any]
-FOLDER = Path(__file__).parents[1] / "tests" / "diagnosis" / "dumps"
+FOLDER = Path(__file__).parents[1] / "tests" / "diagnose" / "dumps"
 ABOUT = "about.txt"
 SPACES = (NAMESPACE, "kube-system", "kube-node-lease", "")
 ALWAYS = {

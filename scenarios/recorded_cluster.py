@@ -7,16 +7,16 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from quorate.assemble.diagnosing import diagnose_cluster, evidence_of_dump
-from quorate.diagnosis.evidence import Evidence
-from quorate.diagnosis.kind_names import custom_resource
-from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnosis.target import parse_target
-from quorate.edge.cluster_client import LOG_LINES, MAX_REQUESTS, NOT_SERVED, StatusError
-from quorate.objects.api_resources import APIResource, by_resource
-from quorate.objects.times import parse_time
+from quorate.diagnose.diagnosing import diagnose_cluster, evidence_of_dump
+from quorate.diagnose.kind_names import custom_resource
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
+from quorate.diagnose.target import parse_target
+from quorate.kube.api_resources import APIResource, by_resource
+from quorate.kube.times import parse_time
+from quorate.model.evidence import Evidence
+from quorate.sources.cluster.client import LOG_LINES, MAX_REQUESTS, NOT_SERVED, StatusError
 
-CASES = Path(__file__).parents[1] / "tests" / "diagnosis" / "cases"
+CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
 DISCOVERY = "which kinds there are"
 
 

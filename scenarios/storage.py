@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster
 from scenarios.manual_kubelet import start_kubelet
 from scenarios.scenario import Scenario

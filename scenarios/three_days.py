@@ -5,11 +5,11 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
-from quorate.apiserver.store.store import Change
-from quorate.assemble.world import World
-from quorate.contract.errors import StatusError
-from quorate.faults.injection.injector import FaultInjector
-from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.errors import StatusError
+from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.faults.injection.injector import FaultInjector
+from quorate.simulator.world import World
 
 NAMESPACE, SETS, NODES, LENGTH = "prod", "statefulsets.apps", 6, 72 * HOUR
 MEMBERS = {"etcd": 3, "zk": 3, "queue": 5, "search": 3, "wiki": 1}

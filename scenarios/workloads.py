@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.kernel.clock import MINUTE, SECOND, Duration
+from quorate.kube.clock import MINUTE, SECOND, Duration
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster
 
 STS, DEPLOY, DAEMON, JOB = "statefulsets.apps", "deployments.apps", "daemonsets.apps", "jobs.batch"

@@ -12,7 +12,7 @@ from types import FrameType
 import pytest
 from hypothesis import HealthCheck, settings
 
-from quorate.edge.memory import collect_seldom, loading_modules
+from quorate.system.memory import collect_seldom, loading_modules
 
 # Run in the background of a script, they would inherit that Ctrl-C is ignored, and so would all that they start.
 signal.signal(signal.SIGINT, signal.default_int_handler)

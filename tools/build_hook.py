@@ -9,8 +9,8 @@ SOURCE = Path(__file__).parents[1] / "src"
 
 def compile_folders() -> None:
     sys.path.insert(0, str(SOURCE))
-    from quorate.diagnosis import log_phrases, playbook
-    from quorate.kernel.compiled import COMPILED
+    from quorate.diagnose import log_phrases, playbook
+    from quorate.kube.compiled import COMPILED
     from quorate.software import entry
 
     for files in (log_phrases.phrase_folder(), playbook.FILES, entry.FILES):

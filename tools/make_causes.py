@@ -20,26 +20,26 @@ import yaml
 ROOT = Path(__file__).parent.parent
 sys.path.insert(0, str(ROOT))
 
-from scenarios.catalogue import SCENARIOS  # noqa: E402
-from scenarios.cluster import NAMESPACE  # noqa: E402
-from scenarios.record import recorded  # noqa: E402
+from scenarios.catalogue import SCENARIOS
+from scenarios.cluster import NAMESPACE
+from scenarios.record import recorded
 
-from quorate.assemble.diagnosing import diagnose_dump, evidence_of_dump  # noqa: E402
-from quorate.diagnosis.alerts import alerts_in  # noqa: E402
-from quorate.diagnosis.causes import Cause, load  # noqa: E402
-from quorate.diagnosis.engine import diagnose  # noqa: E402
-from quorate.diagnosis.finding import Finding  # noqa: E402
-from quorate.diagnosis.playbook import Playbook, built_in, built_in_names  # noqa: E402
-from quorate.diagnosis.request import DiagnosisRequest  # noqa: E402
-from quorate.diagnosis.target import parse_target, resolve  # noqa: E402
-from quorate.diagnosis.telemetry import signs_of_alerts  # noqa: E402
-from quorate.objects.times import parse_time  # noqa: E402
+from quorate.diagnose.alerts import alerts_in
+from quorate.diagnose.causes import Cause, load
+from quorate.diagnose.diagnosing import diagnose_dump, evidence_of_dump
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.finding import Finding
+from quorate.diagnose.playbook import Playbook, built_in, built_in_names
+from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.telemetry import signs_of_alerts
+from quorate.kube.times import parse_time
 
 PAGE = ROOT / "docs" / "causes.md"
 STATEMENTS = ROOT / "tools" / "causes_statements.yaml"
-CAUSES = ROOT / "src" / "quorate" / "diagnosis" / "causes"
-CASES = ROOT / "tests" / "diagnosis" / "cases"
-PASTED = ROOT / "tests" / "diagnosis" / "pasted"
+CAUSES = ROOT / "src" / "quorate" / "diagnose" / "causes"
+CASES = ROOT / "tests" / "diagnose" / "cases"
+PASTED = ROOT / "tests" / "diagnose" / "pasted"
 ONLY_PASTED = (
     "address-of-another",
     "post-start-failed",
@@ -57,15 +57,15 @@ ONLY_PASTED = (
 
 HEAD = """# What a diagnosis looks for
 
-Every cause that `quorate diagnose` knows is a file in [causes/](../src/quorate/diagnosis/causes). `python tools/make_causes.py`
+Every cause that `quorate diagnose` knows is a file in [causes/](../src/quorate/diagnose/causes). `python tools/make_causes.py`
 generates this page from them. For each cause the tests have faults that produce it, recorded dumps of these, and similar
-clusters without it ([tests/diagnosis](../tests/diagnosis/test_catalogue.py)), or recorded clusters with an expert's answer.
+clusters without it ([tests/diagnose](../tests/diagnose/test_catalogue.py)), or recorded clusters with an expert's answer.
 Most also have variants with other kinds of workloads and other resources. `FIRST=3000 python -m bench diagnosis` measures the
 accuracy: in 300 seeded worlds with 424 faults, the right cause was first in 100.0 % and among the first three in 100.0 %; of
 334 healthy workloads, 100.0 % had no finding.
 
 The confidence in a cause depends on the evidence for it, the evidence against it, and the evidence that could not be read
-([finding.py](../src/quorate/diagnosis/finding.py)). The examples are from the recorded dumps.
+([finding.py](../src/quorate/diagnose/finding.py)). The examples are from the recorded dumps.
 
 """
 

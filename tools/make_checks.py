@@ -6,9 +6,9 @@ python tools/make_checks.py
 from collections.abc import Iterator
 from pathlib import Path
 
-from quorate.audit.checks import Check, load
 from quorate.audit.finding import SEVERITIES
-from quorate.diagnosis.causes import load as load_causes
+from quorate.checks import Check, load
+from quorate.diagnose.causes import load as load_causes
 
 ROOT = Path(__file__).parent.parent
 PAGE = ROOT / "docs" / "checks.md"

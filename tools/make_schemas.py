@@ -1,4 +1,4 @@
-"""Write src/quorate/objects/data/schema.json and descriptions.json from the schemas that kubernetes-validate bundles.
+"""Write src/quorate/kube/data/schema.json and descriptions.json from the schemas that kubernetes-validate bundles.
 
 The descriptions of query parameters come from the Python client `kubernetes`.
 
@@ -24,9 +24,9 @@ from typing import Any
 from go_facts import GO_TYPES, when_zero
 from kubernetes.client.api.core_v1_api import CoreV1Api
 
-from quorate.objects import api_resources
+from quorate.kube import api_resources
 
-DATA = Path(__file__).parent.parent / "src/quorate/objects/data"
+DATA = Path(__file__).parent.parent / "src/quorate/kube/data"
 META = "io.k8s.apimachinery.pkg.apis.meta.v1."
 EXTENSIONS = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1."
 ALSO = (

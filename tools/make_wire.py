@@ -1,4 +1,4 @@
-"""Write src/quorate/objects/data/wire.json: the protobuf field numbers of the API's types.
+"""Write src/quorate/kube/data/wire.json: the protobuf field numbers of the API's types.
 
     python tools/make_wire.py /usr/bin/kubectl
 
@@ -14,9 +14,9 @@ import re
 import struct
 from pathlib import Path
 
-from quorate.objects import schema
+from quorate.kube import schema
 
-DATA = Path(__file__).parent.parent / "src/quorate/objects/data/wire.json"
+DATA = Path(__file__).parent.parent / "src/quorate/kube/data/wire.json"
 PACKAGES = (
     ("io.k8s.api.", "k8s.io/api/"),
     ("io.k8s.apimachinery.pkg.apis.meta.", "k8s.io/apimachinery/pkg/apis/meta/"),

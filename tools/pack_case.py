@@ -1,4 +1,4 @@
-"""Packs a recorded situation into tests/diagnosis/cases: python tools/pack_case.py FOLDER [CAUSE-ID,...]
+"""Packs a recorded situation into tests/diagnose/cases: python tools/pack_case.py FOLDER [CAUSE-ID,...]
 
 FOLDER holds `dump/` and `expected.json`. The ids of the causes that may stand first are added as `accepted`; none for a
 healthy cluster.
@@ -9,7 +9,7 @@ import sys
 import tarfile
 from pathlib import Path
 
-CASES = Path(__file__).parents[1] / "tests" / "diagnosis" / "cases"
+CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
 
 
 def main() -> None:

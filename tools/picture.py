@@ -7,16 +7,16 @@ from pathlib import Path
 
 from rich.console import Console
 
-from quorate.assemble.auditing import input_of_documents, run_audit
-from quorate.assemble.diagnosing import DiagnosisRequest, diagnose_dump
-from quorate.assemble.rehearsing import rehearse_manifests
+from quorate.audit.auditing import input_of_documents, run_audit
 from quorate.audit.report.report import Report
 from quorate.audit.report.terminal import terminal_text
-from quorate.diagnosis.report import terminal
-from quorate.diagnosis.target import Target
-from quorate.edge.manifests import read_manifests
-from quorate.rehearsal.drill import default_drills
-from quorate.rehearsal.report.terminal import print_report
+from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_dump
+from quorate.diagnose.report import terminal
+from quorate.diagnose.target import Target
+from quorate.drills.drill import default_drills
+from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.report.terminal import print_report
+from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parent.parent
 MANIFEST = "examples/spoiled/etcd-no-budget.yaml"

@@ -13,22 +13,22 @@ from pathlib import Path
 
 import yaml
 
-from quorate.assemble.rehearsing import rehearse_manifests
-from quorate.contract.plan import Obj
-from quorate.edge.manifests import Manifest
-from quorate.edge.promtool import Promtool
-from quorate.kernel.clock import SECOND
-from quorate.observe.rule_engine import EngineResult, EngineTask
-from quorate.observe.slo.rules import all_groups
-from quorate.rehearsal.alerts.judge_alerts import FIRED, STEP, judge_alerts
-from quorate.rehearsal.alerts.report import DrillKey
-from quorate.rehearsal.alerts.rules import AlertRules, sort_rules
-from quorate.rehearsal.alerts.sampling import Samples
-from quorate.rehearsal.drill import drill_named
-from quorate.rehearsal.trial import Recording
+from quorate.drills.drill import drill_named
+from quorate.drills.trial import Recording
+from quorate.kube.clock import SECOND
+from quorate.monitoring.promtool import Promtool
+from quorate.monitoring.rule_engine import EngineResult, EngineTask
+from quorate.monitoring.slo.rules import all_groups
+from quorate.rehearse.alerts.judge_alerts import FIRED, STEP, judge_alerts
+from quorate.rehearse.alerts.report import DrillKey
+from quorate.rehearse.alerts.rules import AlertRules, sort_rules
+from quorate.rehearse.alerts.sampling import Samples
+from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import Manifest
 
 ROOT = Path(__file__).parents[1]
-FILE = ROOT / "tests" / "observe" / "routing" / "drill_alerts.json"
+FILE = ROOT / "tests" / "monitoring" / "routing" / "drill_alerts.json"
 DRILLS = ("node-crash", "crash-during-drain", "disk-full")
 WITH_LABELS = f'min_over_time(timestamp(ALERTS{{alertstate="firing"}})[2d:{STEP}s])'
 

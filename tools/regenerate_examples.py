@@ -13,15 +13,15 @@ from pathlib import Path
 import orjson
 from rich.console import Console
 
-from quorate.assemble.rehearsing import rehearse_manifests
-from quorate.edge.manifests import read_manifests
-from quorate.rehearsal.drill import default_drills
-from quorate.rehearsal.report.data import report_data
-from quorate.rehearsal.report.terminal import print_report
+from quorate.drills.drill import default_drills
+from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.rehearse.report.data import report_data
+from quorate.rehearse.report.terminal import print_report
+from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parent.parent
 EXPECTED = ROOT / "examples" / "expected"
-RECORDED_DUMP = ROOT / "tests/diagnosis/dumps/broken-rollback.broken_rollback.tar.xz"
+RECORDED_DUMP = ROOT / "tests/diagnose/dumps/broken-rollback.broken_rollback.tar.xz"
 DUMP = ROOT / "examples" / "broken-rollback.tar.xz"
 COLUMNS = 120
 

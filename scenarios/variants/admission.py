@@ -1,6 +1,6 @@
 """Objects that are refused by quotas, LimitRanges, webhooks and policies."""
 
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
+from quorate.kube.clock import HOUR, MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import (

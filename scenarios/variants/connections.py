@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.kernel.clock import MINUTE
+from quorate.kube.clock import MINUTE
 from scenarios.cluster import Obj, ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import DEPLOY, scale

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.jobs import done
 from scenarios.scenario import Scenario

@@ -3,7 +3,7 @@
 import copy
 from typing import Any
 
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import (

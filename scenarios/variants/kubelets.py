@@ -1,6 +1,6 @@
 """What a kubelet decides: pods that it turns away, resizes in place, containers that end alone, programs it cannot execute."""
 
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import DEPLOY, bare_pod, job

@@ -1,7 +1,7 @@
 """Trouble of other objects than workloads: APIServices, namespaces, CronJobs, claims."""
 
-from quorate.kernel.clock import MINUTE, SECOND
-from quorate.objects.api_services import API_SERVICES
+from quorate.kube.api_services import API_SERVICES
+from quorate.kube.clock import MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import template

@@ -4,16 +4,16 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from quorate.assemble.auditing import input_of_documents, input_of_dump, run_audit
 from quorate.audit.audit_input import AuditInput
-from quorate.audit.checks import check_named
+from quorate.audit.auditing import input_of_documents, input_of_dump, run_audit
 from quorate.audit.playing import MALFORMED
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
-from quorate.contract.plan import Obj
-from quorate.diagnosis.evidence import Evidence, collect
-from quorate.edge.manifests import Manifest, read_manifests
-from quorate.kernel.clock import EPOCH, Instant
+from quorate.checks import check_named
+from quorate.kube.clock import EPOCH, Instant
+from quorate.model.evidence import Evidence, collect
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import Manifest, read_manifests
 
 EXAMPLES = Path(__file__).parents[2] / "examples" / "audit"
 

@@ -6,7 +6,7 @@ from typing import Any
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.result import AuditResult
-from quorate.contract.plan import Obj
+from quorate.simulator.runtime.plan import Obj
 
 CHECK, OTHER = "budget-missing", "spread-missing"
 PLAYED = AuditProof("played", "a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)

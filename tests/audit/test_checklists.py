@@ -22,21 +22,21 @@ from tests.audit.backup_objects import (
 )
 from tests.programs import program
 
-from quorate.assemble.checklists import RULES, fill_in
-from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.checklist.items import Checklist, ChecklistItem
 from quorate.audit.checklist.report import ChecklistReport, checklist_markdown, checklist_text
 from quorate.audit.checklist.ticking import tick
-from quorate.audit.checks import load
+from quorate.audit.checklists import RULES, fill_in
 from quorate.audit.configuration import Configuration
 from quorate.audit.monitoring import Monitoring
 from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.result import AuditResult
+from quorate.audit.simulator import WorldSimulator
+from quorate.checks import load
 from quorate.cli.main import main
-from quorate.contract.plan import Obj
-from quorate.diagnosis.evidence import Evidence, collect
-from quorate.kernel.clock import DAY, HOUR, MINUTE
+from quorate.kube.clock import DAY, HOUR, MINUTE
+from quorate.model.evidence import Evidence, collect
+from quorate.simulator.runtime.plan import Obj
 
 ITEMS = {rule.id: rule for rules in RULES.values() for rule in rules}
 ETCD = str(Path(__file__).parents[2] / "examples" / "etcd.yaml")

@@ -6,14 +6,14 @@ import pytest
 from tests.audit.auditing import audited, example
 from tests.audit.backup_objects import NOW, database
 
-from quorate.assemble.audit_cluster import input_of_cluster
 from quorate.audit.audit_input import AuditInput
+from quorate.audit.cluster import input_of_cluster
 from quorate.audit.reading import LISTINGS
 from quorate.audit.resources import POLICIES, POLICY_BINDINGS
-from quorate.diagnosis.evidence import Evidence, UnreadResource, collect
-from quorate.edge.api_connection import ClusterError
-from quorate.edge.cluster_client import MAX_REQUESTS
-from quorate.edge.connect import connect
+from quorate.model.evidence import Evidence, UnreadResource, collect
+from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.client import MAX_REQUESTS
+from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster
 
 RBAC = "rbac.authorization.k8s.io"

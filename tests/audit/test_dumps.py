@@ -7,11 +7,11 @@ import pytest
 from tests.audit.auditing import audited
 from tests.audit.backup_objects import database, obj
 
-from quorate.assemble.auditing import input_of_dump
+from quorate.audit.auditing import input_of_dump
 from quorate.audit.complete_dump import DUMP_COMMAND, LISTED, RESOURCES
 from quorate.audit.reading import LISTINGS
 from quorate.audit.resources import BUDGETS, SERVICES, SETS
-from quorate.objects import go_yaml
+from quorate.kube import go_yaml
 
 OBJECTS = [database(), obj("v1", "Service", "db", spec={"clusterIP": "None"})]
 

@@ -7,16 +7,16 @@ from functools import partial
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.changes import Change, merge_three, with_changes
-from quorate.audit.checks import check_named
 from quorate.audit.engine import audit
 from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope
+from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
-from quorate.contract.plan import Obj
-from quorate.rehearsal.ports import RehearsalError
+from quorate.checks import check_named
+from quorate.drills.ports import RehearsalError
+from quorate.simulator.runtime.plan import Obj
 
 CHECK = check_named("budget-missing")
 

@@ -4,7 +4,7 @@ import pytest
 from tests.audit.auditing import audited, example_file, input_of_file, manifests
 
 from quorate.audit.changes import with_changes
-from quorate.audit.checks import Check, load
+from quorate.checks import Check, load
 
 CHECKS = pytest.mark.parametrize("check", load(), ids=lambda check: check.id)
 

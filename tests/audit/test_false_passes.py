@@ -7,9 +7,9 @@ import pytest
 from tests.audit.auditing import audited, example, manifests
 
 from quorate.audit.finding import Finding
-from quorate.contract.plan import Obj
-from quorate.edge.manifests import ManifestError, check_complete, manifests_in, read_manifests
-from quorate.objects.patch.merge import apply_merge_patch
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in, read_manifests
 
 HEAD = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\n"
 

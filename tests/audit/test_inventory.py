@@ -17,8 +17,8 @@ from quorate.audit.inventory.report import InventoryReport, inventory_html, inve
 from quorate.audit.report.commands import KubeconfigOptions
 from quorate.cli.app import app
 from quorate.cli.main import main
-from quorate.diagnosis.evidence import Evidence, collect
-from quorate.kernel.clock import DAY, HOUR
+from quorate.kube.clock import DAY, HOUR
+from quorate.model.evidence import Evidence, collect
 
 
 def report(given: AuditInput) -> InventoryReport:

@@ -5,8 +5,8 @@ import re
 
 import pytest
 from tests.audit.auditing import cluster
-from tests.audit.checks.test_placement import SPREAD, TOGETHER, apart, detected, members, nodes, running
 from tests.audit.results import budget, finding, result, stateful_set
+from tests.checks.test_placement import SPREAD, TOGETHER, apart, detected, members, nodes, running
 
 from quorate.audit.changes import patched_pod_spec
 from quorate.audit.engine import _judged
@@ -16,8 +16,8 @@ from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
 from quorate.audit.scope import scopes_of
-from quorate.contract.plan import Obj
-from quorate.objects.node_labels import HOSTNAME
+from quorate.kube.node_labels import HOSTNAME
+from quorate.simulator.runtime.plan import Obj
 
 PROBED = {"readinessProbe": {"tcpSocket": {"port": 2379}}}
 CNPG = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "etcd", "uid": "c", "controller": True}

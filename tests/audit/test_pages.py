@@ -4,8 +4,8 @@ import re
 import runpy
 from pathlib import Path
 
-from quorate.audit.checks import load
 from quorate.audit.complete_dump import DUMP_COMMAND
+from quorate.checks import load
 
 ROOT = Path(__file__).parents[2]
 PAGE = ROOT / "docs" / "audit.md"

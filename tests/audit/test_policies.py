@@ -6,18 +6,19 @@ from collections.abc import Iterable
 from pathlib import Path
 
 import pytest
-from tests.apiserver.admission.dynamic.conftest import Api
 from tests.audit.auditing import example
+from tests.simulator.apiserver.admission.dynamic.conftest import Api
 
-from quorate.assemble.world import WorldConfig, create_world
-from quorate.audit import checks, policies
+from quorate import checks
+from quorate.audit import policies
 from quorate.audit.changes import patched, patched_container, patched_pod_spec
 from quorate.audit.policies.admission import admission_objects
 from quorate.change.replacement import frozen
 from quorate.cli.main import main
-from quorate.contract.plan import Obj
-from quorate.edge.manifests import manifests_in
-from quorate.objects.api_resources import by_kind
+from quorate.kube.api_resources import by_kind
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.world import WorldConfig, create_world
+from quorate.sources.manifests.reader import manifests_in
 
 MERGE = "application/merge-patch+json"
 IGNORE = "audit.quorate.dev/ignore.spread-missing"

@@ -4,12 +4,12 @@ from dataclasses import replace
 from typing import Any, cast
 
 import pytest
-from tests.audit.checks.storage import Example
+from tests.checks.storage import Example
 
-from quorate.assemble.audit_volume_stats import with_stats_of_kubelets, with_stats_of_prometheus
 from quorate.audit.volume_stats import VolumeStats, stats_queries
-from quorate.edge.cluster_client import ClusterClient, StatusError
-from quorate.edge.prometheus import Prometheus
+from quorate.audit.volume_stats_input import with_stats_of_kubelets, with_stats_of_prometheus
+from quorate.sources.cluster.client import ClusterClient, StatusError
+from quorate.sources.prometheus import Prometheus
 
 CLAIM = ("prod", "data-db-0")
 

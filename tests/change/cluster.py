@@ -2,16 +2,16 @@
 
 from typing import Any
 
-from quorate.assemble.changing import CopyWriter, begin_and_run
-from quorate.assemble.world import World, create_world, world_from_bytes
-from quorate.assemble.world_config import WorldConfig
+from quorate.change.changing import CopyWriter, begin_and_run
 from quorate.change.decision import Done
 from quorate.change.machine import Begin, Machine
 from quorate.change.run import Event
 from quorate.change.view import SetView, read_view
-from quorate.diagnosis.fixing.steps import Create, Delete, Evict, Patch
-from quorate.edge.api_writer import ApiWriter
-from quorate.kernel.clock import MINUTE
+from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch
+from quorate.kube.clock import MINUTE
+from quorate.simulator.world import World, create_world, world_from_bytes
+from quorate.simulator.world_config import WorldConfig
+from quorate.sources.cluster.api_writer import ApiWriter
 
 Obj = dict[str, Any]
 NAMESPACE, NAME = "shop", "db"

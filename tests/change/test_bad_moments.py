@@ -11,18 +11,18 @@ from tests.change.test_leader_last import QUICK, AfterDeleting, add, lead, led_b
 from tests.change.test_resize import LARGER, WAL
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
-from quorate.assemble.changing import Members, begin_and_run, rehearse_change, send_first
-from quorate.assemble.world import World
 from quorate.change import record, resize, rollout
+from quorate.change.changing import Members, begin_and_run, rehearse_change, send_first
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.drains import check_drains
 from quorate.change.leadership import Leaders, Leads
 from quorate.change.rollout_state import Plan, change_of
 from quorate.change.run import Event, run
 from quorate.change.view import SetView
-from quorate.diagnosis.fixing.cluster_writer import RequestError
-from quorate.diagnosis.fixing.steps import Create, Patch
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.diagnose.fixing.cluster_writer import RequestError
+from quorate.diagnose.fixing.steps import Create, Patch
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.simulator.world import World
 
 Obj = dict[str, Any]
 RECORD = f"quorate-change-{NAME}"

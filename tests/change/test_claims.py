@@ -6,8 +6,6 @@ from typing import Any
 import pytest
 from tests.change.cluster import NAMESPACE, KilledError, MortalWriter, identities, statefulset
 
-from quorate.assemble.world import World, create_world, world_from_bytes
-from quorate.assemble.world_config import WorldConfig
 from quorate.change.claim_removal import (
     back_up,
     backup_name,
@@ -20,9 +18,11 @@ from quorate.change.claim_removal import (
 from quorate.change.claims import CLAIMS, Claim, Inventory, claims_of, read_inventory
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.run import send
-from quorate.kernel.clock import HOUR, MINUTE
-from quorate.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS
-from quorate.objects.times import time_text
+from quorate.kube.clock import HOUR, MINUTE
+from quorate.kube.times import time_text
+from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS
+from quorate.simulator.world import World, create_world, world_from_bytes
+from quorate.simulator.world_config import WorldConfig
 
 Obj = dict[str, Any]
 

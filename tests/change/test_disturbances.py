@@ -24,16 +24,16 @@ from tests.change.cluster import (
 from tests.change.test_resize import CLAIMS, LARGER, STATEFULSETS
 from tests.change.test_rollout import images, update
 
-from quorate.assemble.changing import Members
-from quorate.assemble.world import World, world_from_bytes
 from quorate.change import resize, rollout
+from quorate.change.changing import Members
 from quorate.change.decision import Done
 from quorate.change.machine import Machine
 from quorate.change.record import load
 from quorate.change.replacement import FROZEN
 from quorate.change.rollout_state import Plan, change_of, partition_of
-from quorate.faults.injection.fault import FaultError
-from quorate.kernel.clock import MINUTE, SECOND
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.simulator.faults.injection.fault import FaultError
+from quorate.simulator.world import World, world_from_bytes
 
 RETENTION = {"whenDeleted": "Delete", "whenScaled": "Retain"}
 Obj = dict[str, Any]

@@ -20,20 +20,20 @@ from tests.change.cluster import (
 )
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
-from quorate.assemble.changing import Members, rehearse_change
-from quorate.assemble.diagnosing import diagnose_world
-from quorate.assemble.world import World, world_from_bytes
 from quorate.change import rollout
+from quorate.change.changing import Members, rehearse_change
 from quorate.change.decision import Done, Stop
 from quorate.change.guards import notes_on_restarts
 from quorate.change.leadership import LEASES, Leaders, notes_on_leader, read_leaders
 from quorate.change.rollout_state import Plan
-from quorate.diagnosis.fixing.cluster_writer import RequestError
-from quorate.diagnosis.fixing.steps import Delete
-from quorate.diagnosis.request import DiagnosisRequest
-from quorate.diagnosis.target import Target
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
-from quorate.objects.times import time_text
+from quorate.diagnose.diagnosing import diagnose_world
+from quorate.diagnose.fixing.cluster_writer import RequestError
+from quorate.diagnose.fixing.steps import Delete
+from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.target import Target
+from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.kube.times import time_text
+from quorate.simulator.world import World, world_from_bytes
 
 Obj = dict[str, Any]
 QUICK = Plan(dwell=2)

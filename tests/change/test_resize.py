@@ -18,9 +18,8 @@ from tests.change.cluster import (
     world_with_set,
 )
 
-from quorate.assemble.changing import Members
-from quorate.assemble.world import World
 from quorate.change import resize
+from quorate.change.changing import Members
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.guards import (
     EBS,
@@ -32,10 +31,11 @@ from quorate.change.guards import (
     notes_on_nodes,
 )
 from quorate.change.run import Event, run
-from quorate.diagnosis.fixing.cluster_writer import RequestError
-from quorate.diagnosis.fixing.steps import Delete
-from quorate.kernel.clock import MINUTE, SECOND
-from quorate.objects.claims import STORAGE_PROVISIONER
+from quorate.diagnose.fixing.cluster_writer import RequestError
+from quorate.diagnose.fixing.steps import Delete
+from quorate.kube.claims import STORAGE_PROVISIONER
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.simulator.world import World
 
 STATEFULSETS, CLAIMS = "statefulsets.apps", "persistentvolumeclaims"
 LARGER = partial(resize.begin, sizes={"data": "2Gi"}, fields={})
@@ -49,7 +49,7 @@ def settled() -> bytes:
 
 
 def world_of(raw: bytes) -> World:
-    from quorate.assemble.world import world_from_bytes
+    from quorate.simulator.world import world_from_bytes
 
     return world_from_bytes(raw)
 

@@ -6,24 +6,24 @@ from typing import Any
 import pytest
 from tests.change.cluster import NAME, NAMESPACE, KilledError, identities, view, world_with_set
 
-from quorate.assemble.changing import CopyWriter
-from quorate.assemble.world import World, world_from_bytes
 from quorate.change import isolation, restore
 from quorate.change.backups import newest_backup, read_newest_backup, read_volume_snapshots
+from quorate.change.changing import CopyWriter
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.restore_cleanup import read_leftovers
 from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform
 from quorate.change.run import Event
-from quorate.contract.errors import StatusError
-from quorate.diagnosis.fixing.cluster_writer import RequestError
-from quorate.diagnosis.fixing.steps import Create
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
-from quorate.nodes.csi.driver import DRIVER, FAULT
-from quorate.nodes.csi.snapshotter.names import CONTENTS, GROUP, SNAPSHOTS
-from quorate.nodes.simulated.annotations import REGISTRY_DOWN
-from quorate.objects.network_policies import POLICIES, NetworkPolicies
-from quorate.objects.times import time_text
-from quorate.observe.metrics import render
+from quorate.diagnose.fixing.cluster_writer import RequestError
+from quorate.diagnose.fixing.steps import Create
+from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.kube.errors import StatusError
+from quorate.kube.network_policies import POLICIES, NetworkPolicies
+from quorate.kube.times import time_text
+from quorate.monitoring.metrics import render
+from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
+from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, SNAPSHOTS
+from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
+from quorate.simulator.world import World, world_from_bytes
 
 Obj = dict[str, Any]
 DRILL = restore.drill_namespace(NAMESPACE, NAME)

@@ -18,16 +18,16 @@ from tests.change.cluster import (
     world_with_set,
 )
 
-from quorate.assemble.changing import Members, rehearse_change
-from quorate.assemble.cluster_copy import OF_CLUSTER, OF_NAMESPACE, copy_of_cluster
-from quorate.assemble.world import World, create_world, world_from_bytes
 from quorate.change import rollout
+from quorate.change.changing import Members, rehearse_change
 from quorate.change.decision import Do, Done, Stop
 from quorate.change.record import load
 from quorate.change.rollout_state import Plan
 from quorate.change.view import SetView
-from quorate.diagnosis.fixing.steps import Patch
-from quorate.kernel.clock import MINUTE
+from quorate.diagnose.fixing.steps import Patch
+from quorate.kube.clock import MINUTE
+from quorate.simulator.cluster_copy import OF_CLUSTER, OF_NAMESPACE, copy_of_cluster
+from quorate.simulator.world import World, create_world, world_from_bytes
 
 Obj = dict[str, Any]
 PLAN = {"batch": 1, "dwell": 30, "deadline": 600, "stop_at": -1, "committed": False, "leader": "", "budgets": True}

@@ -12,8 +12,8 @@ from tests.audit.results import CHECK, budget, stateful_set
 from quorate.audit import engine
 from quorate.audit.finding import AuditProof
 from quorate.cli.main import main
-from quorate.contract.plan import Obj
-from quorate.edge.changed_files import ChangedFiles
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.changed_files import ChangedFiles
 
 Audit = Callable[[str], tuple[object, str, str]]
 ROOT = Path(__file__).parents[2]

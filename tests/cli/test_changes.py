@@ -9,13 +9,13 @@ import pytest
 import yaml
 from tests.change.cluster import NAMESPACE, statefulset
 
-from quorate.assemble.exporting import ExportOptions, export_once
+from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
 from quorate.cli.restore_drill import causes_of
-from quorate.diagnosis.fixing.steps import Ref
-from quorate.edge.connect import connect
-from quorate.edge.user_checks import UserChecks
+from quorate.diagnose.fixing.steps import Ref
+from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster
+from quorate.watch.exporting import ExportOptions, export_once
 
 Run = Callable[..., tuple[int, str, str]]
 
@@ -200,7 +200,7 @@ def test_what_cannot_be_drilled_is_said(run: Run, words: list[str], answer: str)
 
 def test_a_command_asks_the_cluster_and_namespace_of_the_check(cluster: Cluster) -> None:
     client = connect(cluster.kubeconfig)
-    program = "from quorate.edge.connect import connect; c = connect(); exit(f'{c.source} {c.namespace}')"
+    program = "from quorate.sources.cluster.connect import connect; c = connect(); exit(f'{c.source} {c.namespace}')"
     check = UserChecks(client, "beside", (), None, shlex.join((sys.executable, "-c", program)))
     assert check("db-0").endswith(f"ended with 1: {client.source} beside")
 

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.assemble.serving import WorldApi
 from quorate.cli.main import main
+from quorate.simulator.server.serving import WorldApi
 from quorate.testing import Cluster
 
 Run = Callable[..., tuple[int, str, str]]

@@ -12,12 +12,12 @@ import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
 from quorate.cli.diagnose_watch import changes, follow, main_cause_changed
-from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.diagnosis.engine import diagnose
-from quorate.diagnosis.evidence import Evidence, UnreadResource, collect
-from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnosis.target import Target, parse_target, resolve
-from quorate.kernel.clock import MINUTE
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
+from quorate.diagnose.target import Target, parse_target, resolve
+from quorate.kube.clock import MINUTE
+from quorate.model.evidence import Evidence, UnreadResource, collect
 from quorate.testing import Cluster
 
 SET = """

@@ -117,11 +117,13 @@ def test_the_listed_commands_import_nothing_that_help_does_not_need() -> None:
 def test_a_diagnosis_of_a_dump_imports_neither_clients_nor_the_scheduler() -> None:
     """Importing them, or pydantic, takes longer than the diagnosis."""
     code = "import sys; from quorate.cli.main import main\ntry: main()\nfinally: print(*sys.modules, file=sys.stderr)"
-    dump = ROOT / "tests/diagnosis/cases/ok-own-dns-settings.tar.xz"
+    dump = ROOT / "tests/diagnose/cases/ok-own-dns-settings.tar.xz"
     done = subprocess.run(
         [sys.executable, "-c", code, "diagnose", "-A", "--dump", dump], capture_output=True, text=True, check=True
     )
-    assert not {"pydantic", "urllib3", "ssl", "quorate.scheduler", "quorate.contract.plan"} & set(done.stderr.split())
+    assert not {"pydantic", "urllib3", "ssl", "quorate.simulator.scheduler", "quorate.simulator.runtime.plan"} & set(
+        done.stderr.split()
+    )
 
 
 @pytest.mark.parametrize("columns", [20, 57, 66, 80, 95, 300])
@@ -161,7 +163,7 @@ def test_a_world_is_served_without_signals_of_unix() -> None:
 def test_commands_need_no_module_that_only_unix_has() -> None:
     code = (
         "import sys; sys.modules.update(dict.fromkeys(('fcntl', 'termios', 'pwd', 'grp', 'resource')))\n"
-        "import quorate.assemble.diagnosing, quorate.assemble.serving, quorate.edge.serve, quorate.edge.persistence\n"
+        "import quorate.diagnose.diagnosing, quorate.simulator.server.serving, quorate.simulator.server.serve, quorate.simulator.server.persistence\n"
         "from quorate.cli.main import main; main(['rehearse', 'examples/etcd.yaml', '--drill', 'pod-delete', '--no-fixes'])"
     )
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False, cwd=ROOT)

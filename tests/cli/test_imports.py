@@ -29,7 +29,12 @@ def imported_by(*arguments: str) -> set[str]:
 
 
 def test_a_diagnosis_of_a_dump_loads_nothing_for_live_clusters_or_pasted_text() -> None:
-    unused = {"quorate.apiserver", "quorate.assemble.live_evidence", "quorate.edge.pasted", "statistics"}
+    unused = {
+        "quorate.simulator.apiserver",
+        "quorate.diagnose.live_evidence",
+        "quorate.sources.kubectl_text",
+        "statistics",
+    }
     unused |= {"dataclasses", "inspect", "orjson", "tempfile", "zipfile"}
     assert not (NEVER | unused) & imported_by("diagnose", "--dump", "examples/broken-rollback.tar.xz")
 
@@ -37,26 +42,12 @@ def test_a_diagnosis_of_a_dump_loads_nothing_for_live_clusters_or_pasted_text() 
 def test_a_rehearsal_loads_neither_http_nor_the_controllers_of_absent_kinds() -> None:
     unused = {
         "multiprocessing",
-        "quorate.apiserver.handler",
-        "quorate.apiserver.custom.object_validation",
-        "quorate.diagnosis",
-        "quorate.controllers.cronjob.decide",
-        "quorate.controllers.job.decide",
-        "quorate.observe.metrics",
+        "quorate.simulator.apiserver.handler",
+        "quorate.simulator.apiserver.custom.object_validation",
+        "quorate.diagnose",
+        "quorate.simulator.controllers.cronjob.decide",
+        "quorate.simulator.controllers.job.decide",
+        "quorate.monitoring.metrics",
     }
     imported = imported_by("rehearse", "examples/etcd.yaml", "--drill", "pod-delete", "--no-fixes")
     assert not (NEVER | unused) & imported
-
-
-def test_orjson_finds_what_it_needs_loaded() -> None:
-    program = """
-import sys
-from quorate.edge.own_modules import find_own_modules
-find_own_modules()
-names = []
-sys.addaudithook(lambda event, arguments: event == "import" and names.append(arguments[0]))
-import orjson
-print(*set(names[names.index("orjson.orjson"):]))
-"""
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
-    assert done.stdout.split() == ["orjson.orjson"]

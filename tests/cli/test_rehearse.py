@@ -17,7 +17,7 @@ import pytest
 import yaml
 
 from quorate.cli.main import main
-from quorate.rehearsal.drill import drills
+from quorate.drills.drill import drills
 
 ROOT = Path(__file__).parents[2]
 ETCD = "examples/etcd.yaml"
@@ -137,7 +137,7 @@ def test_the_cluster_s_size(rehearse) -> None:
     [
         ([], None, "nothing to rehearse: give YAML files or folders"),
         (["missing.yaml"], None, "missing.yaml: no such file or folder"),
-        (["tests/rehearsal/fixes"], None, "tests/rehearsal/fixes: no .yaml, .yml or .json file in this folder"),
+        (["tests/rehearse/fixes"], None, "tests/rehearse/fixes: no .yaml, .yml or .json file in this folder"),
         (["-"], "a: b: c\n", "<stdin>:1: mapping values are not allowed in this context"),
         (["-"], "kind: {{ .Values.kind }}\n", "(a Helm template? helm template CHART | quorate rehearse -)"),
         (["-"], "- 1\n", "<stdin>:1: expected a Kubernetes object, found a list"),

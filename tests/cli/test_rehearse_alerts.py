@@ -7,7 +7,7 @@ import pytest
 from tests.programs import program
 
 from quorate.cli.main import main
-from quorate.edge import promtool
+from quorate.monitoring import promtool
 
 ROOT = Path(__file__).parents[2]
 ETCD = "examples/etcd.yaml"

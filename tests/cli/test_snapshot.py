@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from quorate.cli.main import main
-from quorate.edge.persistence import Persistence
+from quorate.simulator.server.persistence import Persistence
 from quorate.testing import Cluster
 
 

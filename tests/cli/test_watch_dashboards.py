@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 from quorate.cli.app import app
 from quorate.cli.errors import UsageError
-from quorate.observe.dashboards import NAMES, SCHEMAS, dashboard
+from quorate.monitoring.dashboards import NAMES, SCHEMAS, dashboard
 from quorate.testing.applying import apply
 from quorate.testing.cluster import in_memory_world
 

@@ -10,14 +10,14 @@ import yaml
 from tests.e2e.prometheus import PROMETHEUS, prometheus, until
 from tests.programs import program
 
-from quorate.assemble.objectives import read_objectives
 from quorate.cli.main import main
-from quorate.diagnosis.alerts import Alert, targets_of_alerts
-from quorate.diagnosis.target import Target
-from quorate.edge.promtool import Promtool
-from quorate.observe.alerting import rules
-from quorate.observe.slo.alerts import ALERTS
-from quorate.observe.slo.objective import BURN_ALERT, DAY
+from quorate.diagnose.alerts import Alert, targets_of_alerts
+from quorate.diagnose.target import Target
+from quorate.monitoring.alerting import rules
+from quorate.monitoring.objectives import read_objectives
+from quorate.monitoring.promtool import Promtool
+from quorate.monitoring.slo.alerts import ALERTS
+from quorate.monitoring.slo.objective import BURN_ALERT, DAY
 
 ROOT = Path(__file__).parents[2]
 EXAMPLES = str(ROOT / "examples" / "slos")

@@ -1,4 +1,4 @@
-"""The options of quorate watch routes. tests/observe/routing runs its output."""
+"""The options of quorate watch routes. tests/monitoring/routing runs its output."""
 
 import shlex
 import subprocess
@@ -12,7 +12,7 @@ from tests.programs import OURS, program
 
 from quorate.audit.monitoring import Delivery, delivery
 from quorate.cli.main import main
-from quorate.observe.routing.mute_times import time_intervals
+from quorate.monitoring.routing.mute_times import time_intervals
 
 Run = Callable[[str], tuple[int, str, str]]
 BOTH = "--page https://example.com/page --ticket webhook:/etc/hook"

@@ -8,12 +8,12 @@ import orjson
 import pytest
 from tests.watch.live_cluster import cluster, objects_of, stateful_set
 
-from quorate.assemble.what_if_reading import read_cluster
 from quorate.cli.errors import UsageError
 from quorate.cli.watch_what_if import EVENTS, _targets, what_if
-from quorate.contract.plan import Obj
-from quorate.edge.cluster_client import StatusError
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.cluster.client import StatusError
 from quorate.watch.questions import targets
+from quorate.watch.questions.reading import read_cluster
 from quorate.watch.what_if import QuestionError
 
 DUMP = [Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz"]

@@ -10,12 +10,12 @@ from typing import Any
 import httpx
 import yaml
 
-from quorate.apiserver.handler import WatchRequest
-from quorate.apiserver.http import HttpRequest
-from quorate.apiserver.watching import Watcher
-from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.contract.errors import StatusError
-from quorate.kernel.clock import DAY, EPOCH, SECOND, Duration
+from quorate.kube.clock import DAY, EPOCH, SECOND, Duration
+from quorate.kube.errors import StatusError
+from quorate.simulator.apiserver.handler import WatchRequest
+from quorate.simulator.apiserver.http import HttpRequest
+from quorate.simulator.apiserver.watching import Watcher
+from quorate.simulator.world import World, WorldConfig, create_world
 
 HERE = Path(__file__).parent
 SCENARIOS = HERE / "scenarios"

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.kernel.clock import SECOND
+from quorate.kube.clock import SECOND
 
 sys.path.insert(0, str(Path(__file__).parent))
 from player import SCENARIOS, play

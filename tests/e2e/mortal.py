@@ -14,8 +14,8 @@ from typing import Any
 
 from tests.forks.server import exit_code, warm_up
 
-from quorate.edge.api_writer import ClusterTransport, WallClock
-from quorate.kernel.clock import SECOND
+from quorate.kube.clock import SECOND
+from quorate.sources.cluster.api_writer import ClusterTransport, WallClock
 
 SPEED = 200
 """Of the cluster's clock."""

@@ -17,7 +17,7 @@ from tests.change.cluster import NAMESPACE, statefulset
 from tests.e2e.mortal import SPEED
 
 from quorate.change.replacement import FROZEN
-from quorate.observe.restore_drills import drill_namespace
+from quorate.monitoring.restore_drills import drill_namespace
 from quorate.testing import Cluster
 
 pytestmark = pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")

@@ -16,7 +16,7 @@ import yaml
 from typer.testing import CliRunner
 
 from quorate.cli.app import app
-from quorate.observe.alerting import Rule, rule_groups, rules, to_yaml
+from quorate.monitoring.alerting import Rule, rule_groups, rules, to_yaml
 from quorate.testing.cluster import Cluster
 
 from .alertmanager import alertmanager

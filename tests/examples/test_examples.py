@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.edge.manifests import read_manifests
-from quorate.objects.api_resources import by_kind
-from quorate.objects.patch import apply_patch
+from quorate.kube.api_resources import by_kind
+from quorate.kube.patch import apply_patch
+from quorate.sources.manifests.reader import read_manifests
 
 ROOT = Path(__file__).parents[2]
 
@@ -102,9 +102,9 @@ def test_the_yaml_of_a_fix_can_be_pasted(example: str, monkeypatch: pytest.Monke
         given[change["source"]] = (
             shown if had["kind"] == "PodDisruptionBudget" else apply_patch(kind, had, shown, "strategic")
         )
-    from quorate.assemble.rehearsing import rehearse_manifests
-    from quorate.edge.manifests import Manifest
-    from quorate.rehearsal.drill import drills
+    from quorate.drills.drill import drills
+    from quorate.rehearse.rehearsing import rehearse_manifests
+    from quorate.sources.manifests.reader import Manifest
 
     manifests = [Manifest(source, obj) for source, obj in given.items()]
     wanted = [d for d in drills() if d.name in ILL[Path(example).stem][0]]

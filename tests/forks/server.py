@@ -13,9 +13,10 @@ from select import select
 from socketserver import ForkingMixIn, StreamRequestHandler, UnixStreamServer
 from typing import NoReturn
 
-from quorate import apiserver, assemble, cli, edge
+from quorate import cli, sources, system, watch
 from quorate.cli.main import main
-from quorate.edge import parallel
+from quorate.simulator import apiserver, server
+from quorate.system import parallel
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 WARM_UP = (
@@ -63,10 +64,10 @@ def exit_code(words: list[str]) -> int:
 def warm_up() -> None:
     parallel.cores = lambda: 1
     gc.disable()
-    for package in (cli, assemble, edge):
+    for package in (cli, cli, sources, system, watch, server):
         for module in iter_modules(package.__path__, f"{package.__name__}."):
             import_module(module.name)
-    for module in walk_packages(apiserver.__path__, "quorate.apiserver."):
+    for module in walk_packages(apiserver.__path__, "quorate.simulator.apiserver."):
         import_module(module.name)
     for words in WARM_UP:
         with open(os.devnull, "w") as nowhere, redirect_stdout(nowhere):

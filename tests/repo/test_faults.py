@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from quorate.faults.injection.catalogue import fault_named, names
-from quorate.objects.times import parse_duration
+from quorate.kube.times import parse_duration
+from quorate.simulator.faults.injection.catalogue import fault_named, names
 
 ROOT = Path(__file__).parents[2]
 
 
 @pytest.mark.parametrize("name", names())
 def test_each_has_a_test_named_after_it(name: str) -> None:
-    file = ROOT / "tests" / "faults" / f"test_{name.replace('-', '_')}.py"
+    file = ROOT / "tests" / "simulator" / "faults" / f"test_{name.replace('-', '_')}.py"
     assert file.is_file(), f"{name} has no case: write {file.relative_to(ROOT)}"
     tested = [n.name for n in ast.parse(file.read_text()).body if isinstance(n, ast.FunctionDef)]
     assert any(n.startswith("test_") for n in tested)
@@ -34,7 +34,7 @@ def test_each_has_a_description(name: str) -> None:
 
 
 def test_the_folder_contains_only_faults() -> None:
-    folder = ROOT / "src" / "quorate" / "faults"
+    folder = ROOT / "src" / "quorate" / "simulator" / "faults"
     files = {f.stem for f in folder.glob("*.py")} - {"__init__"}
     assert files == {name.replace("-", "_") for name in names()}
 

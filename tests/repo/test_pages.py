@@ -1,6 +1,5 @@
 """Symbols, files, commands and flags that the documentation names must exist."""
 
-import importlib
 import itertools
 import re
 import shlex
@@ -15,21 +14,7 @@ from quorate.cli.app import app
 
 ROOT = Path(__file__).parents[2]
 PAGES = sorted(p for p in (*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")))
-ROWS = re.findall(r"^\| (.+?) \| `([\w.]+):([\w.]+)` \|$", (ROOT / "WHERE.md").read_text(), re.M)
 COMMANDS = typer.main.get_command(app)
-
-
-@pytest.mark.parametrize(("what", "module", "symbol"), ROWS, ids=[row[0] for row in ROWS])
-def test_where_symbols_exist(what: str, module: str, symbol: str) -> None:
-    found: object = importlib.import_module(module)
-    for part in symbol.split("."):
-        found = getattr(found, part)
-
-
-def test_where_has_no_other_rows() -> None:
-    lines = [line for line in (ROOT / "WHERE.md").read_text().splitlines() if line.startswith("| ")]
-    assert len(lines) == len(ROWS) + 2
-    assert len({row[0] for row in ROWS}) == len(ROWS)
 
 
 @pytest.mark.parametrize("page", PAGES, ids=[str(p.relative_to(ROOT)) for p in PAGES])

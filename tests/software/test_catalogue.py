@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorate.objects import go_yaml
+from quorate.kube import go_yaml
 from quorate.software.configuration import Configuration, configuration_of
 from quorate.software.entry import catalogue
 from quorate.software.recognition import as_software, recognise

@@ -2,11 +2,11 @@
 
 from typing import Any
 
-from quorate.assemble.what_if import RESOURCES
-from quorate.assemble.what_if_copy import ask
-from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE
+from quorate.kube.clock import MINUTE
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.world import World, WorldConfig, create_world
+from quorate.watch.questions.asking import RESOURCES
+from quorate.watch.questions.child import ask
 from quorate.watch.what_if import Answer, Event, Question
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}

@@ -7,9 +7,9 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.watch.monitored import Monitored
 from tests.watch.test_monitor import DB, SETS, cordon, cordon_all, diagnose, scale, set_ready, silenced, watched
 
-from quorate.assemble.world_config import WorldConfig
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
-from quorate.observe.slo.objective import Availability, Objective
+from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.monitoring.slo.objective import Availability, Objective
+from quorate.simulator.world_config import WorldConfig
 from quorate.watch import tracker
 from quorate.watch.own_alerts import BURN
 from quorate.watch.planned_silences import PlannedSilences

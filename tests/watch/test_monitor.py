@@ -7,13 +7,13 @@ import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.watch.monitored import Monitored
 
-from quorate.assemble.diagnosing import DiagnosisRequest, diagnose_evidence
-from quorate.assemble.world_config import WorldConfig
-from quorate.diagnosis.target import Target
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
-from quorate.observe.alerting import rules
-from quorate.observe.promql import duration
-from quorate.observe.slo.objective import DAY, Availability, Objective
+from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_evidence
+from quorate.diagnose.target import Target
+from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.monitoring.alerting import rules
+from quorate.monitoring.promql import duration
+from quorate.monitoring.slo.objective import DAY, Availability, Objective
+from quorate.simulator.world_config import WorldConfig
 from quorate.watch.own_alerts import BURN, RULES
 from quorate.watch.planned_silences import AFTERWARDS, PlannedSilences
 

@@ -5,9 +5,9 @@ from types import SimpleNamespace
 from scenarios.three_days import LENGTH, NODES, ThreeDays
 from tests.watch.monitored import Monitored
 
-from quorate.assemble.world import create_world
-from quorate.assemble.world_config import WorldConfig
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
+from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.simulator.world import create_world
+from quorate.simulator.world_config import WorldConfig
 
 
 def test_every_incident_alerts_in_time_and_nothing_else_does() -> None:

@@ -12,18 +12,18 @@ from typing import Any
 import pytest
 from tests.watch.live_cluster import stateful_set
 
-from quorate.assemble import watch_diagnoser, watching
-from quorate.assemble.watching import Watcher, WatchOptions
-from quorate.assemble.what_if_copy import ask
-from quorate.assemble.what_if_reading import read_cluster
 from quorate.cli import watch_input
 from quorate.cli.main import main
-from quorate.edge.connect import connect
-from quorate.edge.lossy_output import LossyOutput
-from quorate.edge.watch_history import History, HistoryError
-from quorate.kernel.clock import HOUR, MINUTE
-from quorate.observe.slo.objective import Availability, Objective
+from quorate.kube.clock import HOUR, MINUTE
+from quorate.monitoring.slo.objective import Availability, Objective
+from quorate.sources.cluster.connect import connect
+from quorate.system.lossy_output import LossyOutput
 from quorate.testing.cluster import Cluster
+from quorate.watch import diagnoser, watching
+from quorate.watch.history import History, HistoryError
+from quorate.watch.questions.child import ask
+from quorate.watch.questions.reading import read_cluster
+from quorate.watch.watching import Watcher, WatchOptions
 from quorate.watch.what_if import Question
 from quorate.watch.workload import Workload
 
@@ -124,7 +124,7 @@ def test_a_clock_that_is_set_back_does_not_stop_the_alerts(
 
 
 def test_output_that_nobody_reads_holds_up_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("quorate.edge.lossy_output.PATIENCE", 0)
+    monkeypatch.setattr("quorate.system.lossy_output.PATIENCE", 0)
     reading, writing = os.pipe()
     with open(writing, "w") as stream:
         say = LossyOutput(stream)
@@ -142,7 +142,7 @@ def test_output_that_nobody_reads_holds_up_nothing(monkeypatch: pytest.MonkeyPat
 def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
     cluster: Cluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(watch_diagnoser, "CROWDED", 0)
+    monkeypatch.setattr(diagnoser, "CROWDED", 0)
     notes = {"sim.quorate.dev/calls": "etcd:2379", "sim.quorate.dev/on-failed-call": "crash"}
     container = {"name": "app", "image": "app:1", "env": [{"name": "ETCD", "value": "etcd:2379"}]}
     template = {"metadata": {"labels": {"app": "app"}, "annotations": notes}, "spec": {"containers": [container]}}

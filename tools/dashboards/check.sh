@@ -6,7 +6,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
-cp "$here"/check.cjs "$here"/../../src/quorate/observe/dashboards/*.json .
+cp "$here"/check.cjs "$here"/../../src/quorate/monitoring/dashboards/*.json .
 echo '{}' > package.json
 npm install --silent --ignore-scripts --legacy-peer-deps \
   @grafana/schema@13.2.3 @grafana/data@13.2.3 typescript@5 jsdom@24 react@19 react-dom@19

@@ -23,7 +23,7 @@ from tools.dashboards.queries import (
     of_set,
 )
 
-from quorate.observe.dashboards import LAG, LEADER
+from quorate.monitoring.dashboards import LAG, LEADER
 
 CLAIM = "persistentvolumeclaim"
 WANTED, READY = of_set("kube_statefulset_replicas"), of_set("kube_statefulset_status_replicas_ready")

@@ -1,19 +1,19 @@
 """What an audit looks at. It has the same form for manifests, a live cluster and a dump."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Literal
 
 from quorate.audit.changes import ObjectRef
 from quorate.audit.monitoring import NO_MONITORING, Monitoring
 from quorate.audit.resources import AUTOSCALERS, DEPLOYMENTS, SETS, is_namespaced
 from quorate.audit.volume_stats import ClaimKey, VolumeStats
-from quorate.diagnosis.evidence import Evidence, resource_of
-from dataclasses import dataclass, field
-from quorate.objects.indexer import Indexer
-from quorate.objects.well_formed import well_formed
-from quorate.rehearsal.common_namespace import in_common_namespace
-from quorate.rehearsal.manifests import Manifest, is_helm_test, latest, name_of
-from quorate.rehearsal.retired_versions import read_as_successors
+from quorate.drills.common_namespace import in_common_namespace
+from quorate.drills.manifests import Manifest, is_helm_test, latest, name_of
+from quorate.drills.retired_versions import read_as_successors
+from quorate.kube.indexer import Indexer
+from quorate.kube.well_formed import well_formed
+from quorate.model.evidence import Evidence, resource_of
 
 
 @dataclass(frozen=True, slots=True)

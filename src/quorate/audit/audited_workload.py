@@ -5,20 +5,20 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from quorate.audit.changes import ObjectRef
-from quorate.contract.plan import Obj
-from quorate.diagnosis.external_owners import Owner, owner_of_object
-from quorate.diagnosis.managed_fields import spec_writes
-from quorate.objects.config_references import config_references
-from quorate.objects.owners import controller_of
-from quorate.objects.pod import is_finished
-from quorate.objects.selectors import matches
-from quorate.rehearsal.application_spec import NO_JUDGEMENT, ApplicationSpec
-from quorate.rehearsal.applications import applications_of, software_set
-from quorate.rehearsal.deployments import as_rehearsed, holds_data, mounts_claim
-from quorate.rehearsal.manifests import Manifest
-from quorate.rehearsal.member_sets import pod_labels
-from quorate.rehearsal.operator_sets import with_equivalent_sets
-from quorate.rehearsal.workload import AnnotationError, Workload, title_of
+from quorate.diagnose.external_owners import Owner, owner_of_object
+from quorate.diagnose.managed_fields import spec_writes
+from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec
+from quorate.drills.applications import applications_of, software_set
+from quorate.drills.deployments import as_rehearsed, holds_data, mounts_claim
+from quorate.drills.manifests import Manifest
+from quorate.drills.member_sets import pod_labels
+from quorate.drills.operator_sets import with_equivalent_sets
+from quorate.drills.workload import AnnotationError, Workload, title_of
+from quorate.kube.config_references import config_references
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import is_finished
+from quorate.kube.selectors import matches
+from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import SettingError
 
 if TYPE_CHECKING:

@@ -5,10 +5,10 @@ It has their keys and severities and no places, so it stays valid when manifests
 
 import json
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 
 from quorate.audit.finding import SEVERITIES, Finding, Severity, is_at_least
 from quorate.audit.result import AuditResult
-from dataclasses import replace
 
 Baseline = Mapping[str, Severity]
 """The key of a finding -> its severity."""

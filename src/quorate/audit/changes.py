@@ -1,13 +1,13 @@
 """References to objects, changes of objects, and how several changes of one object combine."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from typing import Any
 
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.objects.api_resources import by_kind
-from quorate.objects.patch.difference import strategic_difference
-from quorate.objects.patch.merge import apply_merge_patch
+from quorate.kube.api_resources import by_kind
+from quorate.kube.patch.difference import strategic_difference
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,16 +1,16 @@
 """The file .quorate.yaml: what the audit ignores, and the severities of its checks. docs/audit-ci.md describes it."""
 
 from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from typing import Any
 
 from quorate.audit.changes import ObjectRef
-from quorate.audit.checks import load, no_such_check
 from quorate.audit.finding import SEVERITIES, Severity
-from quorate.diagnosis.suggestions import nearest
-from dataclasses import dataclass, field
-from quorate.objects import go_yaml, yaml_documents
-from quorate.rehearsal.drill_file import Path, line_of
+from quorate.checks import load, no_such_check
+from quorate.diagnose.suggestions import nearest
+from quorate.drills.drill_file import Path, line_of
+from quorate.kube import go_yaml, yaml_documents
 
 FILE_NAME = ".quorate.yaml"
 CONDITIONS = ("check", "kind", "namespace", "name", "labels")

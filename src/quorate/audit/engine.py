@@ -1,10 +1,10 @@
 """The main path of an audit: detect, play, judge."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef, patched
-from quorate.audit.checks import Check, check_named
 from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
 from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
 from quorate.audit.resources import SETS
@@ -13,11 +13,11 @@ from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
 from quorate.audit.unjudged import unjudged
-from quorate.contract.plan import Obj
-from dataclasses import replace
-from quorate.rehearsal.ports import Mapper
-from quorate.rehearsal.verdict import without_counts
-from quorate.rehearsal.workload import REHEARSED
+from quorate.checks import Check, check_named
+from quorate.drills.ports import Mapper
+from quorate.drills.verdict import without_counts
+from quorate.drills.workload import REHEARSED
+from quorate.simulator.runtime.plan import Obj
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
 NEEDS_MANIFESTS = "needs manifests"

@@ -6,7 +6,7 @@ from hashlib import sha256
 from typing import Any
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.kernel.lazy_regex import lazy_regex
+from quorate.kube.lazy_regex import lazy_regex
 
 WITHOUT_EFFECT = lazy_regex(r"'(?:checksum/[^']*|kubectl\.kubernetes\.io/restartedAt|uid|resourceVersion)': '[^']*'")
 """Entries of metadata, as `repr` writes them, that no simulation reads."""

@@ -1,10 +1,10 @@
 """What a check returns: findings with their evidence, proof and fix, and what it could not tell."""
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal
 
 from quorate.audit.changes import Change, ObjectRef
-from dataclasses import dataclass
 
 if TYPE_CHECKING:
     from quorate.audit.trial import Trial

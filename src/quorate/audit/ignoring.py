@@ -1,17 +1,17 @@
 """Take out of a result what the user ignores, by annotation or in the configuration file; always with a reason."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import ObjectRef
-from quorate.audit.checks import load, no_such_check
 from quorate.audit.configuration import Configuration, IgnoreRule
 from quorate.audit.finding import Finding, Severity, Undecided, mildest
 from quorate.audit.resources import SETS
 from quorate.audit.result import AuditResult, Ignored, by_severity
-from quorate.contract.plan import Obj
-from dataclasses import replace
+from quorate.checks import load, no_such_check
+from quorate.simulator.runtime.plan import Obj
 
 ANNOTATION = "audit.quorate.dev/ignore."
 """The id of a check follows; the value is the reason."""

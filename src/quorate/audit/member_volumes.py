@@ -1,12 +1,13 @@
 """The claims of a workload's members, each with its volume, class and driver, as far as they exist and were read."""
 
+from dataclasses import dataclass
+
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.tools import member_claims
 from quorate.audit.resources import CLAIMS, CLASSES
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.nodes.csi.snapshotter import names as snapshots
-from quorate.objects.claims import default_class, has_class, storage_class_name
+from quorate.kube.claims import default_class, has_class, storage_class_name
+from quorate.simulator.nodes.csi.snapshotter import names as snapshots
+from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,11 +2,11 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from typing import Literal
 
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.kernel.lazy_regex import lazy_regex
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.simulator.runtime.plan import Obj
 
 MATCHER = lazy_regex(r'"?([^\s{},=!~"]+)"?\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^,}]*))')
 """One of Alertmanager's matchers: severity=~"critical|warning", or without the quotes."""

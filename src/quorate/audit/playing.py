@@ -1,6 +1,7 @@
 """Plays the findings of an audit, application by application, perhaps in several processes."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 
 from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.equal_trials import fingerprinter
@@ -8,10 +9,9 @@ from quorate.audit.finding import AuditProof, Finding, Play
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Simulator, Trial
 from quorate.audit.trial_objects import trial_objects
-from quorate.contract.errors import StatusError
-from quorate.contract.plan import Obj
-from dataclasses import dataclass, replace
-from quorate.rehearsal.ports import Mapper, RehearsalError
+from quorate.drills.ports import Mapper, RehearsalError
+from quorate.kube.errors import StatusError
+from quorate.simulator.runtime.plan import Obj
 
 MALFORMED = "an object is not as the API defines it"
 MALFORMED_ERRORS = (AttributeError, IndexError, KeyError, TypeError, ValueError)

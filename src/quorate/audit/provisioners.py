@@ -2,9 +2,9 @@
 
 import re
 
-from quorate.contract.plan import Obj
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.rehearsal.pod_data import NO_PROVISIONER
+from quorate.drills.pod_data import NO_PROVISIONER
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.simulator.runtime.plan import Obj
 
 ZONAL = frozenset(
     {

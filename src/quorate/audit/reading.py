@@ -1,10 +1,9 @@
 """What an audit reads from a live cluster, the most important first. What no object calls for is left out."""
 
 from collections.abc import Callable, Collection, Iterator
+from dataclasses import dataclass
 from functools import cached_property
 
-from quorate.apiserver.access.rbac import CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES, matching_subject
-from quorate.apiserver.access.user import user_named
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.cron_jobs import username_of
 from quorate.audit.playing import MALFORMED_ERRORS
@@ -24,10 +23,17 @@ from quorate.audit.resources import (
     VOLUMES,
 )
 from quorate.audit.scope import scopes_of
-from quorate.contract.plan import Obj
-from quorate.diagnosis.evidence import Evidence
-from dataclasses import dataclass
-from quorate.objects.indexer import Indexer
+from quorate.kube.indexer import Indexer
+from quorate.model.evidence import Evidence
+from quorate.simulator.apiserver.access.rbac import (
+    CLUSTER_ROLE_BINDINGS,
+    CLUSTER_ROLES,
+    ROLE_BINDINGS,
+    ROLES,
+    matching_subject,
+)
+from quorate.simulator.apiserver.access.user import user_named
+from quorate.simulator.runtime.plan import Obj
 
 ROLES_OF_EVERYONE = frozenset(
     {

@@ -1,6 +1,6 @@
 """The names of the resources that checks read."""
 
-from quorate.objects.api_resources import by_resource
+from quorate.kube.api_resources import by_resource
 
 SETS, DEPLOYMENTS, PODS, SERVICES, NODES = "statefulsets.apps", "deployments.apps", "pods", "services", "nodes"
 BUDGETS = "poddisruptionbudgets.policy"

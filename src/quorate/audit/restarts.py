@@ -6,10 +6,10 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, with_changes
 from quorate.audit.resources import PODS
 from quorate.audit.scope import Scope
-from quorate.contract.plan import Obj
-from quorate.objects.pod import is_ready, is_terminating
-from quorate.rehearsal.judged_as import who_must_serve
-from quorate.rehearsal.unavailability import join_words
+from quorate.drills.judged_as import who_must_serve
+from quorate.drills.unavailability import join_words
+from quorate.kube.pod import is_ready, is_terminating
+from quorate.simulator.runtime.plan import Obj
 
 
 def restarts_pods(change: Change) -> bool:

@@ -1,13 +1,13 @@
 """The result of an audit."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from itertools import chain
 from typing import Literal
 
 from quorate.audit.changes import ObjectRef
-from quorate.audit.checks import check_named
 from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided, is_at_least
-from dataclasses import dataclass, field
+from quorate.checks import check_named
 
 Status = Literal["found", "could not tell", "ignored", "passed", "skipped"]
 

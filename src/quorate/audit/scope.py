@@ -11,11 +11,11 @@ from quorate.audit.changes import ObjectRef
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.audit.finding import Undecided
 from quorate.audit.resources import BUDGETS, SERVICES, VOLUMES, is_namespaced
-from quorate.contract.plan import Obj
-from quorate.diagnosis.evidence import Evidence
-from quorate.kernel.clock import Instant
-from quorate.objects.selector_index import SelectorIndex
-from quorate.objects.selectors import Selector, of_labels, selector
+from quorate.kube.clock import Instant
+from quorate.kube.selector_index import SelectorIndex
+from quorate.kube.selectors import Selector, of_labels, selector
+from quorate.model.evidence import Evidence
+from quorate.simulator.runtime.plan import Obj
 
 T = TypeVar("T")
 

@@ -2,21 +2,21 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass, replace
 from typing import Protocol
 
 from quorate.audit.changes import Change, with_changes
 from quorate.audit.finding import AuditProof, Severity
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import Instant
-from dataclasses import dataclass, replace
-from quorate.rehearsal.alerts.report import Alert
-from quorate.rehearsal.application_spec import ApplicationSpec
-from quorate.rehearsal.deploy import DeployedWorld
-from quorate.rehearsal.drill import Drill, drill_named
-from quorate.rehearsal.durations import short_duration
-from quorate.rehearsal.ports import RehearsalError, World
-from quorate.rehearsal.severity import severity, verdict_texts
-from quorate.rehearsal.verdict import Outcome
+from quorate.drills.application_spec import ApplicationSpec
+from quorate.drills.deploy import DeployedWorld
+from quorate.drills.drill import Drill, drill_named
+from quorate.drills.durations import short_duration
+from quorate.drills.ports import RehearsalError, World
+from quorate.drills.severity import severity, verdict_texts
+from quorate.drills.verdict import Outcome
+from quorate.kube.clock import Instant
+from quorate.rehearse.alerts.report import Alert
+from quorate.simulator.runtime.plan import Obj
 
 
 class Simulator(Protocol):

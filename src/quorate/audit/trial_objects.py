@@ -6,16 +6,16 @@ from collections.abc import Callable, Iterable, Iterator
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, patched, patched_pod_spec
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
-from quorate.contract.plan import Obj
-from quorate.nodes.simulated.images import name_error
-from quorate.objects.claims import storage_class_name
-from quorate.rehearsal.application_spec import NO_JUDGEMENT
-from quorate.rehearsal.applications import SETTINGS, software_set
-from quorate.rehearsal.deployments import as_rehearsed
-from quorate.rehearsal.fixes import Fix as RehearsedFix
-from quorate.rehearsal.live_objects import without_server_fields
-from quorate.rehearsal.manifests import Manifest
-from quorate.rehearsal.workload import named_claims
+from quorate.drills.application_spec import NO_JUDGEMENT
+from quorate.drills.applications import SETTINGS, software_set
+from quorate.drills.deployments import as_rehearsed
+from quorate.drills.live_objects import without_server_fields
+from quorate.drills.manifests import Manifest
+from quorate.drills.workload import named_claims
+from quorate.kube.claims import storage_class_name
+from quorate.rehearse.fixes import Fix as RehearsedFix
+from quorate.simulator.nodes.simulated.images import name_error
+from quorate.simulator.runtime.plan import Obj
 
 Proposer = Callable[[tuple[Manifest, ...], int], RehearsedFix | None]
 
@@ -96,7 +96,7 @@ def _with_valid_image(container: Obj) -> Obj:
 
 
 def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Change, ...]:
-    """Return the changes that a module of quorate.rehearsal.fixes proposes; none if it has no fix. It sees only the application."""
+    """Return the changes that a module of quorate.rehearse.fixes proposes; none if it has no fix. It sees only the application."""
     own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer, as_rehearsed(peer.obj))}
     objects = list(own.values())
     fix = propose(tuple(Manifest("", o) for o in objects), list(own).index(workload.ref))

@@ -2,9 +2,8 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from typing import Any
-
 from dataclasses import dataclass
+from typing import Any
 
 ClaimKey = tuple[str, str]
 """(namespace, name) of a PersistentVolumeClaim."""

@@ -1,18 +1,25 @@
 """The newest backup from which one member of a StatefulSet can be restored: VolumeSnapshots, or a Backup of Velero."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from quorate.change.restored_pod import template_names
 from quorate.change.velero import newest_velero_backup, started_at
 from quorate.change.view import SetView, ordinals
-from quorate.controllers.statefulset.names import claim_name, parse_pod_name
-from quorate.diagnosis.events import instant
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.fixing.steps import Ref
-from quorate.kernel.clock import Instant
-from dataclasses import dataclass, field
-from quorate.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, bound_content, is_ready, source_claim, status_of
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Ref
+from quorate.kube.clock import Instant
+from quorate.model.events import instant
+from quorate.simulator.controllers.statefulset.names import claim_name, parse_pod_name
+from quorate.simulator.nodes.csi.snapshotter.names import (
+    CONTENTS,
+    SNAPSHOTS,
+    bound_content,
+    is_ready,
+    source_claim,
+    status_of,
+)
 
 Obj = dict[str, Any]
 

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
@@ -10,13 +11,15 @@ from quorate.change.claims import DELETE_AFTER, WORKLOADS, Claim, Inventory, cla
 from quorate.change.decision import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.run import Show, run
 from quorate.change.view import claim_ref
-from quorate.diagnosis.events import instant
-from quorate.diagnosis.external_owners import owner_of_object
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.fixing.steps import Create, Delete, Patch, Ref
-from quorate.kernel.clock import HOUR, MINUTE, Instant
-from dataclasses import dataclass
-from quorate.nodes.csi.snapshotter.names import (
+from quorate.diagnose.external_owners import owner_of_object
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Create, Delete, Patch, Ref
+from quorate.kube.claims import STORAGE_PROVISIONER, annotation
+from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.pod import is_terminating
+from quorate.kube.times import time_text
+from quorate.model.events import instant
+from quorate.simulator.nodes.csi.snapshotter.names import (
     CLASSES,
     DEFAULT_CLASS,
     GROUP,
@@ -26,9 +29,6 @@ from quorate.nodes.csi.snapshotter.names import (
     is_ready,
     status_of,
 )
-from quorate.objects.claims import STORAGE_PROVISIONER, annotation
-from quorate.objects.pod import is_terminating
-from quorate.objects.times import time_text
 
 Obj = dict[str, Any]
 SAVED_CLAIM = "quorate.dev/claim"

@@ -1,21 +1,28 @@
 """Which PersistentVolumeClaims nobody uses, since when, whose they were, and when they were last backed up."""
 
+from dataclasses import dataclass
 from typing import Any
 
 from quorate.change.backups import taken_at
 from quorate.change.view import ordinals
-from quorate.controllers.statefulset.names import CLAIMS, PODS, STATEFULSETS, claim_name, parse_pod_name, pod_name
-from quorate.diagnosis.events import about_of, instant
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.latest import latest_time
-from quorate.diagnosis.managed_fields import managed_fields_of, spec_writes
-from quorate.kernel.clock import Instant
-from dataclasses import dataclass
-from quorate.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
-from quorate.objects import quantity
-from quorate.objects.claims import annotation, requested_storage
-from quorate.objects.owners import controller_of
-from quorate.objects.pod import claim_names, condition, is_finished
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.latest import latest_time
+from quorate.diagnose.managed_fields import managed_fields_of, spec_writes
+from quorate.kube import quantity
+from quorate.kube.claims import annotation, requested_storage
+from quorate.kube.clock import Instant
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import claim_names, condition, is_finished
+from quorate.model.events import about_of, instant
+from quorate.simulator.controllers.statefulset.names import (
+    CLAIMS,
+    PODS,
+    STATEFULSETS,
+    claim_name,
+    parse_pod_name,
+    pod_name,
+)
+from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
 
 Obj = dict[str, Any]
 Key = tuple[str, str]

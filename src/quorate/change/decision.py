@@ -1,11 +1,11 @@
 """What a state machine decides: write something, wait, stop, or be done."""
 
 from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.diagnosis.fixing.steps import Create, Delete, Patch
-from quorate.kernel.clock import MINUTE, Duration
-from dataclasses import dataclass, field
+from quorate.diagnose.fixing.steps import Create, Delete, Patch
+from quorate.kube.clock import MINUTE, Duration
 
 
 class RefusedError(Exception):

@@ -9,7 +9,7 @@ from typing import Any
 
 from quorate.change.decision import Do, RefusedError, Wait
 from quorate.change.view import SetView
-from quorate.kernel.clock import MINUTE
+from quorate.kube.clock import MINUTE
 
 Obj = dict[str, Any]
 DRAINING = ("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted")

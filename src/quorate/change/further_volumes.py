@@ -5,11 +5,11 @@ from typing import Any
 from quorate.change.decision import Decision, Do, Stop, Wait
 from quorate.change.replacement import lacks_volumes
 from quorate.change.view import SetView, ordinals
-from quorate.controllers.statefulset.names import PODS, pod_name
-from quorate.diagnosis.fixing.steps import Delete, Ref
-from quorate.kernel.clock import MINUTE, SECOND
-from quorate.objects.owners import is_controlled_by
-from quorate.objects.pod import is_terminating
+from quorate.diagnose.fixing.steps import Delete, Ref
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.owners import is_controlled_by
+from quorate.kube.pod import is_terminating
+from quorate.simulator.controllers.statefulset.names import PODS, pod_name
 
 Obj = dict[str, Any]
 

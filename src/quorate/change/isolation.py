@@ -5,13 +5,13 @@ from typing import Any
 
 from quorate.change.decision import Stop, Wait
 from quorate.change.restored_pod import complaint
-from quorate.controllers.statefulset.names import PODS
-from quorate.diagnosis.fixing.steps import Ref
-from quorate.kernel.clock import MINUTE
-from quorate.nodes.simulated.annotations import PREFIX
-from quorate.objects.claims import with_annotations
-from quorate.objects.network_policies import POLICIES
-from quorate.objects.pod import is_ready, phase
+from quorate.diagnose.fixing.steps import Ref
+from quorate.kube.claims import with_annotations
+from quorate.kube.clock import MINUTE
+from quorate.kube.network_policies import POLICIES
+from quorate.kube.pod import is_ready, phase
+from quorate.simulator.controllers.statefulset.names import PODS
+from quorate.simulator.nodes.simulated.annotations import PREFIX
 
 Obj = dict[str, Any]
 

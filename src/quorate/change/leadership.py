@@ -2,15 +2,15 @@
 
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
 from quorate.change.view import CONFIG_MAPS, SetView, listed_if_allowed, ordinals
-from quorate.controllers.statefulset.names import pod_name
-from quorate.diagnosis.events import instant
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter
-from quorate.kernel.clock import SECOND, Duration, Instant
-from dataclasses import dataclass
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter
+from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.model.events import instant
+from quorate.simulator.controllers.statefulset.names import pod_name
 from quorate.software.configuration import configuration_of
 from quorate.software.recognition import recognise
 

@@ -1,10 +1,10 @@
 """The functions of a change, as the commands use them."""
 
 from collections.abc import Callable
+from dataclasses import dataclass
 
 from quorate.change.decision import Decision, Do
 from quorate.change.view import SetView
-from dataclasses import dataclass
 
 Begin = Callable[[SetView], Do]
 """Returns the first write of a change, which stores its record."""

@@ -5,14 +5,14 @@ a second change away.
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any, TypeVar, get_origin, get_type_hints
 
 import orjson
 
 from quorate.change.decision import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
-from quorate.diagnosis.fixing.steps import Create, Delete, Patch
-from dataclasses import replace
+from quorate.diagnose.fixing.steps import Create, Delete, Patch
 
 Obj = dict[str, Any]
 C = TypeVar("C")

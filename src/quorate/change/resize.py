@@ -5,6 +5,7 @@ fields; it adopts the pods as they are. docs/resize.md describes each request.
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
@@ -25,15 +26,14 @@ from quorate.change.replacement import (
 )
 from quorate.change.run import MANAGER
 from quorate.change.view import SetView, claim_ref, is_growing, open_rollout, ordinals, revision_of
-from quorate.controllers.statefulset.names import parse_pod_name, pod_name
-from quorate.diagnosis.fixing.steps import Create, Delete, Patch
-from quorate.kernel.clock import MINUTE
-from dataclasses import dataclass, replace
-from quorate.objects.claims import requested_storage
-from quorate.objects.conditions import find_condition
-from quorate.objects.owners import is_controlled_by
-from quorate.objects.pod import is_terminating
-from quorate.objects.quantity import compare
+from quorate.diagnose.fixing.steps import Create, Delete, Patch
+from quorate.kube.claims import requested_storage
+from quorate.kube.clock import MINUTE
+from quorate.kube.conditions import find_condition
+from quorate.kube.owners import is_controlled_by
+from quorate.kube.pod import is_terminating
+from quorate.kube.quantity import compare
+from quorate.simulator.controllers.statefulset.names import parse_pod_name, pod_name
 
 Obj = dict[str, Any]
 WRITTEN = (*IMMUTABLE, "volumeClaimTemplates", "updateStrategy", "persistentVolumeClaimRetentionPolicy")

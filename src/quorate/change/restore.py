@@ -5,6 +5,7 @@ written. restore_cleanup.py removes everything again, also after a drill that wa
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from quorate.change.backups import Backup, content_ref, read_contents
@@ -24,19 +25,18 @@ from quorate.change.isolation import (
 from quorate.change.restored_pod import combined_terms, complaint, notes_on_pod, restored_pod
 from quorate.change.velero import RESTORES, missing_data, restore_of, unfinished
 from quorate.change.view import CONFIG_MAPS, SetView
-from quorate.controllers.statefulset.names import CLAIMS, PODS, claim_name
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter
-from quorate.diagnosis.fixing.steps import Create, Ref
-from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
-from dataclasses import dataclass, field, replace
-from quorate.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
-from quorate.objects.claims import default_class, requested_storage, volume_mode, waits_for_consumer
-from quorate.objects.config_references import config_references
-from quorate.objects.pod import condition, is_terminating
-from quorate.objects.pod import is_ready as is_pod_ready
-from quorate.objects.quantity import compare, value
-from quorate.objects.times import parse_time
-from quorate.observe.restore_drills import drill_namespace
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter
+from quorate.diagnose.fixing.steps import Create, Ref
+from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.config_references import config_references
+from quorate.kube.pod import condition, is_terminating
+from quorate.kube.pod import is_ready as is_pod_ready
+from quorate.kube.quantity import compare, value
+from quorate.kube.times import parse_time
+from quorate.monitoring.restore_drills import drill_namespace
+from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name
+from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 
 Obj = dict[str, Any]
 

@@ -4,20 +4,20 @@ The disks of a drill are deleted with its namespace, whatever their class says; 
 """
 
 from collections import Counter
+from dataclasses import dataclass
 from typing import Any
 
 from quorate.change.backups import content_ref
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.isolation import DRILL
 from quorate.change.velero import OF_RESTORE, RESTORES
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.fixing.steps import Delete, Patch, Ref
-from quorate.kernel.clock import MINUTE
-from dataclasses import dataclass
-from quorate.nodes.csi.snapshotter.names import CONTENTS
-from quorate.nodes.csi.snapshotter.names import content_ref as content_ref_of
-from quorate.objects.pod import is_terminating
-from quorate.observe.restore_drills import drill_namespace
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Delete, Patch, Ref
+from quorate.kube.clock import MINUTE
+from quorate.kube.pod import is_terminating
+from quorate.monitoring.restore_drills import drill_namespace
+from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
+from quorate.simulator.nodes.csi.snapshotter.names import content_ref as content_ref_of
 
 Obj = dict[str, Any]
 

@@ -1,5 +1,6 @@
 """Runs a restore drill, times it, and notes its result in a ConfigMap beside the StatefulSet."""
 
+from dataclasses import dataclass
 from functools import partial
 from typing import Any, Literal
 
@@ -10,17 +11,16 @@ from quorate.change.backups import Backup
 from quorate.change.decision import Decision, Do, Done, Stop
 from quorate.change.run import Event, Judge, Show, run
 from quorate.change.view import CONFIG_MAPS
-from quorate.controllers.statefulset.names import CLAIMS
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.fixing.steps import Create, Patch, Ref
-from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from dataclasses import dataclass
-from quorate.objects import quantity
-from quorate.objects.ages import human_duration
-from quorate.objects.claims import requested_storage
-from quorate.objects.pod import is_terminating
-from quorate.objects.times import time_text
-from quorate.observe.restore_drills import HISTORY, NEWEST, newest_results
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Create, Patch, Ref
+from quorate.kube import quantity
+from quorate.kube.ages import human_duration
+from quorate.kube.claims import requested_storage
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.pod import is_terminating
+from quorate.kube.times import time_text
+from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
+from quorate.simulator.controllers.statefulset.names import CLAIMS
 
 Obj = dict[str, Any]
 MAX_RESULTS = 50

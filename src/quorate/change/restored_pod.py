@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from itertools import product
 from typing import Any
 
-from quorate.controllers.statefulset.names import claim_name, pod_name
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.objects.pod import condition
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import condition
+from quorate.simulator.controllers.statefulset.names import claim_name, pod_name
 
 Obj = dict[str, Any]
 

@@ -5,6 +5,7 @@ back. docs/rollout.md describes each request.
 """
 
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -34,10 +35,9 @@ from quorate.change.rollout_state import (
     why,
 )
 from quorate.change.view import SetView, ordinals, revision_of
-from quorate.controllers.statefulset.names import pod_name
-from quorate.kernel.clock import SECOND
-from dataclasses import replace
-from quorate.objects.pod import is_ready, is_terminating
+from quorate.kube.clock import SECOND
+from quorate.kube.pod import is_ready, is_terminating
+from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 

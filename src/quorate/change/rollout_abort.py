@@ -22,9 +22,9 @@ from quorate.change.rollout_state import (
     updated_members,
 )
 from quorate.change.view import SetView, ordinals
-from quorate.controllers.statefulset.names import pod_name
-from quorate.kernel.clock import SECOND
-from quorate.objects.pod import is_ready, is_terminating
+from quorate.kube.clock import SECOND
+from quorate.kube.pod import is_ready, is_terminating
+from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 

@@ -5,6 +5,7 @@ strategy OnDelete just until its successor exists. docs/decisions/026-the-leader
 """
 
 from collections.abc import Collection
+from dataclasses import replace
 from typing import Any
 
 from quorate.change import record
@@ -23,10 +24,9 @@ from quorate.change.rollout_state import (
     updated_members,
 )
 from quorate.change.view import SetView, ordinals
-from quorate.controllers.statefulset.names import pod_name
-from quorate.kernel.clock import SECOND
-from dataclasses import replace
-from quorate.objects.pod import is_ready
+from quorate.kube.clock import SECOND
+from quorate.kube.pod import is_ready
+from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 

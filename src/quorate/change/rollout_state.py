@@ -1,16 +1,16 @@
 """What a rollout stores, how far it is, and the writes that both of its directions need."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from quorate.change import record
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.view import SetView, ordinals, revision_of
-from quorate.controllers.statefulset.names import PODS, pod_name
-from quorate.diagnosis.fixing.steps import Delete, Patch, Ref
-from quorate.kernel.clock import HOUR, SECOND
-from dataclasses import dataclass
-from quorate.objects.ages import human_duration
+from quorate.diagnose.fixing.steps import Delete, Patch, Ref
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import HOUR, SECOND
+from quorate.simulator.controllers.statefulset.names import PODS, pod_name
 
 Obj = dict[str, Any]
 

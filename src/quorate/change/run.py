@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Collection
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Literal
 
@@ -9,11 +10,10 @@ from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, Which
 from quorate.change.leadership import KnownLeaders, Leads, read_leaders
 from quorate.change.record import reason_to_leave
 from quorate.change.view import SetView, listed_if_allowed, read_view
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.fixing.steps import Create, Delete, Patch
-from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from dataclasses import dataclass, replace
-from quorate.objects.ages import human_duration
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Create, Delete, Patch
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 
 Obj = dict[str, Any]
 Decide = Callable[[Any], Decision]

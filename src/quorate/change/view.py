@@ -1,19 +1,26 @@
 """What a change sees of a StatefulSet: the set, its pods and its claims."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from typing import Any
 
-from quorate.controllers.statefulset.names import CLAIMS, PODS, STATEFULSETS, claim_name, parse_pod_name, pod_name
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.fixing.steps import Ref
-from quorate.kernel.clock import SECOND, Duration, Instant
-from dataclasses import dataclass
-from quorate.objects.claims import requested_storage
-from quorate.objects.owners import controller_of
-from quorate.objects.pod import condition, is_ready, is_terminating
-from quorate.objects.quantity import compare
-from quorate.objects.selectors import selector
-from quorate.objects.times import parse_time
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Ref
+from quorate.kube.claims import requested_storage
+from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.quantity import compare
+from quorate.kube.selectors import selector
+from quorate.kube.times import parse_time
+from quorate.simulator.controllers.statefulset.names import (
+    CLAIMS,
+    PODS,
+    STATEFULSETS,
+    claim_name,
+    parse_pod_name,
+    pod_name,
+)
 
 Obj = dict[str, Any]
 CONFIG_MAPS, BUDGETS = "configmaps", "poddisruptionbudgets.policy"

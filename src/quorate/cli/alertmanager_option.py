@@ -7,7 +7,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
-    from quorate.assemble.silencing import Silencer
+    from quorate.watch.silencing import Silencer
 
 AlertmanagerOption = Annotated[
     str,
@@ -31,9 +31,9 @@ ClusterLabelOption = Annotated[
 
 def silencer_for(url: str, cluster_label: str | None, author: str) -> "Silencer":
     """Return a Silencer that warns on stderr. Nothing is sent yet. Raises UsageError."""
-    from quorate.assemble.silencing import Silencer
-    from quorate.edge.alertmanager import Alertmanager
-    from quorate.edge.alerts import InputError
+    from quorate.sources.alertmanager import Alertmanager
+    from quorate.sources.alerts import InputError
+    from quorate.watch.silencing import Silencer
 
     try:
         return Silencer(

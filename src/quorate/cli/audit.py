@@ -101,8 +101,8 @@ def audit(
     fail_on: FailOn = "error",
 ) -> None:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
-    from quorate.assemble.audit_changed import audit_changed
-    from quorate.assemble.auditing import run_audit
+    from quorate.audit.auditing import run_audit
+    from quorate.audit.changed import audit_changed
     from quorate.audit.fixing.combination import Selection
     from quorate.audit.ignoring import configured
     from quorate.audit.report.owners import writers_of

@@ -30,7 +30,7 @@ ShowIgnored = Annotated[bool, Option("--show-ignored", help="List what is ignore
 def read_configuration(file: Path | None) -> "Configuration":
     """Read this file, else the one of the repository if there is one. Raises UsageError."""
     from quorate.audit.configuration import FILE_NAME, Configuration, ConfigurationError, parse_configuration
-    from quorate.edge.repository import find_upwards
+    from quorate.system.repository import find_upwards
 
     file = file or find_upwards(FILE_NAME)
     try:
@@ -71,7 +71,7 @@ def print_written(baseline: Path) -> None:
 
 
 def _text(file: Path) -> str:
-    from quorate.objects.yaml_documents import decode
+    from quorate.kube.yaml_documents import decode
 
     try:
         return decode(file.read_bytes())

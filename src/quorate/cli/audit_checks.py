@@ -7,12 +7,12 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
-    from quorate.audit.checks import Check
     from quorate.audit.result import AuditResult
+    from quorate.checks import Check
 
 
 def complete_check(incomplete: str) -> list[str]:
-    from quorate.audit.checks import load
+    from quorate.checks import load
 
     return [check.id for check in load() if check.id.startswith(incomplete)]
 
@@ -33,7 +33,7 @@ Explain = Annotated[
 
 def named_check(id: str) -> "Check":
     """Raises UsageError."""
-    from quorate.audit.checks import check_named, no_such_check
+    from quorate.checks import check_named, no_such_check
 
     try:
         return check_named(id)
@@ -43,7 +43,7 @@ def named_check(id: str) -> "Check":
 
 def chosen_checks(only: Sequence[str], skip: Sequence[str]) -> "list[Check]":
     """Each value is an id, or several with commas between them. Raises UsageError."""
-    from quorate.audit.checks import load
+    from quorate.checks import load
 
     wanted, unwanted = (
         {named_check(id.strip()).id for ids in given for id in ids.split(",")} for given in (only, skip)

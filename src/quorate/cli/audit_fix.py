@@ -11,10 +11,10 @@ from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.audit.audit_input import AuditInput
-    from quorate.audit.checks import Check
     from quorate.audit.configuration import Configuration
     from quorate.audit.fixing.combination import Combination, Selection
     from quorate.audit.result import AuditResult
+    from quorate.checks import Check
 
 Fix = Annotated[bool, Option("--fix", help="Write the fixes that were played into the files, and show the diff.")]
 DryRun = Annotated[bool, Option("--dry-run", help="With --fix: show the diff, and write nothing.")]
@@ -39,11 +39,11 @@ def fix_files(
     on_progress: Callable[[str], None],
 ) -> "Combination":
     """Raises UsageError if a file has changed meanwhile, or cannot be replaced."""
-    from quorate.assemble import audit_fixing
-    from quorate.edge.manifest_files import ManifestFileError
+    from quorate.audit.fixing import writing
+    from quorate.sources.manifests.files import ManifestFileError
 
     try:
-        return audit_fixing.fix_files(
+        return writing.fix_files(
             given,
             result,
             checks,

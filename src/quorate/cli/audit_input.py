@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from shlex import join
@@ -11,12 +12,11 @@ from typing import TYPE_CHECKING, Annotated
 from quorate.cli import diagnose_complete, rehearse_input
 from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
-from dataclasses import dataclass, replace
-from quorate.objects.names import dns1123_label_errors
+from quorate.kube.names import dns1123_label_errors
 
 if TYPE_CHECKING:
     from quorate.audit.audit_input import AuditInput
-    from quorate.edge.cluster_client import ClusterClient
+    from quorate.sources.cluster.client import ClusterClient
 
 Paths = rehearse_input.Paths
 Kustomize = rehearse_input.Kustomize
@@ -94,7 +94,7 @@ class Source:
     @cached_property
     def cluster(self) -> "ClusterClient":
         """The connection, made once. Raises ClusterError."""
-        from quorate.edge.connect import connect
+        from quorate.sources.cluster.connect import connect
 
         return connect(self.kubeconfig, self.context)
 
@@ -124,8 +124,8 @@ class Source:
         given = self._read_objects(on_progress)
         if not (self.prometheus or self.alertmanager):
             return given
-        from quorate.assemble.audit_monitoring import with_monitoring
-        from quorate.edge.alerts import InputError
+        from quorate.audit.monitoring_input import with_monitoring
+        from quorate.sources.alerts import InputError
 
         try:
             return with_monitoring(given, self.prometheus, self.alertmanager)
@@ -133,7 +133,7 @@ class Source:
             raise UsageError(str(error)) from None
 
     def _read_objects(self, on_progress: Callable[[str], None]) -> "AuditInput":
-        from quorate.assemble import audit_cluster, auditing
+        from quorate.audit import auditing, cluster
 
         self.check()
         on_progress("reading")
@@ -143,13 +143,13 @@ class Source:
                 return auditing.input_of_dump(self.dump, namespace=namespace, version=version)
             if self.is_cluster:
                 chosen = None if self.everywhere else namespace or self.cluster.namespace
-                return audit_cluster.input_of_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
+                return cluster.input_of_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
             return self._read_manifests(version)
 
     def _read_manifests(self, version: str) -> "AuditInput":
         """Input without objects, such as the output of a program that has failed, is an error and no pass."""
-        from quorate.assemble.auditing import input_of_documents
-        from quorate.edge.manifests import check_complete
+        from quorate.audit.auditing import input_of_documents
+        from quorate.sources.manifests.reader import check_complete
 
         for path in self.paths:
             if re.fullmatch(r"(statefulsets?|sts|deployments?|deploy)/[a-z0-9-]+", path) and not Path(path).exists():
@@ -180,10 +180,10 @@ class Source:
 @contextmanager
 def usage_errors(command: str = "audit") -> Iterator[None]:
     """Raise the errors of reading and playing as UsageError. The commands that they suggest become this one."""
-    from quorate.edge.api_connection import ClusterError
-    from quorate.edge.dump import DumpError
-    from quorate.edge.manifests import ManifestError
-    from quorate.edge.parallel import WorkerError
+    from quorate.sources.cluster.api_connection import ClusterError
+    from quorate.sources.dump.reader import DumpError
+    from quorate.sources.manifests.reader import ManifestError
+    from quorate.system.parallel import WorkerError
 
     try:
         yield

@@ -10,11 +10,11 @@ from pathlib import Path
 
 import orjson
 
-from quorate.audit.checks import Check
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.audit.report.check_texts import check_data, check_list, explanation
 from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.report.report import Report
+from quorate.checks import Check
 from quorate.cli.audit_input import Source
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import as_unicode, print_data
@@ -38,7 +38,7 @@ def check_files(reports: Sequence[Path], others: Sequence[Path | str | None]) ->
 
 
 def _has_manifests(file: Path) -> bool:
-    from quorate.edge.manifests import ManifestError, read_manifests
+    from quorate.sources.manifests.reader import ManifestError, read_manifests
 
     try:
         return file.is_file() and bool(read_manifests([str(file)]))
@@ -115,8 +115,8 @@ def formatted(report: Report, output: str) -> str:
     """Return the report in any format but the table."""
     from quorate.audit.report import data, junit, markdown, page, sarif
     from quorate.audit.report.terminal import printable
-    from quorate.edge.repository import folders_up_to_root
-    from quorate.objects import go_yaml
+    from quorate.kube import go_yaml
+    from quorate.system.repository import folders_up_to_root
 
     if output in ("json", "sarif"):
         value = (

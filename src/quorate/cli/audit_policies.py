@@ -10,7 +10,7 @@ from quorate.cli.output_format import print_data
 from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
-    from quorate.audit.checks import Check
+    from quorate.checks import Check
     from quorate.cli.audit_input import Source
 
 Policies = Annotated[
@@ -35,9 +35,9 @@ def check_options(policies: bool, enforce: bool, source: "Source", fix: bool, ou
 
 def print_policies(checks: "Sequence[Check]", are_named: bool, enforce: bool, namespace: str, output: str) -> None:
     """Print them with their bindings. Raises UsageError if a check that the user has named has none."""
-    from quorate.audit.checks import load
     from quorate.audit.policies.admission import admission_objects, has_policy
-    from quorate.objects import go_yaml
+    from quorate.checks import load
+    from quorate.kube import go_yaml
 
     objects = admission_objects(checks, enforce=enforce, namespace=namespace)
     without = [check.id for check in checks if not has_policy(check, namespace)]

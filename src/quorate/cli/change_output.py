@@ -7,12 +7,12 @@ from rich.console import Console
 from rich.markup import escape
 
 from quorate.cli.output_format import print_data
-from quorate.objects.ages import human_duration
+from quorate.kube.ages import human_duration
 
 if TYPE_CHECKING:
-    from quorate.assemble.changing import Rehearsal
+    from quorate.change.changing import Rehearsal
     from quorate.change.run import Event
-    from quorate.kernel.clock import Instant
+    from quorate.kube.clock import Instant
 
 FORMATS = ("text", "json", "yaml")
 

@@ -57,8 +57,8 @@ def checklist(
     ] = "table",
 ) -> None:
     """Go through a checklist for stateful workloads: each item is ticked by evidence, or says what is missing."""
-    from quorate.assemble.checklists import fill_in
     from quorate.audit.checklist.report import ChecklistReport, checklist_data, checklist_markdown, checklist_text
+    from quorate.audit.checklists import fill_in
     from quorate.audit.report.report import subject_of
     from quorate.cli import audit_output
     from quorate.cli.progress import shown_progress
@@ -102,8 +102,8 @@ def checklist(
 
 
 def _read_incident(source: audit_input.Source, tell: Callable[[str], None]) -> "AuditInput":
-    from quorate.assemble.checklists import input_of_incident
-    from quorate.diagnosis.target import TargetError
+    from quorate.audit.checklists import input_of_incident
+    from quorate.diagnose.target import TargetError
 
     source.check()
     if source.has_manifests:

@@ -65,8 +65,8 @@ def claims(
     from quorate.cli.claims_output import print_claims
     from quorate.cli.live_change import usage_errors
     from quorate.cli.progress import shown_progress
-    from quorate.edge.api_writer import live_writer
-    from quorate.edge.connect import connect
+    from quorate.sources.cluster.api_writer import live_writer
+    from quorate.sources.cluster.connect import connect
 
     verb, *rest = names if names and names[0] in VERBS else ["", *(names or ())]
     wanted = [name.rpartition("/")[2] for name in rest]  # also pvc/NAME
@@ -113,7 +113,7 @@ def claims(
 
 
 def _duration(text: str) -> int:
-    from quorate.objects.times import parse_duration
+    from quorate.kube.times import parse_duration
 
     try:
         return parse_duration(text)

@@ -20,11 +20,11 @@ from quorate.change.decision import Done, Stop
 from quorate.change.run import Show, send
 from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import GOOD
-from quorate.diagnosis.external_owners import helm_release
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter
-from quorate.kernel.clock import Instant
-from quorate.objects import go_yaml
-from quorate.objects.times import time_text
+from quorate.diagnose.external_owners import helm_release
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter
+from quorate.kube import go_yaml
+from quorate.kube.clock import Instant
+from quorate.kube.times import time_text
 
 Step = Callable[[Show], Done | Stop]
 

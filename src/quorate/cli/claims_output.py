@@ -7,12 +7,12 @@ from typing import Any
 
 from quorate.change.claims import Claim, Inventory, released_volumes
 from quorate.cli.output_format import print_data
-from quorate.kernel.clock import Instant
-from quorate.nodes.csi.snapshotter.names import SNAPSHOTS, status_of
-from quorate.objects import quantity
-from quorate.objects.ages import human_duration
-from quorate.objects.claims import capacity, storage_class_name
-from quorate.objects.times import parse_time, time_text
+from quorate.kube import quantity
+from quorate.kube.ages import human_duration
+from quorate.kube.claims import capacity, storage_class_name
+from quorate.kube.clock import Instant
+from quorate.kube.times import parse_time, time_text
+from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, status_of
 
 Row = dict[str, Any]
 GB = 2**30

@@ -28,7 +28,7 @@ app = typer.Typer(
 
 
 def _print_time(kubeconfig: Path | None, advance: str | None) -> None:
-    from quorate.edge.world_client import WorldClient, WorldError
+    from quorate.simulator.server.world_client import WorldClient, WorldError
 
     world = WorldClient(kubeconfig)
     try:

@@ -57,8 +57,8 @@ def parameter(name: str) -> Completion | None:
 
 
 def _controllers(incomplete: str) -> list[str]:
-    from quorate.assemble.controllers import all_controllers
-    from quorate.kernel.clock import SECOND
+    from quorate.kube.clock import SECOND
+    from quorate.simulator.controllers.registry import all_controllers
 
     known = [c.name for c in all_controllers(40 * SECOND)]
     return [name for name in known if name.startswith(incomplete) and " " not in name]
@@ -78,8 +78,8 @@ def _zones(ctx: Typed) -> list[str]:
 
 
 def _objects(ctx: Typed, resource: str) -> Any:
-    from quorate.edge.connect import connect
-    from quorate.edge.world_client import find_world
+    from quorate.simulator.server.world_client import find_world
+    from quorate.sources.cluster.connect import connect
 
     kubeconfig = ctx.params.get("kubeconfig")
     cluster = connect(*find_world(Path(kubeconfig) if kubeconfig else None))

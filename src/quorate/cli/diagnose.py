@@ -1,6 +1,7 @@
 """quorate diagnose: find out what is wrong, since when, why, how certain that is, and what to do."""
 
 import sys
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -9,13 +10,12 @@ from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.parameters import Argument, Option
-from dataclasses import replace
 
 if TYPE_CHECKING:
-    from quorate.assemble.diagnosing import DiagnosisRequest
-    from quorate.diagnosis.log_phrases import Phrase
-    from quorate.diagnosis.playbook import Playbook
-    from quorate.diagnosis.target import AmbiguousTargetError, Target
+    from quorate.diagnose.diagnosing import DiagnosisRequest
+    from quorate.diagnose.log_phrases import Phrase
+    from quorate.diagnose.playbook import Playbook
+    from quorate.diagnose.target import AmbiguousTargetError, Target
 
 EPILOG = """\
 Examples:
@@ -38,7 +38,7 @@ def _schema(wanted: bool) -> bool:
     if wanted:
         import typer
 
-        from quorate.diagnosis.report.data import schema
+        from quorate.diagnose.report.data import schema
 
         print(schema(), end="")
         raise typer.Exit
@@ -133,13 +133,13 @@ def diagnose(
     ] = False,
 ) -> None:
     """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""
-    from quorate.assemble.diagnosing import TargetError, diagnose_cluster, diagnose_dump
-    from quorate.diagnosis.log_phrases import SlowPatternError
-    from quorate.diagnosis.playbook import PlaybookError
-    from quorate.diagnosis.target import AmbiguousTargetError
-    from quorate.edge.alerts import InputError
-    from quorate.edge.api_connection import ClusterError
-    from quorate.edge.dump import DumpError
+    from quorate.diagnose.diagnosing import TargetError, diagnose_cluster, diagnose_dump
+    from quorate.diagnose.log_phrases import SlowPatternError
+    from quorate.diagnose.playbook import PlaybookError
+    from quorate.diagnose.target import AmbiguousTargetError
+    from quorate.sources.alerts import InputError
+    from quorate.sources.cluster.api_connection import ClusterError
+    from quorate.sources.dump.reader import DumpError
 
     check_format(output, FORMATS)
     if watch and (dump or output != "text"):
@@ -153,8 +153,8 @@ def diagnose(
     def with_metrics(request: "DiagnosisRequest", default: str = "") -> "DiagnosisRequest":
         if prometheus is None:
             return request
-        from quorate.edge.prometheus import Prometheus
-        from quorate.kernel.clock import wall_microseconds
+        from quorate.kube.clock import wall_microseconds
+        from quorate.sources.prometheus import Prometheus
 
         signs, failed = Prometheus(prometheus).signs(
             request.within(default).namespace, dump_time or wall_microseconds()
@@ -174,7 +174,7 @@ def diagnose(
                 result = diagnose_dump(dump, with_signs, dump_time, tell)
         else:
             from quorate.cli.diagnose_fix import fix_request, run_fix
-            from quorate.edge.connect import connect
+            from quorate.sources.cluster.connect import connect
 
             to_fix = fix_request(fix_options, request) if fix else None
             # Connect once: a --watch or --fix keeps to its cluster when the current context changes.
@@ -229,11 +229,11 @@ def _choose_target(error: "AmbiguousTargetError") -> "Target":
 def _diagnosis_request(
     words: list[str], namespace: str | None, alert: Path | None, playbook: str | None, folder: Path | None
 ) -> "DiagnosisRequest":
-    from quorate.assemble.diagnosing import DiagnosisRequest
-    from quorate.diagnosis.alerts import alerts_in, targets_of_alerts
-    from quorate.diagnosis.target import parse_target
-    from quorate.diagnosis.telemetry import signs_of_alerts
-    from quorate.edge.alerts import read_alert
+    from quorate.diagnose.alerts import alerts_in, targets_of_alerts
+    from quorate.diagnose.diagnosing import DiagnosisRequest
+    from quorate.diagnose.target import parse_target
+    from quorate.diagnose.telemetry import signs_of_alerts
+    from quorate.sources.alerts import read_alert
 
     books, phrases = _own_files(folder) if folder is not None else ((), ())
     book = _playbook(playbook, books) if playbook else None
@@ -260,15 +260,15 @@ def _diagnosis_request(
 
 
 def _own_files(folder: Path) -> "tuple[tuple[Playbook, ...], tuple[Phrase, ...]]":
-    from quorate.diagnosis.playbook_file import parse_folder
-    from quorate.edge.alerts import read_playbooks
+    from quorate.diagnose.playbook_file import parse_folder
+    from quorate.sources.alerts import read_playbooks
 
     return parse_folder(read_playbooks(folder))
 
 
 def _playbook(name: str, books: "tuple[Playbook, ...]") -> "Playbook":
-    from quorate.diagnosis.playbook import built_in, built_in_names
-    from quorate.diagnosis.suggestions import nearest
+    from quorate.diagnose.playbook import built_in, built_in_names
+    from quorate.diagnose.suggestions import nearest
 
     own_books = {b.name: b for b in books}
     if name in own_books:
@@ -280,7 +280,7 @@ def _playbook(name: str, books: "tuple[Playbook, ...]") -> "Playbook":
 
 
 def _parse_now(text: str | None) -> int | None:
-    from quorate.objects.times import parse_time
+    from quorate.kube.times import parse_time
 
     if text is None:
         return None
@@ -291,8 +291,8 @@ def _parse_now(text: str | None) -> int | None:
 
 
 def _parse_interval(text: str) -> float:
-    from quorate.kernel.clock import SECOND
-    from quorate.objects.times import parse_duration
+    from quorate.kube.clock import SECOND
+    from quorate.kube.times import parse_duration
 
     try:
         return max(0.1, parse_duration(text) / SECOND)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from quorate.cli.parameters import Typed
 
 if TYPE_CHECKING:
-    from quorate.edge.cluster_client import ClusterClient
+    from quorate.sources.cluster.client import ClusterClient
 
 WORDS = (
     "statefulset/",
@@ -48,15 +48,15 @@ def namespace(ctx: Typed, incomplete: str) -> list[str]:
 
 
 def context(ctx: Typed, incomplete: str) -> list[str]:
-    from quorate.edge.connect import context_names
+    from quorate.sources.cluster.connect import context_names
 
     return [n for n in _or_nothing(lambda: context_names(_path(ctx, "kubeconfig"))) if n.startswith(incomplete)]
 
 
 def objects(ctx: Typed, resource: str) -> list[dict[str, Any]]:
     """Return the objects of a resource in the cluster or the dump: of the namespace that was given, else of all."""
-    from quorate.edge.dump import DumpFiles
-    from quorate.edge.dump_scope import Scope
+    from quorate.sources.dump.reader import DumpFiles
+    from quorate.sources.dump.scope import Scope
 
     namespace_ = ctx.params.get("namespace")
     try:
@@ -69,13 +69,13 @@ def objects(ctx: Typed, resource: str) -> list[dict[str, Any]]:
 
 
 def playbook(incomplete: str) -> list[str]:
-    from quorate.diagnosis.playbook import built_in_names
+    from quorate.diagnose.playbook import built_in_names
 
     return [name for name in built_in_names() if name.startswith(incomplete)]
 
 
 def remedy(incomplete: str) -> list[str]:
-    from quorate.diagnosis.remedies import load
+    from quorate.diagnose.remedies import load
 
     return [name for name in load() if name.startswith(incomplete)]
 
@@ -88,7 +88,7 @@ def _or_nothing(find: Callable[[], list[str]]) -> list[str]:
 
 
 def _resource(word: str) -> str:
-    from quorate.diagnosis.target import Target, parse_kind
+    from quorate.diagnose.target import Target, parse_kind
 
     return Target(parse_kind(word), "").resource
 
@@ -114,8 +114,8 @@ def _namespaces(ctx: Typed) -> list[str]:
 
 
 def _in_dump(ctx: Typed, resource: str, namespace_: str | None) -> list[str]:
-    from quorate.edge.dump import DumpFiles
-    from quorate.edge.dump_scope import Scope
+    from quorate.sources.dump.reader import DumpFiles
+    from quorate.sources.dump.scope import Scope
 
     scope = Scope(frozenset({namespace_}) if namespace_ else None, only=frozenset({resource}))
     found = DumpFiles([Path(p) for p in ctx.params["dump"]]).read(scope).objects
@@ -125,7 +125,7 @@ def _in_dump(ctx: Typed, resource: str, namespace_: str | None) -> list[str]:
 
 
 def _cluster(ctx: Typed) -> "ClusterClient":
-    from quorate.edge.connect import connect
+    from quorate.sources.cluster.connect import connect
 
     cluster = connect(_path(ctx, "kubeconfig"), ctx.params.get("context"))
     cluster.timeouts = TIMEOUTS

@@ -11,16 +11,16 @@ from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
 
 if TYPE_CHECKING:
-    from quorate.assemble.diagnosing import DiagnosisRequest
-    from quorate.assemble.fixing import FixRequest
-    from quorate.diagnosis.fixing.executor import StepResult
-    from quorate.diagnosis.fixing.result import FixResult
-    from quorate.edge.cluster_client import ClusterClient
+    from quorate.diagnose.diagnosing import DiagnosisRequest
+    from quorate.diagnose.fixing.executor import StepResult
+    from quorate.diagnose.fixing.result import FixResult
+    from quorate.diagnose.fixing.targets import FixRequest
+    from quorate.sources.cluster.client import ClusterClient
 
 
 def fix_request(options: FixOptions, diagnosis_request: "DiagnosisRequest") -> "FixRequest":
     """Return the request for these options. Raises UsageError for an invalid value."""
-    from quorate.assemble.fixing import FixRequest
+    from quorate.diagnose.fixing.targets import FixRequest
 
     return FixRequest(
         diagnosis_request,
@@ -34,8 +34,8 @@ def fix_request(options: FixOptions, diagnosis_request: "DiagnosisRequest") -> "
 
 def run_fix(request: "FixRequest", cluster: "ClusterClient", output: str) -> int:
     """Fix what is wrong and return the exit code. Raises TargetError, and UsageError if the cluster does not answer."""
-    from quorate.assemble.fixing import fix_each, live_target
-    from quorate.diagnosis.fixing.cluster_writer import RequestError
+    from quorate.diagnose.fixing.cluster_writer import RequestError
+    from quorate.diagnose.fixing.targets import fix_each, live_target
 
     # With -o json or yaml, progress goes to stderr, so that stdout is one document.
     console = Console(highlight=False, stderr=output != "text", soft_wrap=True)
@@ -65,7 +65,7 @@ def _values(pairs: tuple[str, ...]) -> dict[str, str]:
 
 
 def _duration(text: str) -> int:
-    from quorate.objects.times import parse_duration
+    from quorate.kube.times import parse_duration
 
     try:
         return parse_duration(text)
@@ -74,7 +74,7 @@ def _duration(text: str) -> int:
 
 
 def _print(results: "list[FixResult]", output: str) -> None:
-    from quorate.diagnosis.fixing.result import report_all
+    from quorate.diagnose.fixing.result import report_all
 
     print_data(report_all(results), output)
 
@@ -165,8 +165,8 @@ class _FixPrinter:
 
 
 def _manifest(done: "StepResult") -> str:
-    from quorate.diagnosis.fixing.steps import Create
-    from quorate.objects import go_yaml
+    from quorate.diagnose.fixing.steps import Create
+    from quorate.kube import go_yaml
 
     do = done.step.action
     return go_yaml.dump(do.obj) if isinstance(do, Create) else ""

@@ -1,9 +1,9 @@
 """The options of quorate diagnose --fix, which every diagnosis checks."""
 
 import sys
+from dataclasses import dataclass
 
 from quorate.cli.errors import UsageError
-from dataclasses import dataclass
 
 FORMATS = ("text", "json", "yaml")
 

@@ -2,9 +2,9 @@
 
 import sys
 
-from quorate.assemble.diagnosing import DiagnosisResult
-from quorate.diagnosis.report import terminal
-from quorate.kernel.styled_text import stdout_console
+from quorate.diagnose.diagnosing import DiagnosisResult
+from quorate.diagnose.report import terminal
+from quorate.report.styled_text import stdout_console
 
 
 def show(result: DiagnosisResult, output: str, *, verbose: bool, one: bool, full: bool = False) -> int:
@@ -12,7 +12,7 @@ def show(result: DiagnosisResult, output: str, *, verbose: bool, one: bool, full
     if output == "text":
         print_text(result, verbose=verbose, one=one, full=full)
     else:
-        from quorate.diagnosis.report import render
+        from quorate.diagnose.report import render
 
         sys.stdout.write(render(result.diagnoses, output, result.evidence.source, result.shared, result.exit_code))
     return result.exit_code

@@ -5,16 +5,16 @@ from collections.abc import Callable, Iterator, Sequence
 
 from rich.console import Console
 
-from quorate.assemble.diagnosing import DiagnosisResult
 from quorate.cli.diagnose_output import print_text
-from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.diagnosis.finding import Finding
-from quorate.diagnosis.target import UnreadTargetError
-from quorate.diagnosis.workload import KINDS
-from quorate.edge.api_connection import ClusterError
-from quorate.kernel.clock import SECOND, Duration
-from quorate.objects.ages import human_duration
-from quorate.objects.times import time_text
+from quorate.diagnose.diagnosing import DiagnosisResult
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.finding import Finding
+from quorate.diagnose.target import UnreadTargetError
+from quorate.diagnose.workload import KINDS
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import SECOND, Duration
+from quorate.kube.times import time_text
+from quorate.sources.cluster.api_connection import ClusterError
 
 
 def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose: bool, one: bool) -> int:

@@ -14,7 +14,7 @@ Examples:
 
 
 def _complete_world(incomplete: str) -> list[str]:
-    from quorate.edge.running import running_worlds
+    from quorate.simulator.server.running import running_worlds
 
     return [world.name for world in running_worlds() if world.name.startswith(incomplete)]
 
@@ -26,8 +26,8 @@ def down(
     all: Annotated[bool, Option("--all", help="Stop all worlds of this user.")] = False,
 ) -> None:
     """Stop a simulated cluster that quorate up serves (a world), and wait until it has ended."""
-    from quorate.edge.kubeconfig import KubeconfigError
-    from quorate.edge.running import RunningWorldError, choose_world, running_worlds, stop
+    from quorate.simulator.server.kubeconfig import KubeconfigError
+    from quorate.simulator.server.running import RunningWorldError, choose_world, running_worlds, stop
 
     if all and name is not None:
         raise UsageError("give a name or --all, not both")

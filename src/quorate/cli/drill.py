@@ -89,8 +89,8 @@ def restore(
     from quorate.change.isolation import TEST_IMAGE
     from quorate.cli.live_change import check_options, name_of, seconds, usage_errors
     from quorate.cli.restore_drill import DrillOptions, RestoreDrill, show_results
-    from quorate.edge.connect import connect
-    from quorate.kernel.clock import SECOND
+    from quorate.kube.clock import SECOND
+    from quorate.sources.cluster.connect import connect
 
     check_options(output, yes=yes or abort or past, dry_run=dry_run)
     if not target and not past:

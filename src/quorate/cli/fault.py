@@ -13,8 +13,8 @@ from quorate.cli.errors import UsageError
 from quorate.cli.help import Command, Group
 from quorate.cli.parameters import Argument, Option, for_typer
 from quorate.cli.world_option import Kubeconfig
-from quorate.faults.injection.catalogue import Fault, fault_named, names
-from quorate.faults.injection.fault import FaultNotFoundError, Parameter
+from quorate.simulator.faults.injection.catalogue import Fault, fault_named, names
+from quorate.simulator.faults.injection.fault import FaultNotFoundError, Parameter
 
 EPILOG = """\
 Examples:
@@ -65,13 +65,13 @@ app = typer.Typer(
 
 
 def _world(kubeconfig: Path | None) -> Any:
-    from quorate.edge.world_client import WorldClient
+    from quorate.simulator.server.world_client import WorldClient
 
     return WorldClient(kubeconfig)
 
 
 def _call(call: Any, *arguments: Any) -> Any:
-    from quorate.edge.world_client import WorldError
+    from quorate.simulator.server.world_client import WorldError
 
     try:
         return call(*arguments)
@@ -85,7 +85,7 @@ def _print_data(output: str, data: Any) -> bool:
         case "json":
             print(json.dumps(data, indent=2))
         case "yaml":
-            from quorate.objects import go_yaml
+            from quorate.kube import go_yaml
 
             print(go_yaml.dump(data), end="")
         case "text":
@@ -131,7 +131,7 @@ def _format_arguments(item: dict[str, Any]) -> str:
 
 
 def _complete_id(incomplete: str) -> list[str]:
-    from quorate.edge.world_client import WorldClient, WorldError
+    from quorate.simulator.server.world_client import WorldClient, WorldError
 
     try:
         active = WorldClient(wait=COMPLETION_WAIT).faults()

@@ -7,9 +7,8 @@ from contextlib import contextmanager, suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from quorate.assemble.changing import Rehearsal, begin_and_run, copy_of, rehearse_change
-from quorate.assemble.cluster_copy import CopyError
 from quorate.change import resize, rollout
+from quorate.change.changing import Rehearsal, begin_and_run, copy_of, rehearse_change
 from quorate.change.decision import Done, Stop
 from quorate.change.guards import notes_on_nodes
 from quorate.change.leadership import Leaders, Leads
@@ -21,16 +20,17 @@ from quorate.cli.change_output import FORMATS, ChangePrinter
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.progress import shown_progress
-from quorate.diagnosis.fixing.cluster_writer import RequestError
-from quorate.diagnosis.target import TargetError, parse_target
-from quorate.edge.api_writer import live_writer
-from quorate.edge.cluster_client import ClusterClient, ClusterError
-from quorate.kernel.clock import SECOND
-from quorate.objects.ages import human_duration
-from quorate.objects.times import parse_duration
+from quorate.diagnose.fixing.cluster_writer import RequestError
+from quorate.diagnose.target import TargetError, parse_target
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import SECOND
+from quorate.kube.times import parse_duration
+from quorate.simulator.cluster_copy import CopyError
+from quorate.sources.cluster.api_writer import live_writer
+from quorate.sources.cluster.client import ClusterClient, ClusterError
 
 if TYPE_CHECKING:
-    from quorate.assemble.silencing import Silencer
+    from quorate.watch.silencing import Silencer
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
 Obj = dict[str, Any]
@@ -212,8 +212,8 @@ class LiveChange:
     def _run_quietly(self, act: Callable[[], Done | Stop], view: SetView, *, may_restart: bool) -> Done | Stop:
         if self.silencer is None:
             return act()
-        from quorate.assemble.silencing import silenced
         from quorate.watch.silences import tail_after_restarts
+        from quorate.watch.silencing import silenced
 
         wanted = {(view.namespace, view.name): f"A {self.machine.kind} of {self._target} is under way."}
         with silenced(self.silencer, wanted) as ending:

@@ -74,7 +74,7 @@ def _run(argv: list[str] | None) -> NoReturn:
 
         sys.stdout.write(overview(help_width()))
         sys.exit(0)
-    from quorate.edge.memory import collect_seldom
+    from quorate.system.memory import collect_seldom
 
     collect_seldom()
     from quorate.cli.plain_call import plain_call

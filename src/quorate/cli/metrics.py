@@ -35,7 +35,7 @@ def metrics(
     once: Annotated[bool, Option("--once", help="Print the metrics once and exit.")] = False,
 ) -> None:
     """Serve a live cluster's metrics under kube-state-metrics' names, and Quorate's own."""
-    from quorate.assemble.exporting import ClusterError, ExportOptions, ListenError, export, export_once
+    from quorate.watch.exporting import ClusterError, ExportOptions, ListenError, export, export_once
 
     options = ExportOptions(kubeconfig, context, namespace, listen, port)
     try:

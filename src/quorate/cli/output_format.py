@@ -20,7 +20,7 @@ def print_data(data: Any, output: str) -> None:
 
         print(orjson.dumps(as_unicode(data), option=orjson.OPT_INDENT_2).decode())
     else:
-        from quorate.objects import go_yaml
+        from quorate.kube import go_yaml
 
         print(go_yaml.dump(as_unicode(data)), end="")
 

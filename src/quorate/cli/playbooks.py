@@ -45,11 +45,11 @@ def playbooks(
 
 
 def _verify(folder: Path) -> None:
-    from quorate.diagnosis.log_phrases import has_phrases
-    from quorate.diagnosis.log_phrases import parse as parse_phrases
-    from quorate.diagnosis.playbook import PlaybookError
-    from quorate.diagnosis.playbook_file import parse
-    from quorate.edge.alerts import InputError, read_playbooks
+    from quorate.diagnose.log_phrases import has_phrases
+    from quorate.diagnose.log_phrases import parse as parse_phrases
+    from quorate.diagnose.playbook import PlaybookError
+    from quorate.diagnose.playbook_file import parse
+    from quorate.sources.alerts import InputError, read_playbooks
 
     errors = []
     try:
@@ -73,7 +73,7 @@ def _verify(folder: Path) -> None:
 
 
 def _checks(output: str) -> None:
-    from quorate.diagnosis.checks import describe, names
+    from quorate.diagnose.checks import describe, names
 
     rows = [{"name": name, "about": describe(name)} for name in names()]
     _print(rows, output, ("name", "about"))
@@ -82,8 +82,8 @@ def _checks(output: str) -> None:
 def _print_playbook(name: str) -> None:
     from importlib import resources
 
-    from quorate.diagnosis.playbook import FOLDER, built_in_names
-    from quorate.diagnosis.suggestions import nearest
+    from quorate.diagnose.playbook import FOLDER, built_in_names
+    from quorate.diagnose.suggestions import nearest
 
     if name not in built_in_names():
         suggestions = nearest(name, built_in_names())
@@ -93,7 +93,7 @@ def _print_playbook(name: str) -> None:
 
 
 def _list(output: str) -> None:
-    from quorate.diagnosis.playbook import built_in, built_in_names
+    from quorate.diagnose.playbook import built_in, built_in_names
 
     rows = []
     for name in built_in_names():
@@ -117,7 +117,7 @@ def _print(rows: list[dict[str, Any]], output: str, columns: tuple[str, ...]) ->
     if output == "json":
         print(json.dumps(rows, indent=2))
     elif output == "yaml":
-        from quorate.objects import go_yaml
+        from quorate.kube import go_yaml
 
         print(go_yaml.dump(rows), end="")
     else:

@@ -1,6 +1,7 @@
 """quorate rehearse: run drills against manifests."""
 
 import sys
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 
@@ -10,8 +11,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.parameters import Option
 from quorate.cli.rehearse_alerts import with_alerts_value
-from quorate.edge.memory import loading_modules
-from dataclasses import replace
+from quorate.system.memory import loading_modules
 
 EPILOG = """\
 Columns:
@@ -45,7 +45,7 @@ REWRITE = with_alerts_value
 
 
 def complete_drill(incomplete: str) -> list[str]:
-    from quorate.rehearsal.drill import drills
+    from quorate.drills.drill import drills
 
     return [name for name in (*(d.name for d in drills()), "all") if name.startswith(incomplete)]
 
@@ -125,8 +125,8 @@ def rehearse(
 ) -> None:
     """Run drills against manifests in a simulated cluster and report quorum, data loss and availability."""
     with loading_modules():
-        from quorate.assemble.drills import DrillsError, known_drills
-        from quorate.assemble.rehearsing import rehearse_manifests
+        from quorate.rehearse.drill_sources import DrillsError, known_drills
+        from quorate.rehearse.rehearsing import rehearse_manifests
     from quorate.cli.output_file import OutputFile
     from quorate.cli.progress import shown_progress
     from quorate.cli.rehearse_alerts import alert_judge, taken_as_rules
@@ -140,10 +140,10 @@ def rehearse(
         trace_lines,
     )
     from quorate.cli.signals import exit_on_signals
-    from quorate.edge.api_connection import ClusterError
-    from quorate.edge.manifests import ManifestError
-    from quorate.rehearsal.ports import RehearsalError
-    from quorate.rehearsal.trial import Recording
+    from quorate.drills.ports import RehearsalError
+    from quorate.drills.trial import Recording
+    from quorate.sources.cluster.api_connection import ClusterError
+    from quorate.sources.manifests.reader import ManifestError
 
     check_format(output, FORMATS)
     failing = failing_verdicts(fail_on)

@@ -19,7 +19,7 @@ def alert_judge(alerts: list[str] | None) -> Any:
     """Return the AlertJudge for the values of --alerts; None without the option. Raises RehearsalError."""
     if alerts is None:
         return None
-    from quorate.assemble.alerting import AlertJudge
+    from quorate.rehearse.alerting import AlertJudge
 
     return AlertJudge([path for path in alerts if path])
 

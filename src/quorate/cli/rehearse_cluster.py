@@ -7,7 +7,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
-    from quorate.rehearsal.cluster_options import ClusterOptions
+    from quorate.drills.cluster_options import ClusterOptions
 
 Nodes = Annotated[int | None, Option(help="Nodes of the cluster; by default as many as needed.", metavar="N", min=1)]
 Zones = Annotated[int, Option(help="Zones of the cluster.", metavar="N", min=1)]
@@ -27,7 +27,7 @@ def cluster_options(
     nodes: int | None, zones: int, cpu: str, memory: str, replicas: Sequence[str] | None
 ) -> "ClusterOptions":
     """Raises UsageError."""
-    from quorate.rehearsal.cluster_options import ClusterOptions
+    from quorate.drills.cluster_options import ClusterOptions
 
     for option, amount in (("--cpu", cpu), ("--memory", memory)):
         if amount and not _is_quantity(amount):
@@ -38,7 +38,7 @@ def cluster_options(
 
 
 def _is_quantity(text: str) -> bool:
-    from quorate.objects import quantity
+    from quorate.kube import quantity
 
     try:
         return quantity.parse(text) > 0

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from quorate.cli.errors import UsageError
-from quorate.rehearsal.drill import Drill
+from quorate.drills.drill import Drill
 
 if TYPE_CHECKING:
-    from quorate.assemble.drills import KnownDrills
+    from quorate.rehearse.drill_sources import KnownDrills
 
 ALL = "all"
 
@@ -40,6 +40,6 @@ def drill_data(known: Sequence[Drill]) -> list[dict[str, object]]:
 def print_schema() -> None:
     import orjson
 
-    from quorate.rehearsal.drill_file import drill_schema
+    from quorate.drills.drill_file import drill_schema
 
     print(orjson.dumps(drill_schema(), option=orjson.OPT_INDENT_2).decode())

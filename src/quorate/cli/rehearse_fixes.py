@@ -12,8 +12,8 @@ from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.cli.rehearse_input import Input
-    from quorate.edge.manifests import Manifest
-    from quorate.rehearsal.rehearse import Report
+    from quorate.rehearse.engine import Report
+    from quorate.sources.manifests.reader import Manifest
 
 WriteFixes = Annotated[
     Path | None, Option(help="Write the manifests with all fixes as a kustomization to this new folder.", metavar="DIR")
@@ -34,8 +34,8 @@ def check_folder(folder: Path | None, given: "Input", no_fixes: bool) -> None:
 
 def write_fixes(folder: Path | None, report: "Report", manifests: "Sequence[Manifest]", given: "Input") -> None:
     """Write the kustomization, and print what to do with it to stderr. Raises UsageError."""
-    from quorate.assemble.rehearsing import given_objects
-    from quorate.rehearsal.report.kustomization import kustomization, values_files
+    from quorate.rehearse.rehearsing import given_objects
+    from quorate.rehearse.report.kustomization import kustomization, values_files
 
     if folder is None:
         return

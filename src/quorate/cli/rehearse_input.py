@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from shlex import join
 from typing import TYPE_CHECKING, Annotated
@@ -9,10 +10,9 @@ from typing import TYPE_CHECKING, Annotated
 from quorate.cli import diagnose_complete
 from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Argument, Option
-from dataclasses import dataclass
 
 if TYPE_CHECKING:
-    from quorate.edge.manifests import Manifest
+    from quorate.sources.manifests.reader import Manifest
 
 Paths = Annotated[
     list[str] | None,
@@ -111,8 +111,8 @@ def arguments(given: Input) -> list[str]:
 
 def read_input(given: Input) -> "list[Manifest]":
     """Raises ManifestError, ClusterError."""
-    from quorate.edge.manifests import read_manifests
-    from quorate.edge.rendering import Chart
+    from quorate.sources.manifests.reader import read_manifests
+    from quorate.sources.manifests.rendering import Chart
 
     chart = None
     if given.chart:
@@ -121,7 +121,7 @@ def read_input(given: Input) -> "list[Manifest]":
     manifests = read_manifests(given.paths, given.kustomize, chart)
     if not given.from_cluster:
         return manifests
-    from quorate.edge.cluster_manifests import read_cluster
-    from quorate.edge.connect import connect
+    from quorate.sources.cluster.connect import connect
+    from quorate.sources.cluster.manifests import read_cluster
 
     return [*read_cluster(connect(given.kubeconfig, given.context), given.namespace), *manifests]

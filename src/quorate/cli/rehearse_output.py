@@ -9,10 +9,10 @@ import orjson
 
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
-from quorate.kernel.styled_text import stdout_console
-from quorate.rehearsal.drill import Drill
-from quorate.rehearsal.rehearse import Report
-from quorate.rehearsal.report.data import report_data
+from quorate.drills.drill import Drill
+from quorate.rehearse.engine import Report
+from quorate.rehearse.report.data import report_data
+from quorate.report.styled_text import stdout_console
 
 FORMATS = ("table", "json", "yaml", "markdown", "junit", "sarif")
 FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
@@ -46,21 +46,21 @@ def print_report(report: Report, output: str, selected: Sequence[Drill], failing
         _print_warnings(report.warnings)
     match output:
         case "table":
-            from quorate.rehearsal.report import terminal
+            from quorate.rehearse.report import terminal
 
             width = None if sys.stdout.isatty() or "COLUMNS" in os.environ else DEFAULT_WIDTH
             terminal.print_report(report, stdout_console(width))
         case "markdown":
-            from quorate.rehearsal.report.advice import what_to_do
-            from quorate.rehearsal.report.markdown import markdown
+            from quorate.rehearse.report.advice import what_to_do
+            from quorate.rehearse.report.markdown import markdown
 
             print(markdown(report_data(report), what_to_do(report)), end="")
         case "junit":
-            from quorate.rehearsal.report.junit import junit
+            from quorate.rehearse.report.junit import junit
 
             print(junit(report, failing), end="")
         case "sarif":
-            from quorate.rehearsal.report.sarif import sarif
+            from quorate.rehearse.report.sarif import sarif
 
             print_data(sarif(report, selected, Path.cwd()), "json")
         case _:
@@ -74,7 +74,7 @@ def trace_lines(report: Report) -> Iterator[bytes]:
 
 
 def page_content(report: Report) -> Iterator[bytes]:
-    from quorate.rehearsal.report.page.page import html
+    from quorate.rehearse.report.page.page import html
 
     yield html(report, report.alerts.marks() if report.alerts is not None else None).encode()
 

@@ -8,7 +8,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
-    from quorate.rehearsal.recording import RecordedDrill
+    from quorate.rehearse.recording import RecordedDrill
 
 EPILOG = """\
 Keys:
@@ -45,8 +45,8 @@ def replay(
     ] = False,
 ) -> None:
     """Step through the drills of a rehearsal: what each member did, the states of its pod, and the log."""
-    from quorate.edge.keyboard import has_keyboard
-    from quorate.rehearsal.report.replay_screen import story_lines
+    from quorate.rehearse.report.replay_screen import story_lines
+    from quorate.system.keyboard import has_keyboard
 
     drills = _read(trace)
     names = list(dict.fromkeys(d.drill for d in drills))
@@ -63,7 +63,7 @@ def _read(trace: Path) -> "list[RecordedDrill]":
     """Raises UsageError."""
     import orjson
 
-    from quorate.rehearsal.recording import TraceError, recorded_drills
+    from quorate.rehearse.recording import TraceError, recorded_drills
 
     try:
         with trace.open("rb") as file:
@@ -80,9 +80,9 @@ def _show(drills: "tuple[RecordedDrill, ...]") -> None:
     from rich.console import Console
 
     from quorate.cli.signals import exit_on_signals
-    from quorate.edge.keyboard import Keyboard
-    from quorate.rehearsal.replay import KEYS, Replay
-    from quorate.rehearsal.report.replay_screen import screen
+    from quorate.rehearse.replay import KEYS, Replay
+    from quorate.rehearse.report.replay_screen import screen
+    from quorate.system.keyboard import Keyboard
 
     console = Console(highlight=False)
     position, shown, last = Replay(drills), None, time.monotonic()

@@ -95,7 +95,7 @@ def resize(
     from quorate.change.replacement import with_changes
     from quorate.change.view import listed_if_allowed
     from quorate.cli.live_change import LiveChange, check_options, name_of, usage_errors
-    from quorate.edge.connect import connect
+    from quorate.sources.cluster.connect import connect
 
     check_options(output, yes=yes, dry_run=dry_run)
     if abort and (storage or values or add_claim or claims_only):
@@ -153,7 +153,7 @@ def resize(
 
 
 def _sizes(texts: Sequence[str]) -> list[str]:
-    from quorate.objects import quantity
+    from quorate.kube import quantity
 
     for text in texts:
         try:

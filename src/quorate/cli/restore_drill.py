@@ -1,11 +1,11 @@
 """What quorate drill restore does: plan, ask, restore, check, note the result, remove everything."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from typing import Any
 
-from quorate.assemble.changing import copy_of, rehearse
-from quorate.assemble.diagnosing import TargetError, diagnose_cluster
 from quorate.change.backups import Backup, read_newest_backup
+from quorate.change.changing import copy_of, rehearse
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.isolation import LISTENER
 from quorate.change.restore import Drill, plan_drill, without_velero
@@ -13,23 +13,23 @@ from quorate.change.restore_cleanup import read_leftovers
 from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform
 from quorate.change.restored_pod import template_names
 from quorate.change.run import MANAGER, Show
+from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, read_view
 from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import interrupted_by_signals, place_of
 from quorate.cli.output_format import print_data
 from quorate.cli.progress import shown_progress
-from quorate.diagnosis.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnosis.fixing.steps import Ref
-from quorate.diagnosis.request import DiagnosisRequest
-from quorate.diagnosis.target import Target
-from quorate.edge.api_connection import ClusterError
-from quorate.edge.api_writer import live_writer
-from quorate.edge.cluster_client import ClusterClient
-from quorate.edge.user_checks import UserChecks
-from quorate.kernel.clock import SECOND, Duration
-from dataclasses import dataclass, replace
-from quorate.objects.ages import human_duration
-from quorate.observe.restore_drills import HISTORY
+from quorate.diagnose.diagnosing import TargetError, diagnose_cluster
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Ref
+from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.target import Target
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import SECOND, Duration
+from quorate.monitoring.restore_drills import HISTORY
+from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.api_writer import live_writer
+from quorate.sources.cluster.client import ClusterClient
 
 Obj = dict[str, Any]
 GOOD = ("restorable", "starts", "planned", "declined", "removed")

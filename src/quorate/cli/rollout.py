@@ -14,7 +14,7 @@ from quorate.cli.parameters import Argument, Option
 if TYPE_CHECKING:
     from quorate.change.leadership import Leaders, Leads
     from quorate.change.view import SetView
-    from quorate.diagnosis.fixing.cluster_writer import ClusterWriter
+    from quorate.diagnose.fixing.cluster_writer import ClusterWriter
 
 EPILOG = """\
 Examples:
@@ -118,10 +118,10 @@ def rollout(
     from quorate.change.decision import RefusedError
     from quorate.change.leadership import notes_on_leader
     from quorate.change.rollout_state import Plan, partition_of
+    from quorate.change.user_checks import UserChecks
     from quorate.cli.live_change import LiveChange, check_options, name_of, seconds, usage_errors
-    from quorate.edge.connect import connect
-    from quorate.edge.prometheus import Prometheus
-    from quorate.edge.user_checks import UserChecks
+    from quorate.sources.cluster.connect import connect
+    from quorate.sources.prometheus import Prometheus
 
     verb = target[0] if len(target) > 1 and target[0] in VERBS else ""
     if len(target) > 1 and target[0] in ("undo", "rollback"):
@@ -193,9 +193,9 @@ def _leadership(
     """
     from quorate.change.leadership import NOBODY, leaders_among, read_leaders
     from quorate.change.rollout_state import Plan, change_of
+    from quorate.change.user_checks import UserChecks
     from quorate.change.view import ordinals
-    from quorate.controllers.statefulset.names import pod_name
-    from quorate.edge.user_checks import UserChecks
+    from quorate.simulator.controllers.statefulset.names import pod_name
 
     view = change.view
     members = [pod_name(view.name, i) for i in ordinals(view.obj)] if view.obj is not None else []
@@ -222,8 +222,8 @@ def _act(
     change: Any, verb: str, judge: Any, leader_command: str, fields: dict[str, Any], *, yes: bool, dry_run: bool
 ) -> int:
     """Carry out `status`, `pause`, ... on the rollout that is under way. `fields`: new values for its Plan."""
-    from quorate.assemble.changing import hold, send_first
     from quorate.change import rollout as machine
+    from quorate.change.changing import hold, send_first
     from quorate.change.record import kind_of
     from quorate.change.rollout_state import change_of
 
@@ -263,8 +263,8 @@ def _status(change: Any) -> int:
     from quorate.change.rollout_order import hold
     from quorate.change.view import ordinals
     from quorate.cli.restore_drill import causes_of
-    from quorate.controllers.statefulset.names import PODS
-    from quorate.diagnosis.fixing.steps import Ref
+    from quorate.diagnose.fixing.steps import Ref
+    from quorate.simulator.controllers.statefulset.names import PODS
 
     view, state, lines = change.view, "under way", [machine.describe(change.view)]
     decision = machine.decide(view)
@@ -287,8 +287,8 @@ def _status(change: Any) -> int:
 def _template(writer: "ClusterWriter", view: "SetView", images: list[str], file: Path | None) -> Any:
     """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
     from quorate.change.decision import RefusedError
-    from quorate.diagnosis.fixing.cluster_writer import RequestError
-    from quorate.diagnosis.fixing.steps import Patch
+    from quorate.diagnose.fixing.cluster_writer import RequestError
+    from quorate.diagnose.fixing.steps import Patch
 
     assert view.obj is not None
     template = _from_file(file, view.name) if file else view.obj["spec"]["template"]
@@ -314,7 +314,7 @@ def _template(writer: "ClusterWriter", view: "SetView", images: list[str], file:
 
 
 def _from_file(file: Path, name: str) -> Any:
-    from quorate.edge.manifests import ManifestError, read_manifests
+    from quorate.sources.manifests.reader import ManifestError, read_manifests
 
     try:
         sets = [m.obj for m in read_manifests([str(file)]) if m.obj.get("kind") == "StatefulSet"]

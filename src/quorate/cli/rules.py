@@ -1,15 +1,15 @@
 """quorate rules: print alerting rules for Prometheus. `quorate watch rules` shares its options."""
 
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated, Any
 
 from quorate.cli.complete import one_of
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.parameters import Option
-from dataclasses import dataclass
 
 if TYPE_CHECKING:
-    from quorate.observe.alerting import Rule
+    from quorate.monitoring.alerting import Rule
 
 EPILOG = """\
 Examples:
@@ -25,7 +25,7 @@ FORMATS = ("prometheus", "operator")
 
 
 def _complete(incomplete: str) -> list[str]:
-    from quorate.observe.alerting import rules as known
+    from quorate.monitoring.alerting import rules as known
 
     return [rule.alert for rule in known() if rule.alert.startswith(incomplete)]
 
@@ -84,7 +84,7 @@ class RuleFile:
         parse_labels(self.labels)
 
     def text(self, groups: list[dict[str, Any]]) -> str:
-        from quorate.observe import alerting
+        from quorate.monitoring import alerting
 
         document: dict[str, Any] = {"groups": groups}
         if self.output == "operator":
@@ -106,7 +106,7 @@ def rules(
     label: Labels = None,
 ) -> None:
     """Print alerting rules for Prometheus, each with a link to its runbook."""
-    from quorate.observe import alerting
+    from quorate.monitoring import alerting
 
     file = RuleFile(output, runbooks, name, namespace, label or [])
     print(file.text(alerting.rule_groups(selected_rules(select, only, plain, job), runbooks)["groups"]), end="")
@@ -114,7 +114,7 @@ def rules(
 
 def selected_rules(select: list[str] | None, only: list[str] | None, plain: bool, job: str) -> tuple["Rule", ...]:
     """Return the alerts that these options choose. Raises UsageError."""
-    from quorate.observe import alerting
+    from quorate.monitoring import alerting
 
     sets = select or list(alerting.SETS)
     for name in sets:

@@ -9,7 +9,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
-    from quorate.observe.slo.objective import Objective
+    from quorate.monitoring.slo.objective import Objective
 
 Slo = Annotated[
     list[Path] | None,
@@ -32,8 +32,8 @@ Period = Annotated[
 
 def objectives_of(slo: list[Path] | None, period: str = "30d") -> tuple["Objective", ...]:
     """Read the files. Raises UsageError."""
-    from quorate.assemble.objectives import read_objectives
-    from quorate.observe.slo.objective import ObjectiveError
+    from quorate.monitoring.objectives import read_objectives
+    from quorate.monitoring.slo.objective import ObjectiveError
 
     try:
         return read_objectives(slo or (), period_of(period))
@@ -43,8 +43,8 @@ def objectives_of(slo: list[Path] | None, period: str = "30d") -> tuple["Objecti
 
 def period_of(text: str) -> int:
     """Return the Duration of --period. Raises UsageError."""
-    from quorate.observe.promql import duration
-    from quorate.observe.slo.limits import period_problem
+    from quorate.monitoring.promql import duration
+    from quorate.monitoring.slo.limits import period_problem
 
     if not re.fullmatch(r"\d{1,4}[dw]", text):
         raise UsageError(f"--period {text}: write days or weeks, like 30d or 4w")

@@ -36,8 +36,8 @@ File = Annotated[Path, Argument(help="The snapshot.", dir_okay=False)]
 @app.command(cls=Command, epilog="Example:\n  quorate snapshot save before.snap")
 def save(file: File, kubeconfig: Kubeconfig = None) -> None:
     """Save all objects of the running world, its revision, time and seed to one file (mode 0600)."""
-    from quorate.edge.snapshot import SnapshotError, unpack, write_snapshot
-    from quorate.edge.world_client import WorldClient, WorldError
+    from quorate.simulator.server.snapshot import SnapshotError, unpack, write_snapshot
+    from quorate.simulator.server.world_client import WorldClient, WorldError
 
     try:
         raw = WorldClient(kubeconfig).snapshot()
@@ -61,9 +61,9 @@ def restore(
     """Create a data folder from a snapshot. (A running world cannot be restored: its clients have seen later changes.)"""
     from contextlib import closing
 
-    from quorate.edge.persistence import Persistence
-    from quorate.edge.persistence_file import DataError
-    from quorate.edge.snapshot import SnapshotError, read_snapshot
+    from quorate.simulator.server.persistence import Persistence
+    from quorate.simulator.server.persistence_file import DataError
+    from quorate.simulator.server.snapshot import SnapshotError, read_snapshot
 
     try:
         saved = read_snapshot(file)

@@ -10,8 +10,8 @@ from typing import Any
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format, print_data
 from quorate.cli.signals import exit_on_signals
-from quorate.rehearsal.sweep.replay_command import ReplayCommand
-from quorate.rehearsal.sweep.summary import SweepReport
+from quorate.rehearse.sweep.replay_command import ReplayCommand
+from quorate.rehearse.sweep.summary import SweepReport
 
 FORMATS = ("table", "json", "yaml", "markdown", "csv")
 PLOTS = (".html", ".svg")
@@ -26,7 +26,7 @@ def check_output(output: str, plot: Path | None) -> None:
 
 def print_report(report: SweepReport, replay: ReplayCommand, output: str) -> None:
     """Print the report on stdout and warnings on stderr."""
-    from quorate.rehearsal.sweep.report import csv_text, markdown_lines, sweep_data, terminal_lines
+    from quorate.rehearse.sweep.report import csv_text, markdown_lines, sweep_data, terminal_lines
 
     for warning in report.warnings:
         print(f"warning: {warning}", file=sys.stderr)
@@ -42,7 +42,7 @@ def print_report(report: SweepReport, replay: ReplayCommand, output: str) -> Non
 
 
 def plot_content(report: SweepReport, replay: ReplayCommand, path: Path) -> Iterator[bytes]:
-    from quorate.rehearsal.sweep.plot import page, svg
+    from quorate.rehearse.sweep.plot import page, svg
 
     yield (page(report, replay) if path.suffix == ".html" else svg(report)).encode()
 

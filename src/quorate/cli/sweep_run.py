@@ -4,28 +4,28 @@ import shlex
 import sys
 from collections.abc import Collection
 from contextlib import ExitStack
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from quorate import __version__
-from quorate.assemble.drills import DrillsError, known_drills
-from quorate.assemble.sweeping import Variant, sweep
 from quorate.cli import rehearse_cluster, rehearse_input, rehearse_software
 from quorate.cli.errors import UsageError
 from quorate.cli.output_file import OutputFile
 from quorate.cli.rehearse_drills import chosen_drills
 from quorate.cli.sweep_output import SweepProgress, plot_content, print_report
-from quorate.edge.api_connection import ClusterError
-from quorate.edge.dask_cluster import DaskCluster, DaskError
-from quorate.edge.journal import Journal, JournalError
-from quorate.edge.manifests import ManifestError
-from quorate.edge.parallel import ParallelMap, WorkerError
-from dataclasses import dataclass, replace
-from quorate.rehearsal.cluster_options import ZONES
-from quorate.rehearsal.sweep import grid
-from quorate.rehearsal.sweep.grid import Case, Combination, GridError
-from quorate.rehearsal.sweep.replay_command import STDIN_FILE, ReplayCommand
-from quorate.rehearsal.sweep.results import CaseResult, from_data, input_hash, to_data
-from quorate.rehearsal.sweep.summary import SweepReport, summarise
+from quorate.drills.cluster_options import ZONES
+from quorate.rehearse.drill_sources import DrillsError, known_drills
+from quorate.rehearse.sweep import grid
+from quorate.rehearse.sweep.dask_cluster import DaskCluster, DaskError
+from quorate.rehearse.sweep.grid import Case, Combination, GridError
+from quorate.rehearse.sweep.journal import Journal, JournalError
+from quorate.rehearse.sweep.replay_command import STDIN_FILE, ReplayCommand
+from quorate.rehearse.sweep.results import CaseResult, from_data, input_hash, to_data
+from quorate.rehearse.sweep.summary import SweepReport, summarise
+from quorate.rehearse.sweep.sweeping import Variant, sweep
+from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.manifests.reader import ManifestError
+from quorate.system.parallel import ParallelMap, WorkerError
 
 
 @dataclass(frozen=True, slots=True)

@@ -108,15 +108,15 @@ def up(
     ] = None,
 ) -> None:
     """Serve a Kubernetes control plane with simulated nodes on loopback."""
-    from quorate.apiserver.access.authorizer import AuthorizationMode
-    from quorate.assemble.up import Announcement, NodesNotReadyError, ServiceRangeError, UpOptions, run_up
-    from quorate.edge.detach import detach as in_background
-    from quorate.edge.kubeconfig import KubeconfigError
-    from quorate.edge.persistence_file import DataError
-    from quorate.edge.running import DEFAULT_NAME, RunningWorldError, state_folder
-    from quorate.edge.serve import ListenError
-    from quorate.edge.snapshot import SnapshotError
-    from quorate.objects.times import parse_duration
+    from quorate.kube.times import parse_duration
+    from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
+    from quorate.simulator.server.kubeconfig import KubeconfigError
+    from quorate.simulator.server.persistence_file import DataError
+    from quorate.simulator.server.running import DEFAULT_NAME, RunningWorldError, state_folder
+    from quorate.simulator.server.serve import ListenError
+    from quorate.simulator.server.snapshot import SnapshotError
+    from quorate.simulator.server.up import Announcement, NodesNotReadyError, ServiceRangeError, UpOptions, run_up
+    from quorate.system.detach import detach as in_background
 
     mode: AuthorizationMode
     match authorization_mode:
@@ -248,7 +248,7 @@ def _service_urls(texts: list[str]) -> dict[str, str]:
 
 def _plugins(text: str) -> tuple[str, ...]:
     """Parse the value of --disable-admission-plugins. Raises UsageError."""
-    from quorate.apiserver.admission import PLUGIN_NAMES
+    from quorate.simulator.apiserver.admission import PLUGIN_NAMES
 
     names = tuple(name.strip() for name in text.split(",") if name.strip())
     for name in names:

@@ -110,8 +110,8 @@ def watch(
     if namespace and all_namespaces:
         raise UsageError("give either -n or -A")
 
-    from quorate.assemble.watching import WatchOptions
     from quorate.cli import watch_input, watch_run
+    from quorate.watch.watching import WatchOptions
 
     objectives = slo_options.objectives_of(slo, period)
     options = WatchOptions(

@@ -71,8 +71,8 @@ def dashboards(
 ) -> None:
     """Write dashboards for Grafana: executive, on-call and debug."""
     from quorate.cli.rules import parse_labels
-    from quorate.objects import go_yaml
-    from quorate.observe import dashboards as shipped
+    from quorate.kube import go_yaml
+    from quorate.monitoring import dashboards as shipped
 
     check_format(output, FORMATS)
     if schema not in shipped.SCHEMAS:
@@ -123,7 +123,7 @@ def _folder(target: str, names: tuple[str, ...]) -> Path | None:
 
 def _checked(option: str, expr: str | None) -> str:
     """Return the query, or "" for none. Prometheus' parser checks it where promtool is installed."""
-    from quorate.edge.promtool import Promtool, PromtoolError
+    from quorate.monitoring.promtool import Promtool, PromtoolError
 
     if expr is None:
         return ""

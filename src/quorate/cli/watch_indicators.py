@@ -49,12 +49,12 @@ def indicators(
     ] = "table",
 ) -> None:
     """Measure the indicators M1 to M15 against their targets."""
-    from quorate.assemble.measuring import measure_cluster, measure_prometheus
     from quorate.cli.audit_output import terminal_width
-    from quorate.edge.alerts import InputError
-    from quorate.edge.cluster_client import ClusterError
-    from quorate.edge.connect import connect
-    from quorate.objects.names import dns1123_label_errors
+    from quorate.kube.names import dns1123_label_errors
+    from quorate.sources.alerts import InputError
+    from quorate.sources.cluster.client import ClusterError
+    from quorate.sources.cluster.connect import connect
+    from quorate.watch.indicators.measuring import measure_cluster, measure_prometheus
     from quorate.watch.indicators.report import measurements_data, measurements_text
 
     check_format(output, FORMATS)
@@ -85,7 +85,7 @@ def indicators(
 
 def _own_queries(words: Sequence[str]) -> dict[str, str]:
     """Raises UsageError."""
-    from quorate.observe.indicators import INDICATORS
+    from quorate.monitoring.indicators import INDICATORS
 
     own = {}
     for word in words:

@@ -51,13 +51,13 @@ def init(
     overwrite: Overwrite = False,
 ) -> None:
     """Write a file of objectives for the StatefulSets of a cluster, of manifests or of a dump."""
-    from quorate.assemble.first_objectives import candidates_in
     from quorate.cli.output_file import OutputFile
     from quorate.cli.progress import shown_progress
     from quorate.cli.signals import exit_on_signals
-    from quorate.observe.slo.first_file import openslo_file, sloth_file
-    from quorate.observe.slo.limits import target_problem, warnings_about
-    from quorate.observe.slo.objective import Objective, ObjectiveError
+    from quorate.monitoring.slo.first_file import openslo_file, sloth_file
+    from quorate.monitoring.slo.limits import target_problem, warnings_about
+    from quorate.monitoring.slo.objective import Objective, ObjectiveError
+    from quorate.watch.first_objectives import candidates_in
 
     if form not in FORMATS:
         raise UsageError(f"no such format: {form} ({', '.join(FORMATS)})")

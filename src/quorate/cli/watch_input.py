@@ -7,8 +7,8 @@ from pathlib import Path
 import orjson
 
 from quorate.cli.errors import UsageError
-from quorate.kernel.clock import HOUR, Duration
-from quorate.objects.times import parse_duration
+from quorate.kube.clock import HOUR, Duration
+from quorate.kube.times import parse_duration
 
 TOKEN_VARIABLE = "QUORATE_WATCH_TOKEN"
 MIN_TOKEN_LENGTH = 16

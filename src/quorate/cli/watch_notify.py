@@ -26,9 +26,9 @@ def notify(
     ],
 ) -> None:
     """Send a test message to destinations of --notify. It needs no cluster."""
-    from quorate.assemble.delivering import send_trial
-    from quorate.edge.destinations import parse_destination
-    from quorate.edge.notifications import DeliveryError, PartlyDeliveredError
+    from quorate.watch.notify.delivering import send_trial
+    from quorate.watch.notify.destinations import parse_destination
+    from quorate.watch.notify.notifications import DeliveryError, PartlyDeliveredError
 
     try:
         parsed = [parse_destination(text) for text in destinations]

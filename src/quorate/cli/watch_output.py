@@ -6,8 +6,8 @@ from rich.console import Console
 from rich.text import Text
 
 from quorate.cli.output_format import print_data
-from quorate.kernel.clock import Instant
-from quorate.objects.times import time_text
+from quorate.kube.clock import Instant
+from quorate.kube.times import time_text
 from quorate.watch import report
 from quorate.watch.overview import Entry
 from quorate.watch.workload import Workload

@@ -64,9 +64,9 @@ def routes(
     namespace: Annotated[str, Option("--namespace", "-n", help="Namespace of the Secret.")] = "",
 ) -> None:
     """Print a configuration for Alertmanager: pages apart from tickets, one group for each incident."""
-    from quorate.objects import go_yaml
-    from quorate.observe.routing.receivers import MailServer, receiver, watch_receiver
-    from quorate.observe.routing.routes import configuration, gaps, operator_secret
+    from quorate.kube import go_yaml
+    from quorate.monitoring.routing.receivers import MailServer, receiver, watch_receiver
+    from quorate.monitoring.routing.routes import configuration, gaps, operator_secret
 
     check_format(output, FORMATS)
     if output != "operator" and (namespace or name != SECRET):
@@ -100,7 +100,7 @@ def _about(option: str) -> Iterator[None]:
 def _intervals(option: str, texts: list[str]) -> list[dict[str, Any]]:
     from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-    from quorate.observe.routing.mute_times import time_intervals
+    from quorate.monitoring.routing.mute_times import time_intervals
 
     out = []
     for text in texts:

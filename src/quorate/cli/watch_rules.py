@@ -2,13 +2,13 @@
 
 import re
 import sys
+from dataclasses import replace
 from typing import Annotated
 
 from quorate.cli import rules as options
 from quorate.cli import slo_options
 from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
-from dataclasses import replace
 
 EPILOG = """\
 A StatefulSet that no file names has the default objective: a majority of its members is ready for 99.9 % of the period.
@@ -52,10 +52,10 @@ def rules(
     no_check: NoCheck = False,
 ) -> None:
     """Print all rules for Prometheus, with those of error budgets."""
-    from quorate.assemble.objectives import check_queries
-    from quorate.observe.slo.limits import warnings_about
-    from quorate.observe.slo.objective import DEFAULT, ObjectiveError
-    from quorate.observe.slo.rules import all_groups
+    from quorate.monitoring.objectives import check_queries
+    from quorate.monitoring.slo.limits import warnings_about
+    from quorate.monitoring.slo.objective import DEFAULT, ObjectiveError
+    from quorate.monitoring.slo.rules import all_groups
 
     file = options.RuleFile(output, runbooks, name, namespace, label or [])
     if objectives_only and (select or only or plain):
@@ -88,9 +88,9 @@ def rules(
 
 
 def _interval(text: str) -> int:
-    from quorate.kernel.clock import SECOND
-    from quorate.observe.promql import duration
-    from quorate.observe.slo.rules import PERIOD_INTERVAL
+    from quorate.kube.clock import SECOND
+    from quorate.monitoring.promql import duration
+    from quorate.monitoring.slo.rules import PERIOD_INTERVAL
 
     if not re.fullmatch(r"(\d{1,4}m)?(\d{1,4}s)?", text) or not 5 * SECOND <= duration(text) <= PERIOD_INTERVAL:
         raise UsageError(

@@ -5,23 +5,23 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from pathlib import Path
 
-from quorate.assemble.watch_serving import ServingOptions, WatchService
-from quorate.assemble.watching import Watcher, WatchOptions
 from quorate.cli.errors import UsageError
 from quorate.cli.progress import shown_progress
 from quorate.cli.signals import exit_on_signals
 from quorate.cli.watch_output import entry_line, print_state
-from quorate.edge.alertmanager import Alertmanager
-from quorate.edge.alerts import InputError
-from quorate.edge.cluster_client import ClusterError
-from quorate.edge.connect import connect
-from quorate.edge.destinations import parse_destination
-from quorate.edge.lossy_output import LossyOutput
-from quorate.edge.running import RunningWorldError
-from quorate.edge.serve import ListenError
-from quorate.edge.watch_history import HistoryError
-from quorate.observe.routing.receivers import is_url
+from quorate.monitoring.routing.receivers import is_url
+from quorate.simulator.server.running import RunningWorldError
+from quorate.simulator.server.serve import ListenError
+from quorate.sources.alertmanager import Alertmanager
+from quorate.sources.alerts import InputError
+from quorate.sources.cluster.client import ClusterError
+from quorate.sources.cluster.connect import connect
+from quorate.system.lossy_output import LossyOutput
 from quorate.watch import report
+from quorate.watch.history import HistoryError
+from quorate.watch.notify.destinations import parse_destination
+from quorate.watch.serving import ServingOptions, WatchService
+from quorate.watch.watching import Watcher, WatchOptions
 
 DIAGNOSES_OF_ONCE = 60.0
 """Seconds for which --once waits for diagnoses."""

@@ -10,7 +10,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
-    from quorate.edge.cluster_client import ClusterClient
+    from quorate.sources.cluster.client import ClusterClient
     from quorate.watch.silences import SetKey
 
 EPILOG = """\
@@ -67,11 +67,11 @@ def silence(
     import asyncio
     import shutil
 
-    from quorate.assemble.silencing import silenced
     from quorate.cli.live_change import interrupted_by_signals, seconds, usage_errors
-    from quorate.edge.command import run_command
-    from quorate.edge.connect import connect
-    from quorate.kernel.clock import SECOND
+    from quorate.kube.clock import SECOND
+    from quorate.sources.cluster.connect import connect
+    from quorate.system.command import run_command
+    from quorate.watch.silencing import silenced
 
     names, command = _split(words)
     nodes = [name.removeprefix("node/") for name in node or ()]
@@ -120,8 +120,8 @@ def _split(words: list[str]) -> tuple[list[str], list[str]]:
 def _sets(cluster: "ClusterClient", namespace: str | None, names: list[str], nodes: list[str]) -> "list[SetKey]":
     """Raises UsageError for a set or a node that does not exist, and RequestError."""
     from quorate.change.view import statefulset_ref
-    from quorate.diagnosis.fixing.steps import Ref
-    from quorate.edge.api_writer import live_writer
+    from quorate.diagnose.fixing.steps import Ref
+    from quorate.sources.cluster.api_writer import live_writer
     from quorate.watch.silences import sets_on
 
     reader, where = live_writer(cluster), namespace or cluster.namespace

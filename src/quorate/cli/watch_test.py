@@ -85,12 +85,11 @@ def test(
     ] = "table",
 ) -> None:
     """Test alerts: each must fire in its drill, and stay silent in good changes."""
-    from quorate.assemble import alert_tests
     from quorate.cli.progress import shown_progress
     from quorate.cli.signals import exit_on_signals
-    from quorate.edge.api_connection import ClusterError
-    from quorate.edge.manifests import ManifestError
-    from quorate.watch.alert_tests import formats
+    from quorate.sources.cluster.api_connection import ClusterError
+    from quorate.sources.manifests.reader import ManifestError
+    from quorate.watch.alert_tests import formats, running
     from quorate.watch.alert_tests.expectations import AlertTestError
     from quorate.watch.alert_tests.report import count, report_data
 
@@ -113,19 +112,19 @@ def test(
     is_built_in = given == rehearse_input.Input([], [])
     if not is_built_in:
         given.check("--namespace, --context and --kubeconfig belong to --from-cluster")
-    selection = alert_tests.Selection(rules or (), with_ours, slo or (), expect, only or (), drill or (), strict)
+    selection = running.Selection(rules or (), with_ours, slo or (), expect, only or (), drill or (), strict)
     try:
         if unit_tests is not None:
-            alert_tests.check_folder(unit_tests)
-        alert_tests.check_manifests(given.paths, selection)
+            running.check_folder(unit_tests)
+        running.check_manifests(given.paths, selection)
         with exit_on_signals(), shown_progress() as tell:
             tell("reading")
-            suite = alert_tests.read_suite(selection, is_built_in=is_built_in)
+            suite = running.read_suite(selection, is_built_in=is_built_in)
             manifests = None if is_built_in else rehearse_input.read_input(given)
-            untested = alert_tests.untested_rules(manifests or (), selection)
-            result = alert_tests.play_suite(suite, manifests, workload or (), tell)
+            untested = running.untested_rules(manifests or (), selection)
+            result = running.play_suite(suite, manifests, workload or (), tell)
             tell("writing unit tests")
-            written = alert_tests.write_unit_tests(result, unit_tests) if unit_tests is not None else None
+            written = running.write_unit_tests(result, unit_tests) if unit_tests is not None else None
     except (AlertTestError, ClusterError, ManifestError) as error:
         raise UsageError(str(error)) from None
     if output in ("json", "yaml"):

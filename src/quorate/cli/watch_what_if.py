@@ -26,7 +26,7 @@ FORMATS = ("text", "json", "yaml")
 
 
 def _targets(ctx: typer.Context, incomplete: str) -> list[str]:
-    from quorate.objects.node_labels import ZONE
+    from quorate.kube.node_labels import ZONE
 
     event = ctx.params.get("event")
     found = diagnose_complete.objects(ctx, "pods" if event == "pod-deleted" else "nodes")
@@ -63,11 +63,11 @@ def what_if(
     ] = "text",
 ) -> None:
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
-    from quorate.assemble.what_if import of_one_namespace
-    from quorate.assemble.what_if_copy import ask
-    from quorate.assemble.what_if_reading import read_cluster, read_dump
     from quorate.cli import audit_output
     from quorate.cli.progress import shown_progress
+    from quorate.watch.questions.asking import of_one_namespace
+    from quorate.watch.questions.child import ask
+    from quorate.watch.questions.reading import read_cluster, read_dump
     from quorate.watch.questions.targets import event_named
     from quorate.watch.questions.text import answer_data, answer_text
     from quorate.watch.what_if import Question, QuestionError

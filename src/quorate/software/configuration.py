@@ -4,11 +4,11 @@ import base64
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from dataclasses import dataclass
-from quorate.kernel.lazy_regex import lazy_regex
+from quorate.kube.lazy_regex import lazy_regex
 
 Obj = dict[str, Any]
 

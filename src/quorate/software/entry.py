@@ -1,12 +1,12 @@
 """The entries of the catalogue, read and checked."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, get_args
 
-from quorate.kernel.compiled import CompiledFolder
-from dataclasses import dataclass, field
+from quorate.kube.compiled import CompiledFolder
 
 Leadership = Literal["elected", "fixed", "shared", "separate"]
 """elected: one leader, and another member can take over. fixed: the same member always. shared: every member leads a part of
@@ -177,7 +177,7 @@ class Software:
 
 def read(id: str, content: bytes) -> Software:
     """Return the entry of a file. Raises EntryError."""
-    from quorate.objects import go_yaml
+    from quorate.kube import go_yaml
 
     try:
         return parse(id, go_yaml.load(content))
@@ -276,7 +276,7 @@ def _summary(entry: Software) -> Summary:
 
 
 FILES = CompiledFolder(
-    Path(__file__).with_name("catalogue"), _entry_of_file, ("software/entry.py", "software/hooks/*"), _summary
+    Path(__file__).with_name("catalogue"), _entry_of_file, Path(__file__).with_name("hooks").glob("*"), _summary
 )
 
 

@@ -2,8 +2,8 @@
 
 import re
 from collections.abc import Iterable, Mapping
-
 from dataclasses import dataclass, replace
+
 from quorate.software.configuration import Configuration, accompanies, names_server
 from quorate.software.entry import ManualStep, Setting, Sign, Software, Tells, Wait, catalogue
 

@@ -2,16 +2,16 @@
 
 from collections.abc import Iterable, Mapping
 from copy import deepcopy
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from quorate.apiserver.bodies import Body
-from quorate.assemble.world import World
-from quorate.contract.plan import Obj
-from quorate.edge.manifests import ManifestError, manifests_in, read_manifests
-from quorate.kernel.clock import SECOND
-from dataclasses import replace
-from quorate.objects.api_resources import APIResource
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import SECOND
+from quorate.simulator.apiserver.bodies import Body
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.world import World
+from quorate.sources.manifests.reader import ManifestError, manifests_in, read_manifests
 
 Manifests = str | Path | Mapping[str, Any] | Iterable["str | Path | Mapping[str, Any]"]
 """A file or folder, YAML text, an object, or several of these. A string with several lines is YAML, otherwise a path."""

@@ -14,20 +14,20 @@ from typing import Any, cast
 
 import orjson
 
-from quorate.apiserver.access.authorizer import AuthorizationMode
-from quorate.apiserver.http import HttpRequest
-from quorate.assemble.serving import WATCH_CACHE_SIZE, WorldApi
-from quorate.assemble.snapshots import restore_world, take_snapshot
-from quorate.assemble.world import World, WorldConfig, create_world
-from quorate.contract.errors import StatusError
-from quorate.contract.plan import Obj
-from quorate.edge.background import Background
-from quorate.edge.certificates import new_token
-from quorate.edge.kubeconfig import kubeconfig, write_kubeconfig
-from quorate.edge.serve import ServingOptions
-from quorate.edge.snapshot import pack, read_snapshot, write_snapshot
-from quorate.kernel.clock import EPOCH, SECOND, Instant, WallClock, wall_microseconds
-from quorate.objects.times import parse_duration, parse_time
+from quorate.kube.clock import EPOCH, SECOND, Instant, WallClock, wall_microseconds
+from quorate.kube.errors import StatusError
+from quorate.kube.times import parse_duration, parse_time
+from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
+from quorate.simulator.apiserver.http import HttpRequest
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.server.background import Background
+from quorate.simulator.server.certificates import new_token
+from quorate.simulator.server.kubeconfig import kubeconfig, write_kubeconfig
+from quorate.simulator.server.serve import ServingOptions
+from quorate.simulator.server.serving import WATCH_CACHE_SIZE, WorldApi
+from quorate.simulator.server.snapshot import pack, read_snapshot, write_snapshot
+from quorate.simulator.snapshots import restore_world, take_snapshot
+from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.testing import clients, conditions
 from quorate.testing.applying import Manifests, apply
 from quorate.testing.copying_client import CopyingClient
@@ -209,7 +209,7 @@ class Cluster:
     def apply(self, manifests: Manifests, namespace: str = "default") -> list[Obj]:
         """Apply files, folders, YAML text or objects in order (server-side apply), and return the committed objects.
 
-        `namespace` is for objects without one. Raises StatusError, quorate.edge.manifests.ManifestError.
+        `namespace` is for objects without one. Raises StatusError, quorate.sources.manifests.reader.ManifestError.
         """
         return self._server.do(lambda: apply(self._world, manifests, namespace))
 

@@ -6,14 +6,14 @@ from typing import Any
 
 import orjson
 
-from quorate.apiserver.columns.jsonpath import first
-from quorate.apiserver.store.store import Change
-from quorate.assemble.world import World
-from quorate.contract.plan import Obj
-from quorate.edge.driver import Driver
-from quorate.kernel.clock import Duration
-from quorate.objects.api_resources import APIResource
-from quorate.objects.pod import condition
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import Duration
+from quorate.kube.pod import condition
+from quorate.simulator.apiserver.columns.jsonpath import first
+from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.server.driver import Driver
+from quorate.simulator.world import World
 from quorate.testing.rollout import rolled_out
 
 MAX_EVENTS = 5

@@ -7,8 +7,8 @@ has sent or got, as with any other client, so it gets to hold no part of a commi
 from copy import deepcopy
 from typing import Any, Literal
 
-from quorate.apiserver.client import LocalClient
-from quorate.contract.plan import Obj, Subresource
+from quorate.simulator.apiserver.client import LocalClient
+from quorate.simulator.runtime.plan import Obj, Subresource
 
 
 class CopyingClient(LocalClient):

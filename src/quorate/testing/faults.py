@@ -3,9 +3,9 @@
 from types import TracebackType
 from typing import Any
 
-from quorate.assemble.world import World
-from quorate.faults.injection.fault import ActiveFault
-from quorate.objects.times import parse_duration
+from quorate.kube.times import parse_duration
+from quorate.simulator.faults.injection.fault import ActiveFault
+from quorate.simulator.world import World
 from quorate.testing.thread_proxy import Do
 
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 if TYPE_CHECKING:
-    from quorate.assemble.world import World
+    from quorate.simulator.world import World
     from quorate.testing.cluster import Cluster
 
 

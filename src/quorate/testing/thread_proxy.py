@@ -4,11 +4,11 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from quorate.apiserver.client import LocalClient
-from quorate.apiserver.store.store import Store
-from quorate.assemble.world import World
-from quorate.faults.injection.injector import FaultInjector
-from quorate.objects.indexer import Indexer
+from quorate.kube.indexer import Indexer
+from quorate.simulator.apiserver.client import LocalClient
+from quorate.simulator.apiserver.store.store import Store
+from quorate.simulator.faults.injection.injector import FaultInjector
+from quorate.simulator.world import World
 
 PROXIED_TYPES = (World, Store, Indexer, LocalClient, FaultInjector)
 """Types that are wrapped in a proxy, too. Everything else is immutable data, such as committed objects."""

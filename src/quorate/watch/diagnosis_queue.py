@@ -1,9 +1,9 @@
 """Which workloads are diagnosed next. Times are seconds of a real clock: they limit the load on the API server."""
 
 from collections.abc import Sequence
-
-from quorate.diagnosis.target import Target
 from dataclasses import dataclass
+
+from quorate.diagnose.target import Target
 from quorate.watch.groups import OWNERS
 from quorate.watch.workload import Workload
 

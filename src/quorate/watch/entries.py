@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from quorate.kernel.clock import Instant
+from quorate.kube.clock import Instant
 from quorate.watch.overview import Entry, EntryKind
 from quorate.watch.workload import Member, Workload
 

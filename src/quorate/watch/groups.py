@@ -1,14 +1,14 @@
 """Which pods form a stateful workload: those of a StatefulSet, and those with claims of a Deployment or an operator."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
 from itertools import takewhile
 
-from quorate.contract.plan import Obj
-from quorate.diagnosis.events import instant
-from quorate.kernel.clock import MINUTE, Instant
-from dataclasses import dataclass
-from quorate.objects.indexer import Indexer
-from quorate.objects.pod import condition, is_finished, is_ready, is_terminating, phase
+from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.indexer import Indexer
+from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
+from quorate.model.events import instant
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.pod_owner import ordinal_of, owner_of
 from quorate.watch.workload import workload_id
 

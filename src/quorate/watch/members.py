@@ -1,9 +1,9 @@
 """The members of a workload as the page shows them."""
 
-from quorate.contract.plan import Obj
-from quorate.objects.indexer import Indexer
-from quorate.objects.node_labels import ZONE
-from quorate.objects.pod import condition, is_ready, is_terminating, phase
+from quorate.kube.indexer import Indexer
+from quorate.kube.node_labels import ZONE
+from quorate.kube.pod import condition, is_ready, is_terminating, phase
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.groups import CLAIMS, Group, own_claims
 from quorate.watch.overview import Node
 from quorate.watch.pod_owner import ordinal_of

@@ -4,20 +4,20 @@ Work is done only for workloads that a change concerns or whose time has come, s
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-from quorate.contract.plan import Obj
-from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.diagnosis.events import instant
-from quorate.diagnosis.unfinished_change import LABEL
-from quorate.kernel.clock import Duration, Instant
 from dataclasses import dataclass, field
-from quorate.objects.ages import human_duration
-from quorate.objects.indexer import Indexer, key_of
-from quorate.objects.pod import condition, is_ready, is_terminating
-from quorate.objects.selector_index import SelectorIndex
-from quorate.objects.selectors import selector
-from quorate.observe.slo.objective import DEFAULT_PERIOD, Objective
-from quorate.observe.slo.windows import LONGEST
+
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.unfinished_change import LABEL
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import Duration, Instant
+from quorate.kube.indexer import Indexer, key_of
+from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.selector_index import SelectorIndex
+from quorate.kube.selectors import selector
+from quorate.model.events import instant
+from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
+from quorate.monitoring.slo.windows import LONGEST
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch import groups
 from quorate.watch.entries import entries_between
 from quorate.watch.groups import CLAIMS, DEPLOYMENTS, OWNERS, SETS, Group, parts_of, workloads_of_pod

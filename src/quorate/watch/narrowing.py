@@ -6,9 +6,9 @@ So a workload is first diagnosed without the other workloads, and only if the ca
 import re
 from collections.abc import Callable, Iterable
 
-from quorate.contract.plan import Obj
-from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.diagnosis.events import about_of
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.model.events import about_of
+from quorate.simulator.runtime.plan import Obj
 
 CROWDED = 200
 """Pods in a namespace from which on this pays."""

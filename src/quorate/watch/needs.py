@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from quorate.contract.plan import Obj
-from quorate.observe.slo.objective import Needs
+from quorate.monitoring.slo.objective import Needs
+from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of, names_server, referenced_configs
 from quorate.software.entry import Software, catalogue
 from quorate.software.recognition import recognise

@@ -1,10 +1,10 @@
 """The outages of one workload, and what they leave of its error budget."""
 
 from collections.abc import Iterable
-
-from quorate.kernel.clock import HOUR, SECOND, Duration, Instant
 from dataclasses import dataclass, replace
-from quorate.observe.slo.objective import Objective
+
+from quorate.kube.clock import HOUR, SECOND, Duration, Instant
+from quorate.monitoring.slo.objective import Objective
 from quorate.watch.workload import ErrorBudget
 
 

@@ -1,11 +1,11 @@
 """What the page reads: the present state of a watched cluster, and its history."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Literal, Protocol
 
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import Instant
-from dataclasses import dataclass
+from quorate.kube.clock import Instant
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.workload import Workload
 
 EntryKind = Literal["down", "problem", "member", "alert", "planned", "recovered", "watch"]

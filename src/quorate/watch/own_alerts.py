@@ -2,15 +2,15 @@
 
 from collections.abc import Iterable, Iterator
 
-from quorate.contract.plan import Obj
-from quorate.diagnosis.events import instant
-from quorate.kernel.clock import MINUTE, Duration, Instant
-from quorate.objects.ages import human_duration
-from quorate.objects.indexer import Indexer
-from quorate.objects.pod import is_ready
-from quorate.observe.routing.routes import NEVER_SILENCED
-from quorate.observe.slo.objective import Objective
-from quorate.observe.slo.windows import windows
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.indexer import Indexer
+from quorate.kube.pod import is_ready
+from quorate.model.events import instant
+from quorate.monitoring.routing.routes import NEVER_SILENCED
+from quorate.monitoring.slo.objective import Objective
+from quorate.monitoring.slo.windows import windows
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.groups import CLAIMS, Group
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.workload import Alert, AlertSeverity, Member, Problem, Workload

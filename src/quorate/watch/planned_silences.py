@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from quorate.kernel.clock import MINUTE, Instant
+from quorate.kube.clock import MINUTE, Instant
 from quorate.watch.own_alerts import BURN
 from quorate.watch.silences import SetKey, tail_after_restarts
 from quorate.watch.workload import Workload

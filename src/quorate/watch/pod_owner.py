@@ -1,9 +1,10 @@
 """The workload that a pod belongs to, by the pod alone. The page and the answers to what-if name it alike."""
 
-from quorate.contract.plan import Obj
 from dataclasses import dataclass
-from quorate.objects.api_resources import by_kind
-from quorate.objects.owners import controller_of
+
+from quorate.kube.api_resources import by_kind
+from quorate.kube.owners import controller_of
+from quorate.simulator.runtime.plan import Obj
 
 POD_NAME = "statefulset.kubernetes.io/pod-name"
 REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "Job")

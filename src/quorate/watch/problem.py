@@ -1,9 +1,10 @@
 """A diagnosis, shortened to what the page and a notification show."""
 
-from quorate.audit.report.commands import KubeconfigOptions, for_cluster
-from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.kernel.clock import Instant
 from dataclasses import replace
+
+from quorate.audit.report.commands import KubeconfigOptions, for_cluster
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.kube.clock import Instant
 from quorate.watch.workload import Problem
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3

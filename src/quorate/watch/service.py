@@ -1,11 +1,12 @@
 """Whether a workload serves, since when, and whether somebody has planned what happens to it."""
 
-from quorate.contract.plan import Obj
-from quorate.diagnosis.events import instant
-from quorate.kernel.clock import MINUTE, SECOND, Instant
 from dataclasses import dataclass, field
-from quorate.objects.pod import condition, is_ready
-from quorate.observe.slo.objective import Needs
+
+from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.kube.pod import condition, is_ready
+from quorate.model.events import instant
+from quorate.monitoring.slo.objective import Needs
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.groups import Group
 from quorate.watch.needs import members_needed
 from quorate.watch.outages import Outages

@@ -2,9 +2,9 @@
 
 from collections.abc import Collection, Iterable, Mapping
 
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE, Duration
-from quorate.observe.routing.routes import NEVER_SILENCED as NEVER_SILENCED
+from quorate.kube.clock import MINUTE, Duration
+from quorate.monitoring.routing.routes import NEVER_SILENCED
+from quorate.simulator.runtime.plan import Obj
 
 SetKey = tuple[str, str]
 """The namespace and the name of a StatefulSet."""

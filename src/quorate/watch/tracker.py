@@ -1,13 +1,13 @@
 """One workload over time: from its objects, its diagnosis and its past to what the page shows."""
 
 from collections.abc import Iterator, Sequence
-
-from quorate.contract.plan import Obj
-from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.kernel.clock import HOUR, MINUTE, SECOND, Instant
 from dataclasses import dataclass, field, replace
-from quorate.objects.indexer import Indexer
-from quorate.observe.slo.objective import Objective
+
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
+from quorate.kube.indexer import Indexer
+from quorate.monitoring.slo.objective import Objective
+from quorate.simulator.runtime.plan import Obj
 from quorate.software.entry import Software
 from quorate.watch import own_alerts
 from quorate.watch.groups import Group, parts_of

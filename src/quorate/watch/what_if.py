@@ -1,9 +1,9 @@
 """A question about a failure, and its answer from a copy of the cluster."""
 
+from dataclasses import dataclass
 from typing import Literal
 
-from quorate.kernel.clock import Duration
-from dataclasses import dataclass
+from quorate.kube.clock import Duration
 
 Event = Literal["node-dies", "node-drained", "zone-dies", "pod-deleted"]
 

@@ -3,11 +3,11 @@
 They hold instants, never ages, so that a workload in which nothing happens stays equal.
 """
 
+from dataclasses import dataclass
 from typing import Literal
 
-from quorate.kernel.clock import Duration, Instant
-from dataclasses import dataclass
-from quorate.observe.slo.objective import Needs
+from quorate.kube.clock import Duration, Instant
+from quorate.monitoring.slo.objective import Needs
 
 State = Literal["down", "problem", "degraded", "changing", "healthy", "stopped"]
 """The worst first. down: too few members are ready to serve. problem: it serves, and the diagnosis has found a cause or an alert

@@ -6,9 +6,8 @@ from dataclasses import replace
 import pytest
 from tests.audit.auditing import example, manifests
 
-from quorate.assemble.auditing import input_of_documents
-from quorate.assemble.simulator import WorldSimulator
 from quorate.audit.audit_input import AuditInput
+from quorate.audit.auditing import input_of_documents
 from quorate.audit.changes import Change, ObjectRef, merge_three, patched, patched_container
 from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.fixing import regressions
@@ -16,9 +15,10 @@ from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner
 from quorate.audit.fixing.file_changes import why_without_file, with_fixes
 from quorate.audit.fixing.summary import summary
 from quorate.audit.result import AuditResult
-from quorate.contract.plan import Obj
-from quorate.edge.manifests import manifests_in
-from quorate.rehearsal.drill import drill_named
+from quorate.audit.simulator import WorldSimulator
+from quorate.drills.drill import drill_named
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import manifests_in
 
 TEXT = "apiVersion: v1\nkind: Service\nmetadata: {name: db}\nspec: {a: 0, b: 0, c: 0}\n"
 DB = ObjectRef("Service", "default", "db")

@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 from tests.audit.auditing import example, example_file, input_of_file
 
-from quorate.assemble.audit_fixing import fix_files
 from quorate.audit.configuration import Configuration
 from quorate.audit.fixing import regressions
 from quorate.audit.fixing.combination import Selection
+from quorate.audit.fixing.writing import fix_files
 from quorate.audit.result import AuditResult
 from quorate.cli.main import main
-from quorate.edge.manifest_files import ManifestFileError, read_for_writing, replace_texts
-from quorate.rehearsal.drill import drill_named
+from quorate.drills.drill import drill_named
+from quorate.sources.manifests.files import ManifestFileError, read_for_writing, replace_texts
 
 ETCD = example_file("budget-missing", "found").read_text()
 BUDGET = """\

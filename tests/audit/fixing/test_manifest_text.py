@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
-from quorate.contract.plan import Obj
-from quorate.edge.manifests import manifests_in
-from quorate.objects import go_yaml
-from quorate.objects.patch.merge import apply_merge_patch
+from quorate.kube import go_yaml
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import manifests_in
 
 HEAD = "apiVersion: v1\nkind: Set\nmetadata: {name: db}\n"
 BUDGET = {"apiVersion": "policy/v1", "kind": "Budget", "metadata": {"name": "db"}, "spec": {"of": ["db"]}}

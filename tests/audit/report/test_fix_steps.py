@@ -16,7 +16,7 @@ from quorate.audit.report.commands import KubeconfigOptions, for_cluster, kubect
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
-from quorate.contract.plan import Obj
+from quorate.simulator.runtime.plan import Obj
 from quorate.testing import Cluster
 
 EU = KubeconfigOptions("eu")

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.observe.slo.rules import all_groups
+from quorate.monitoring.slo.rules import all_groups
 from quorate.watch.alert_tests import reasons
 from quorate.watch.alert_tests.built_in import Names, names_for, renamed
 from quorate.watch.alert_tests.expectations import our_expectations

@@ -12,11 +12,11 @@ import pytest
 from tests.programs import program
 from typer.testing import CliRunner
 
-from quorate.assemble.alert_tests import Selection, check_folder, play_suite, read_suite, write_unit_tests
 from quorate.cli.app import app
-from quorate.edge.manifests import read_manifests
+from quorate.sources.manifests.reader import read_manifests
 from quorate.watch.alert_tests import formats
 from quorate.watch.alert_tests.report import report_data
+from quorate.watch.alert_tests.running import Selection, check_folder, play_suite, read_suite, write_unit_tests
 from quorate.watch.alert_tests.suite import Result
 from quorate.watch.alert_tests.verdicts import outages
 

@@ -11,13 +11,13 @@ import pytest
 from tests.e2e import troubles
 from typer.testing import CliRunner
 
-from quorate.assemble.audit_cluster import input_of_cluster
+from quorate.audit.cluster import input_of_cluster
 from quorate.audit.volume_stats import VolumeStats
 from quorate.cli.app import app
-from quorate.edge.connect import connect
-from quorate.objects.attachments import VOLUME_ATTACHMENTS
-from quorate.observe.indicators import INDICATORS
-from quorate.observe.restore_drills import HISTORY, NEWEST
+from quorate.kube.attachments import VOLUME_ATTACHMENTS
+from quorate.monitoring.indicators import INDICATORS
+from quorate.monitoring.restore_drills import HISTORY, NEWEST
+from quorate.sources.cluster.connect import connect
 from quorate.testing.cluster import Cluster
 from quorate.watch.indicators.from_objects import METHODS, measure_objects
 from quorate.watch.indicators.measurement import Value

@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 from tests.programs import program
 
-from quorate.edge.promtool import Promtool
-from quorate.observe.indicators import INDICATORS
-from quorate.observe.promql import selectors
-from quorate.observe.rule_engine import EngineResult, EngineTask
-from quorate.observe.slo.rules import all_groups
+from quorate.monitoring.indicators import INDICATORS
+from quorate.monitoring.promql import selectors
+from quorate.monitoring.promtool import Promtool
+from quorate.monitoring.rule_engine import EngineResult, EngineTask
+from quorate.monitoring.slo.rules import all_groups
 from quorate.watch.indicators.from_series import QueryError, Series, measure_series
 from quorate.watch.indicators.report import measurements_data, number_text
 

@@ -4,7 +4,7 @@ from typing import Any
 
 import orjson
 
-from quorate.kernel.clock import EPOCH, Instant
+from quorate.kube.clock import EPOCH, Instant
 from quorate.watch.workload import Alert, DisruptionBudget, ErrorBudget, Member, Problem, Volume, Workload
 
 ALERTS = {

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 from tests.watch.notify.made_up import posted, webhook, workload
 
-from quorate.diagnosis.alerts import Alert
-from quorate.kernel.clock import EPOCH, HOUR
+from quorate.diagnose.alerts import Alert
+from quorate.kube.clock import EPOCH, HOUR
 from quorate.watch.notify import received
 from quorate.watch.notify.received import ReceivedAlert, difference, parse_webhook
 from quorate.watch.notify.subjects import Inquiry, owners_of, request_of, subject_of

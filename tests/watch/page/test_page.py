@@ -11,10 +11,10 @@ from tests.browser import CHROMIUM, Tab, browser
 from tests.watch.page.scripted import NOW, ScriptedOverview, workload
 from tests.watch.page.watched import VERDICT, watched
 
-from quorate.assemble.watch_page import PageServer
-from quorate.kernel.clock import HOUR, MINUTE, SECOND
+from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.testing.cluster import Cluster
 from quorate.watch.overview import Entry
+from quorate.watch.page_routes import PageServer
 from quorate.watch.what_if import Answer, Effect, Question, QuestionError
 from quorate.watch.workload import Alert, Problem
 

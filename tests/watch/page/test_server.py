@@ -11,10 +11,10 @@ import orjson
 import pytest
 from tests.watch.page.scripted import NOW, ScriptedOverview, workload
 
-from quorate.assemble.watch_page import MAX_QUESTION_BYTES, PageServer
-from quorate.edge import page_server
-from quorate.edge.serve import ListenError
+from quorate.simulator.server.serve import ListenError
+from quorate.watch import page_server
 from quorate.watch.overview import Entry
+from quorate.watch.page_routes import MAX_QUESTION_BYTES, PageServer
 from quorate.watch.what_if import Answer, Question, QuestionError
 
 TOKEN = "a b+c"

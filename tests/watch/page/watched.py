@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 
-from quorate.assemble.watch_serving import ServingOptions, WatchService
-from quorate.assemble.watching import Watcher, WatchOptions
-from quorate.edge.connect import connect
+from quorate.sources.cluster.connect import connect
 from quorate.testing.cluster import Cluster
+from quorate.watch.serving import ServingOptions, WatchService
+from quorate.watch.watching import Watcher, WatchOptions
 
 VERDICT = "(document.querySelector('h1')?.textContent ?? '')"
 """JavaScript for the first line of the page."""

@@ -1,18 +1,18 @@
 """Plays a drill in which a member is away for long, and asks Prometheus' engine which alerts fire."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from quorate.audit.alerts.rules import RULES
 from quorate.audit.finding import AuditProof
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, built_in_drill
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.observe.alerting import rule_groups, rules
-from quorate.observe.promql import selectors
-from quorate.rehearsal.alerts.report import QUIET_SEVERITIES, Alert
-from quorate.rehearsal.durations import short_duration
-from quorate.rehearsal.ports import RehearsalError
+from quorate.drills.durations import short_duration
+from quorate.drills.ports import RehearsalError
+from quorate.monitoring.alerting import rule_groups, rules
+from quorate.monitoring.promql import selectors
+from quorate.rehearse.alerts.report import QUIET_SEVERITIES, Alert
+from quorate.simulator.runtime.plan import Obj
 
 DRILL = "registry-down"
 """It lasts longer than the 15 minutes that the usual rules wait, and no node fails in it."""

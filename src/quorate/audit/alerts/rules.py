@@ -3,17 +3,17 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import Undecided
 from quorate.audit.monitoring import Delivery, delivery, matcher_holds
 from quorate.audit.scope import Scope
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.observe.promql import Selector, selectors
-from quorate.rehearsal.alerts.report import QUIET_SEVERITIES
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.monitoring.promql import Selector, selectors
+from quorate.rehearse.alerts.report import QUIET_SEVERITIES
+from quorate.simulator.runtime.plan import Obj
 
 RULES = "prometheusrules.monitoring.coreos.com"
 HEALTH = lazy_regex(

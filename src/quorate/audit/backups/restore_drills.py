@@ -1,12 +1,13 @@
 """What the record of `quorate drill restore` says about the backups of an application."""
 
+from dataclasses import dataclass
+
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.status import newest_backup
-from quorate.diagnosis.events import instant
-from quorate.kernel.clock import DAY, Duration
-from dataclasses import dataclass
-from quorate.objects.ages import human_duration
-from quorate.observe.restore_drills import HISTORY, newest_results
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import DAY, Duration
+from quorate.model.events import instant
+from quorate.monitoring.restore_drills import HISTORY, newest_results
 
 RESTORE_TEST_LASTS: Duration = 31 * DAY
 """A restore is to be tested every month."""

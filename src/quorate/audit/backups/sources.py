@@ -1,6 +1,7 @@
 """Backups and their schedules as objects show them: VolumeSnapshots, Velero, CronJobs and the custom resources of operators."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from typing import Literal
 
 from quorate.audit.audited_workload import AuditedWorkload
@@ -8,12 +9,11 @@ from quorate.audit.backups.tools import backup_jobs_of, member_claims
 from quorate.audit.resources import CLAIMS
 from quorate.change.backups import taken_at
 from quorate.change.velero import BACKUPS, includes_claims, started_at
-from quorate.contract.plan import Obj
-from quorate.diagnosis.events import instant
-from quorate.kernel.clock import Instant
-from dataclasses import dataclass
-from quorate.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
-from quorate.objects.selectors import matches
+from quorate.kube.clock import Instant
+from quorate.kube.selectors import matches
+from quorate.model.events import instant
+from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
+from quorate.simulator.runtime.plan import Obj
 
 BackupKind = Literal["VolumeSnapshot", "Velero", "CronJob", "operator"]
 SCHEDULES = "schedules.velero.io"

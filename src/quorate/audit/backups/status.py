@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import Literal
 
 from quorate.audit.audited_workload import AuditedWorkload
@@ -12,11 +13,10 @@ from quorate.audit.finding import Undecided
 from quorate.audit.member_volumes import member_volumes
 from quorate.audit.resources import CRON_JOBS
 from quorate.change.velero import BACKUPS
-from quorate.kernel.clock import DAY, HOUR, Duration, Instant
-from dataclasses import dataclass
-from quorate.nodes.csi.snapshotter.names import SNAPSHOTS
-from quorate.objects import cron
-from quorate.objects.ages import human_duration
+from quorate.kube import cron
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import DAY, HOUR, Duration, Instant
+from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 FRESH_WITHOUT_SCHEDULE: Duration = 8 * DAY

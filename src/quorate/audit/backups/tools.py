@@ -9,11 +9,11 @@ from quorate.audit.cron_jobs import pod_template
 from quorate.audit.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
-from quorate.contract.plan import Obj
-from quorate.controllers.statefulset.names import claim_name
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.nodes.csi.snapshotter import names as snapshots
-from quorate.objects.claims import storage_class_name
+from quorate.kube.claims import storage_class_name
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.simulator.controllers.statefulset.names import claim_name
+from quorate.simulator.nodes.csi.snapshotter import names as snapshots
+from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of, image_name
 
 TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"

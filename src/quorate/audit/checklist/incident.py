@@ -1,6 +1,7 @@
 """The checklist in an incident, filled in from a diagnosis: symptoms, events, volumes, leader and quorum, and what to do."""
 
 from collections.abc import Iterator
+from dataclasses import dataclass, replace
 from shlex import quote
 
 from quorate.audit.audit_input import AuditInput
@@ -11,16 +12,15 @@ from quorate.audit.member_volumes import own_volumes
 from quorate.audit.resources import CLAIMS, PODS
 from quorate.audit.scope import scopes_of
 from quorate.change.leadership import claims_to_lead
-from quorate.diagnosis.attachments import ATTACHMENTS
-from quorate.diagnosis.case import Case
-from quorate.diagnosis.diagnosis import Diagnosis
-from quorate.diagnosis.engine import diagnose_case
-from quorate.diagnosis.pod_state import Stage
-from dataclasses import dataclass, replace
-from quorate.objects import selectors
-from quorate.objects.ages import human_duration
-from quorate.objects.pod import claim_names, is_ready, is_terminating
-from quorate.rehearsal.judged_as import who_must_serve
+from quorate.diagnose.attachments import ATTACHMENTS
+from quorate.diagnose.case import Case
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.engine import diagnose_case
+from quorate.diagnose.pod_state import Stage
+from quorate.drills.judged_as import who_must_serve
+from quorate.kube import selectors
+from quorate.kube.ages import human_duration
+from quorate.kube.pod import claim_names, is_ready, is_terminating
 
 MAX_EVENTS = 3
 WITHOUT_VOLUMES: tuple[Stage, ...] = ("creating", "lost", "terminating")

@@ -1,9 +1,9 @@
 """A checklist, its items, and the entries from which the state of an item follows."""
 
+from dataclasses import dataclass
 from typing import Literal
 
 from quorate.audit.changes import ObjectRef
-from dataclasses import dataclass
 
 ItemState = Literal["not done", "could not tell", "needs a person", "done", "does not apply"]
 STATES: tuple[ItemState, ...] = ("not done", "could not tell", "needs a person", "done", "does not apply")

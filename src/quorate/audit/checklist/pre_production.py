@@ -13,9 +13,9 @@ from quorate.audit.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Simulator
 from quorate.change.view import is_growing
-from quorate.nodes.csi.snapshotter import names as snapshots
-from quorate.objects.claims import storage_class_name
-from quorate.objects.pod import is_ready
+from quorate.kube.claims import storage_class_name
+from quorate.kube.pod import is_ready
+from quorate.simulator.nodes.csi.snapshotter import names as snapshots
 
 NO_VOLUMES = ItemEntry("does not apply", "it has no claims")
 RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")

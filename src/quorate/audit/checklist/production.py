@@ -15,8 +15,8 @@ from quorate.audit.placement.spread_rules import member_groups
 from quorate.audit.resources import BUDGETS, CLAIMS, VOLUMES
 from quorate.audit.trial import Simulator, Trial
 from quorate.audit.trial_objects import trial_objects
-from quorate.objects.node_labels import HOSTNAME
-from quorate.rehearsal.ports import RehearsalError
+from quorate.drills.ports import RehearsalError
+from quorate.kube.node_labels import HOSTNAME
 
 SINGLE = ItemEntry("does not apply", "it has one member")
 RETAIN = """'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"""

@@ -1,6 +1,7 @@
 """A checklist as text, as Markdown and as data."""
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from textwrap import wrap
 from typing import Any
 
@@ -8,8 +9,7 @@ from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, I
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.data import ref_data
 from quorate.audit.report.terminal import printable, text_columns
-from dataclasses import dataclass
-from quorate.rehearsal.report.markdown import code_block, escaped
+from quorate.rehearse.report.markdown import code_block, escaped
 
 SIGNS: dict[ItemState, str] = {
     "done": "[x]",

@@ -1,19 +1,19 @@
 """Ticks an item by the findings of its checks, and by evidence of its own: that no check has found anything is no tick."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from shlex import quote
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import ObjectRef
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
-from quorate.audit.checks import Check, load
 from quorate.audit.complete_dump import DUMP_COMMAND
 from quorate.audit.finding import Finding
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.audit.trial import Simulator
-from dataclasses import dataclass, replace
+from quorate.checks import Check, load
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,7 @@
 """Finds the fixes that can be written together. Each was played alone, so the edited texts are audited and played again."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.baseline import Baseline, with_baseline
@@ -9,7 +10,6 @@ from quorate.audit.fixing.file_changes import file_and_line, why_without_file, w
 from quorate.audit.fixing.regressions import new_findings
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.result import AuditResult
-from dataclasses import dataclass
 
 MOST_FOLLOWING_ROUNDS = 3
 """How often the fixes of findings that others have hidden are added to a combination."""

@@ -1,6 +1,7 @@
 """The file in which each change of a fix is made, and why some have none."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef, merge_three
@@ -8,8 +9,7 @@ from quorate.audit.finding import Finding
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.report.places import BUILT, STDIN, is_written
-from dataclasses import replace
-from quorate.rehearsal.manifests import Manifest
+from quorate.drills.manifests import Manifest
 
 
 def file_and_line(place: str) -> tuple[str, int] | None:

@@ -1,15 +1,15 @@
 """Changes objects in the text of a file and adds new ones. The result is read again as kubectl would, and must be as intended."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.audit.fixing.yaml_edits import Editor, canonical
 from quorate.audit.fixing.yaml_nodes import EditError, document_spans, parse
 from quorate.audit.fixing.yaml_style import Style, style_of
-from quorate.contract.plan import Obj
-from dataclasses import dataclass, replace
-from quorate.objects.go_yaml import YamlError
-from quorate.objects.yaml_documents import documents
+from quorate.kube.go_yaml import YamlError
+from quorate.kube.yaml_documents import documents
+from quorate.simulator.runtime.plan import Obj
 
 MOST_PASSES = 100
 DIFFERS = "after the edit kubectl would read something else than intended"

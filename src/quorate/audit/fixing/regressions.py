@@ -1,6 +1,7 @@
 """What fixes make worse together: findings that appear, and drills that end worse."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import ObjectRef
@@ -9,12 +10,11 @@ from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.audit.trial import Simulator, built_in_drill
 from quorate.audit.trial_objects import trial_objects
-from quorate.contract.errors import StatusError
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.rehearsal.drill import default_drills
-from quorate.rehearsal.ports import Mapper, RehearsalError
-from quorate.rehearsal.severity import severity, verdict_texts
+from quorate.drills.drill import default_drills
+from quorate.drills.ports import Mapper, RehearsalError
+from quorate.drills.severity import severity, verdict_texts
+from quorate.kube.errors import StatusError
+from quorate.simulator.runtime.plan import Obj
 
 BAD_UPDATE = "bad-update"
 

@@ -3,11 +3,10 @@
 import json
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Any, Literal
 
 import yaml
-
-from dataclasses import dataclass
 
 _Parser: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 

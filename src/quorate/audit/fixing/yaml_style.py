@@ -4,11 +4,11 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from quorate.audit.fixing.yaml_nodes import Node, column, dash_of, indentation
-from dataclasses import dataclass
-from quorate.objects import go_yaml
+from quorate.kube import go_yaml
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,10 +1,10 @@
 """The days of the plan that follow the inventory, with commands for one of its workloads."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from quorate.audit.inventory.entries import InventoryEntry
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
-from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,7 @@
 """What the objects say about each stateful workload. Nothing is played."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
@@ -9,9 +10,8 @@ from quorate.audit.member_volumes import MemberVolume, own_volumes
 from quorate.audit.placement.spread_rules import domain_word, rules_of
 from quorate.audit.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import scopes_of
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.objects.pod import is_ready
+from quorate.kube.pod import is_ready
+from quorate.simulator.runtime.plan import Obj
 
 Known = tuple[str, ...] | None
 """The different values that the members have; empty if there are none, None if they are not known."""

@@ -1,6 +1,7 @@
 """The inventory and the other days of the plan: as text, Markdown, a page and data."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from textwrap import wrap
 from typing import Any
 
@@ -8,14 +9,13 @@ from quorate.audit.backups.status import BackupStatus
 from quorate.audit.inventory.days import PlanDay
 from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInventory
 from quorate.audit.report.terminal import printable, text_columns
-from quorate.diagnosis.case import plural
-from quorate.kernel.clock import SECOND
-from dataclasses import dataclass
-from quorate.objects.ages import human_duration
-from quorate.objects.times import time_text
-from quorate.rehearsal.report.markdown import code_block, escaped, table_row
-from quorate.rehearsal.report.page.document import copyable, document, table
-from quorate.rehearsal.report.page.markup import tag
+from quorate.diagnose.case import plural
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import SECOND
+from quorate.kube.times import time_text
+from quorate.rehearse.report.markdown import code_block, escaped, table_row
+from quorate.rehearse.report.page.document import copyable, document, table
+from quorate.rehearse.report.page.markup import tag
 
 HEADINGS = ("Namespace", "Workload", "Software", "Members", "Class", "Size", "Reclaim", "Budget", "Spread", "Backup")
 UNKNOWN = "unknown"

@@ -9,18 +9,18 @@ from quorate.audit.finding import Fix
 from quorate.audit.placement.spread_rules import CONSTRAINTS, MemberGroup, elsewhere, labels_of_pods
 from quorate.audit.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.audit.scope import Scope
-from quorate.contract.plan import Obj
-from quorate.diagnosis.placement import matches_affinity, matches_selector
-from quorate.objects.pod import claim_names, is_finished
-from quorate.objects.selectors import node_selector_matches
-from quorate.objects.taints import NODE_STATE_TAINTS, untolerated
-from quorate.rehearsal.pod_data import is_folder_of_node
-from quorate.scheduler.cluster import Cluster
-from quorate.scheduler.cycle import Cycle
-from quorate.scheduler.node_table import node_set
-from quorate.scheduler.podinfo import PodInfo
-from quorate.scheduler.select_host import select_host
-from quorate.scheduler.view import ClusterView
+from quorate.diagnose.placement import matches_affinity, matches_selector
+from quorate.drills.pod_data import is_folder_of_node
+from quorate.kube.pod import claim_names, is_finished
+from quorate.kube.selectors import node_selector_matches
+from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.scheduler.cluster import Cluster
+from quorate.simulator.scheduler.cycle import Cycle
+from quorate.simulator.scheduler.node_table import node_set
+from quorate.simulator.scheduler.podinfo import PodInfo
+from quorate.simulator.scheduler.select_host import select_host
+from quorate.simulator.scheduler.view import ClusterView
 
 SCHEDULING = ("affinity", "nodeSelector", CONSTRAINTS)
 """The fields of a pod that fixes of placement change."""

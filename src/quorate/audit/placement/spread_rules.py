@@ -1,6 +1,7 @@
 """The scheduling rules that keep pods apart, and the members that one such rule must concern."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from itertools import combinations_with_replacement
 from typing import Literal
 
@@ -8,13 +9,12 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched_pod_spec
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.objects.node_labels import HOSTNAME
-from quorate.objects.selectors import matches
-from quorate.rehearsal.application_spec import ApplicationSpec
-from quorate.rehearsal.deployments import as_rehearsed
-from quorate.rehearsal.member_sets import selector_of_members, sets_of_members
+from quorate.drills.application_spec import ApplicationSpec
+from quorate.drills.deployments import as_rehearsed
+from quorate.drills.member_sets import selector_of_members, sets_of_members
+from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.selectors import matches
+from quorate.simulator.runtime.plan import Obj
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"

@@ -10,11 +10,11 @@
 `terms.py` has the $names that the expressions may use. `load()` finds the files; there is no other list.
 """
 
+from dataclasses import dataclass
 from functools import lru_cache
 from importlib import resources
 
-from dataclasses import dataclass
-from quorate.objects import go_yaml
+from quorate.kube import go_yaml
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from quorate.audit.checks import Check
 from quorate.audit.ignoring import ANNOTATION, NO_REASONS
 from quorate.audit.policies import Policy, load
 from quorate.audit.policies.terms import expanded
 from quorate.audit.resources import DEPLOYMENTS, SETS, is_namespaced
 from quorate.change.replacement import FROZEN
-from quorate.contract.plan import Obj
+from quorate.checks import Check
+from quorate.simulator.runtime.plan import Obj
 
 API_VERSION = "admissionregistration.k8s.io/v1"
 LABELS = {"app.kubernetes.io/part-of": "quorate-audit"}

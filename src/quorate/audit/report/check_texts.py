@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from textwrap import fill
 from typing import Any
 
-from quorate.audit.checks import Check
+from quorate.checks import Check
 
 
 def check_data(check: Check) -> dict[str, Any]:

@@ -2,16 +2,16 @@
 
 import json
 import re
+from dataclasses import dataclass
 from shlex import quote
 from typing import Any
 
 from quorate.audit.changes import Change, ObjectRef
-from quorate.contract.plan import Obj
-from quorate.diagnosis.evidence import resource_of
-from dataclasses import dataclass
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.objects import go_yaml
-from quorate.objects.api_resources import by_kind
+from quorate.kube import go_yaml
+from quorate.kube.api_resources import by_kind
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.evidence import resource_of
+from quorate.simulator.runtime.plan import Obj
 
 CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
 QUOTED = r"'[^']*'"

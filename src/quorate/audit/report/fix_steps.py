@@ -1,6 +1,7 @@
 """How to fix a finding, step by step: YAML for manifests, commands for a cluster, the source for what others write."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from shlex import quote
 
 from quorate.audit.changes import Change, ObjectRef, merge_three
@@ -17,8 +18,7 @@ from quorate.audit.report.owners import Writer
 from quorate.audit.report.places import file_of, is_written
 from quorate.audit.report.report import Report
 from quorate.audit.restarts import restarts_pods
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
+from quorate.simulator.runtime.plan import Obj
 
 RESIZE = "quorate resize"
 SETTABLE = ("podManagementPolicy", "serviceName")

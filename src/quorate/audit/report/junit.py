@@ -10,7 +10,7 @@ from quorate.audit.finding import Finding, Undecided, is_at_least
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import Report, evidence, object_name, place_of_undecided, statement, why_ignored
-from quorate.rehearsal.report.junit import xml_text
+from quorate.rehearse.report.junit import xml_text
 
 ALL = "all stateful workloads"
 

@@ -16,8 +16,8 @@ from quorate.audit.report.report import (
     summary_line,
 )
 from quorate.audit.report.rows import fixes_to_show, more_fixes, rows_of
-from quorate.diagnosis.case import plural
-from quorate.rehearsal.report.markdown import code_block, escaped, folded, table_row
+from quorate.diagnose.case import plural
+from quorate.rehearse.report.markdown import code_block, escaped, folded, table_row
 
 SIGNS = {"error": "❌", "warning": "⚠️", "note": "💡", "could not tell": "❓", "passed": "✅", "nothing to audit": "➖"}
 

@@ -1,16 +1,16 @@
 """Who writes an object of a cluster, and would take back a change by kubectl."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import Finding
 from quorate.audit.ignoring import objects_by_ref
 from quorate.audit.scope import Scope
-from quorate.contract.plan import Obj
-from quorate.diagnosis.evidence import Evidence
-from quorate.diagnosis.external_owners import helm_release, owner_of_object
-from dataclasses import dataclass
+from quorate.diagnose.external_owners import helm_release, owner_of_object
+from quorate.model.evidence import Evidence
+from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,16 +3,16 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from quorate.audit.checks import check_named
 from quorate.audit.finding import Finding
 from quorate.audit.report.check_texts import description
 from quorate.audit.report.fix_steps import fix_steps, fix_title
 from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import Report, accepted, evidence, gaps, object_name, statement, summary_line
 from quorate.audit.report.rows import MAX_FIXES
-from quorate.diagnosis.case import plural
-from quorate.rehearsal.report.page.document import badge, copyable, document, table
-from quorate.rehearsal.report.page.markup import Markup, join, tag
+from quorate.checks import check_named
+from quorate.diagnose.case import plural
+from quorate.rehearse.report.page.document import badge, copyable, document, table
+from quorate.rehearse.report.page.markup import Markup, join, tag
 
 LOOKS = {"error": "fail", "found": "fail", "warning": "degraded", "could not tell": "degraded", "passed": "pass"}
 """The verdict of a drill whose badge a word gets; others look like a skipped one."""

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from quorate.audit.changes import ObjectRef
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
@@ -10,10 +11,9 @@ from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided
 from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
-from quorate.diagnosis.case import plural
-from dataclasses import dataclass, field
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.rehearsal.unavailability import join_words
+from quorate.diagnose.case import plural
+from quorate.drills.unavailability import join_words
+from quorate.kube.lazy_regex import lazy_regex
 
 MAX_CHECKS = 8
 """More checks that could not tell for one reason are only counted."""

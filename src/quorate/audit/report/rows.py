@@ -2,12 +2,12 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from quorate.audit.finding import Finding
 from quorate.audit.report.report import Report
-from quorate.diagnosis.case import plural
-from dataclasses import dataclass
-from quorate.kernel.lazy_regex import lazy_regex
+from quorate.diagnose.case import plural
+from quorate.kube.lazy_regex import lazy_regex
 
 MAX_FIXES = 12
 """With more findings than these, text shows one fix for each check, and findings may share a row."""

@@ -7,14 +7,14 @@ from pathlib import PurePath
 from typing import Any
 
 from quorate import __version__
-from quorate.audit.checks import check_named
 from quorate.audit.finding import Finding
 from quorate.audit.report.check_texts import description, facts
 from quorate.audit.report.fix_steps import fix_title
 from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import Report, gaps, object_name, statement
-from quorate.rehearsal.report.markdown import escaped
-from quorate.rehearsal.report.sarif import SCHEMA, location
+from quorate.checks import check_named
+from quorate.rehearse.report.markdown import escaped
+from quorate.rehearse.report.sarif import SCHEMA, location
 
 Obj = dict[str, Any]
 FINGERPRINT = "quorateFindingKey/v1"

@@ -19,9 +19,9 @@ from quorate.audit.report.report import (
     summary_line,
 )
 from quorate.audit.report.rows import Row, fixes_to_show, more_fixes, rows_of
-from quorate.diagnosis.case import plural
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.rehearsal.report.terminal import GAP, wrap
+from quorate.diagnose.case import plural
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.rehearse.report.terminal import GAP, wrap
 
 COLOURS = {"error": "bold red", "warning": "yellow", "note": "cyan", "could not tell": "yellow", "passed": "green"}
 UNLIMITED = 100_000

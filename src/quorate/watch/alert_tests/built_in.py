@@ -5,12 +5,12 @@ The drills are played once. A rule that selects a namespace or a set then sees t
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from functools import lru_cache
 from importlib import resources
 
-from quorate.contract.plan import Obj
-from dataclasses import dataclass
-from quorate.objects import yaml_documents
+from quorate.kube import yaml_documents
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.alert_tests.rule import AlertRule
 from quorate.watch.alert_tests.series import accepts, metric_of
 

@@ -1,12 +1,12 @@
 """The drills in which alerts are played: good changes, in which none should fire, and troubles that last until they can."""
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from dataclasses import dataclass
-from quorate.rehearsal.drill import Step, drill_named
-from quorate.rehearsal.steps import conditions, members, nodes, waits, workload
+from quorate.drills.drill import Step, drill_named
+from quorate.drills.steps import conditions, members, nodes, waits, workload
 from quorate.watch.alert_tests import made_up, steps
 from quorate.watch.alert_tests.series import Series
 

@@ -6,10 +6,10 @@ and those whose first recording rules give what they give in a healthy cluster.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-
 from dataclasses import dataclass, field, replace
-from quorate.observe.promql import selectors
-from quorate.observe.rule_engine import Engine, EngineResult
+
+from quorate.monitoring.promql import selectors
+from quorate.monitoring.rule_engine import Engine, EngineResult
 from quorate.watch.alert_tests.drills import HEALTHY
 from quorate.watch.alert_tests.inputs import Case, Inputs, engine_task
 from quorate.watch.alert_tests.play import PlayedDrill

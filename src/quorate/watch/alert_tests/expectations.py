@@ -1,14 +1,14 @@
 """In which drills a rule must fire, and how soon: from its annotations, or from a file."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from difflib import get_close_matches
 from importlib import resources
 from typing import Any
 
-from quorate.kernel.clock import SECOND
-from dataclasses import dataclass
-from quorate.objects import go_yaml
-from quorate.objects.times import parse_duration
+from quorate.kube import go_yaml
+from quorate.kube.clock import SECOND
+from quorate.kube.times import parse_duration
 from quorate.watch.alert_tests.drills import alert_drills
 from quorate.watch.alert_tests.rule import AlertRule
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
-from quorate.rehearsal.report.junit import xml_text
-from quorate.rehearsal.report.markdown import escaped, table_row
+from quorate.rehearse.report.junit import xml_text
+from quorate.rehearse.report.markdown import escaped, table_row
 from quorate.watch.alert_tests.drills import HEALTHY, AlertDrill
 from quorate.watch.alert_tests.report import count, expected_text, gap_text, skipped_drills, summary
 from quorate.watch.alert_tests.suite import Result

@@ -1,10 +1,10 @@
 """The series of a drill that a rule reads, and the task with which the engine plays rules on them."""
 
 from collections.abc import Mapping, Sequence
-
-from quorate.contract.plan import Obj
 from dataclasses import dataclass, field
-from quorate.observe.rule_engine import EngineTask
+
+from quorate.monitoring.rule_engine import EngineTask
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.alert_tests.built_in import Names, renamed
 from quorate.watch.alert_tests.drills import HEALTHY
 from quorate.watch.alert_tests.play import PlayedDrill

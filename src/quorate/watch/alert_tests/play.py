@@ -1,20 +1,20 @@
 """Plays one drill in a copy of the deployed world, and keeps its series and its outages."""
 
 from collections.abc import Mapping
+from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.contract.errors import StatusError
-from quorate.faults.injection.fault import FaultError
-from quorate.kernel.clock import MINUTE, SECOND
-from dataclasses import dataclass, field
-from quorate.rehearsal.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
-from quorate.rehearsal.application import Application
-from quorate.rehearsal.deploy import Deployed, checkpoint_of
-from quorate.rehearsal.drill_runner import DrillRunner
-from quorate.rehearsal.durations import short_duration
-from quorate.rehearsal.steps.errors import NotApplicableError, StepError
-from quorate.rehearsal.verdict import MAX_UNPLANNED_OUTAGE
-from quorate.rehearsal.workload import claims_of_pod
+from quorate.drills.application import Application
+from quorate.drills.deploy import Deployed, checkpoint_of
+from quorate.drills.drill_runner import DrillRunner
+from quorate.drills.durations import short_duration
+from quorate.drills.steps.errors import NotApplicableError, StepError
+from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE
+from quorate.drills.workload import claims_of_pod
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.errors import StatusError
+from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
+from quorate.simulator.faults.injection.fault import FaultError
 from quorate.watch.alert_tests import built_in, made_up, steps
 from quorate.watch.alert_tests.drills import AlertDrill
 from quorate.watch.alert_tests.series import SCRAPE, Piece, Pieces, Series, metric_of

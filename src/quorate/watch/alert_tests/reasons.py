@@ -5,8 +5,8 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
-from quorate.observe.promql import Selector
-from quorate.rehearsal.alerts.sampling import JOB, KUBELET_JOB, UP, known_metrics
+from quorate.monitoring.promql import Selector
+from quorate.rehearse.alerts.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.watch.alert_tests import made_up
 from quorate.watch.alert_tests.rule import AlertRule
 from quorate.watch.alert_tests.series import accepts, series_labels

@@ -2,12 +2,12 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import SECOND
 from dataclasses import dataclass
-from quorate.kernel.lazy_regex import lazy_regex
-from quorate.observe.promql import Selector, duration, lookback, required_selectors, selectors, windows
+
+from quorate.kube.clock import SECOND
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.monitoring.promql import Selector, duration, lookback, required_selectors, selectors, windows
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.alert_tests.series import SCRAPE, accepts
 
 HOUR = 3600

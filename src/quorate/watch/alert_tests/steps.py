@@ -2,16 +2,16 @@
 
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE, SECOND
-from quorate.objects.server_fields import SERVER_FIELDS
-from quorate.rehearsal.not_ready_reason import not_ready_reason
-from quorate.rehearsal.steps import conditions, waits
-from quorate.rehearsal.steps.errors import NotApplicableError, StepError
-from quorate.rehearsal.workload import REHEARSED, budgets_of_pod, claims_of_pod
+from quorate.drills.not_ready_reason import not_ready_reason
+from quorate.drills.steps import conditions, waits
+from quorate.drills.steps.errors import NotApplicableError, StepError
+from quorate.drills.workload import REHEARSED, budgets_of_pod, claims_of_pod
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.server_fields import SERVER_FIELDS
+from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
-    from quorate.rehearsal.drill_runner import DrillRunner
+    from quorate.drills.drill_runner import DrillRunner
 
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
 BUDGETS = "poddisruptionbudgets.policy"

@@ -1,11 +1,11 @@
 """A test of rules from start to end: what can be played, the drills, the engine, the verdicts."""
 
 from collections.abc import Callable, Mapping, Sequence
-
 from dataclasses import dataclass, replace
-from quorate.observe.rule_engine import Engine
-from quorate.rehearsal.deploy import DeployedWorld
-from quorate.rehearsal.ports import Mapper
+
+from quorate.drills.deploy import DeployedWorld
+from quorate.drills.ports import Mapper
+from quorate.monitoring.rule_engine import Engine
 from quorate.watch.alert_tests import reasons
 from quorate.watch.alert_tests.built_in import names_for
 from quorate.watch.alert_tests.drills import AlertDrill

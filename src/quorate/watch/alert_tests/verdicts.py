@@ -1,9 +1,9 @@
 """The verdict on each rule, and the outages in which nothing pages."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Literal
 
-from dataclasses import dataclass, field
 from quorate.watch.alert_tests import made_up, reasons
 from quorate.watch.alert_tests.built_in import NAMESPACE, Names
 from quorate.watch.alert_tests.drills import HEALTHY

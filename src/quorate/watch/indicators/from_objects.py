@@ -3,6 +3,7 @@
 import math
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
@@ -10,14 +11,13 @@ from quorate.audit.backups.status import newest_backup
 from quorate.audit.member_volumes import own_volumes
 from quorate.audit.resources import CLAIMS, PODS, VOLUMES
 from quorate.audit.scope import scopes_of
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import SECOND
-from dataclasses import dataclass, replace
-from quorate.objects.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
-from quorate.objects.pod import claim_names, is_ready, is_terminating, phase
-from quorate.observe.family import seconds, text
-from quorate.observe.indicators import INDICATORS, Indicator
-from quorate.observe.restore_drills import DRILL_PREFIX, HISTORY, newest_results
+from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
+from quorate.kube.clock import SECOND
+from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
+from quorate.monitoring.family import seconds, text
+from quorate.monitoring.indicators import INDICATORS, Indicator
+from quorate.monitoring.restore_drills import DRILL_PREFIX, HISTORY, newest_results
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.indicators.measurement import Measurement, Value, worst_first
 
 REVISIONS = "controllerrevisions.apps"

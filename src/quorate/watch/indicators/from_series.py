@@ -2,10 +2,10 @@
 
 import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
-
 from dataclasses import replace
-from quorate.observe.indicators import INDICATORS, Indicator
-from quorate.observe.promql import selectors
+
+from quorate.monitoring.indicators import INDICATORS, Indicator
+from quorate.monitoring.promql import selectors
 from quorate.watch.indicators.measurement import Measurement, Value, worst_first
 
 Series = tuple[Mapping[str, str], float]

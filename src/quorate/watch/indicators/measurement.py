@@ -1,10 +1,10 @@
 """The values of one indicator, and how they compare with its target."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 from typing import Literal
 
-from dataclasses import dataclass
-from quorate.observe.indicators import Indicator
+from quorate.monitoring.indicators import Indicator
 
 Result = Literal["missed", "met", "measured", "nothing-to-measure", "not-measurable"]
 """measured: there are values, but no limit. nothing-to-measure: the source is there, but e.g. no rollout has happened."""

@@ -7,9 +7,9 @@ from textwrap import wrap
 from typing import Any
 
 from quorate.audit.report.terminal import printable, text_columns
-from quorate.kernel.clock import SECOND
-from quorate.objects.ages import human_duration
-from quorate.observe.indicators import Unit
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import SECOND
+from quorate.monitoring.indicators import Unit
 from quorate.watch.indicators.measurement import Measurement, Result
 
 NAMED = 3

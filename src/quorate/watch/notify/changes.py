@@ -1,6 +1,6 @@
 """What has changed since the last message of a thread."""
 
-from quorate.kernel.clock import Instant
+from quorate.kube.clock import Instant
 from quorate.watch.notify.incident import Report, Thread
 from quorate.watch.notify.situation import Situation
 

@@ -1,11 +1,11 @@
 """What the policy remembers of a subject. It is stored as JSON, so that a restart repeats nothing."""
 
+from dataclasses import dataclass
 from typing import Any, Literal
 
 import orjson
 
-from quorate.kernel.clock import Duration, Instant
-from dataclasses import dataclass
+from quorate.kube.clock import Duration, Instant
 from quorate.watch.notify.situation import FiringAlert
 
 Route = Literal["page", "ticket"]

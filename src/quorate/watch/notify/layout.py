@@ -2,10 +2,10 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE, SECOND, Duration
 from dataclasses import dataclass
+
+from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.simulator.runtime.plan import Obj
 
 MAX_GROUPS, MAX_ALERTS = 6, 5
 """Of a digest, the groups that have details; of a notification, the alerts that are listed."""

@@ -2,9 +2,9 @@
 
 import hashlib
 from collections.abc import Sequence
-
-from quorate.kernel.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from dataclasses import replace
+
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.watch.notify.changes import changes_since, has_new_cause, has_other_members, new_alerts, report_of
 from quorate.watch.notify.incident import Incident, Message, MessageKind, Report, Route, Thread, has_lasted, is_open
 from quorate.watch.notify.situation import FiringAlert, Situation

@@ -2,13 +2,13 @@
 
 import hashlib
 from collections.abc import Mapping
+from dataclasses import dataclass, replace
 from typing import Any
 
 import orjson
 
-from quorate.diagnosis.events import instant
-from quorate.kernel.clock import HOUR, Instant
-from dataclasses import dataclass, replace
+from quorate.kube.clock import HOUR, Instant
+from quorate.model.events import instant
 from quorate.watch.workload import AlertSeverity
 
 EXPIRY = {"critical": 13 * HOUR, "warning": 25 * HOUR, "info": 25 * HOUR}

@@ -1,9 +1,9 @@
 """What is known now of one subject: a workload, or whatever else an alert is about."""
 
 from collections.abc import Iterable
-
-from quorate.kernel.clock import Instant
 from dataclasses import dataclass, replace
+
+from quorate.kube.clock import Instant
 from quorate.watch.workload import Alert, AlertSeverity, Problem, Workload
 
 QUORUM_LOST = "QuorateQuorumLost"

@@ -3,14 +3,14 @@
 import contextlib
 import re
 from collections.abc import Iterable, Mapping, Sequence
-
-from quorate.diagnosis.alerts import Alert, playbook_for, target_of, targets_of_alerts
-from quorate.diagnosis.playbook import Playbook
-from quorate.diagnosis.request import DiagnosisRequest, DiagnosisResult
-from quorate.diagnosis.target import Target, TargetError
-from quorate.diagnosis.telemetry import signs_of_alerts
-from quorate.kernel.clock import Instant
 from dataclasses import dataclass
+
+from quorate.diagnose.alerts import Alert, playbook_for, target_of, targets_of_alerts
+from quorate.diagnose.playbook import Playbook
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
+from quorate.diagnose.target import Target, TargetError
+from quorate.diagnose.telemetry import signs_of_alerts
+from quorate.kube.clock import Instant
 from quorate.watch.problem import problem_of
 from quorate.watch.workload import Problem, Workload, workload_id
 

@@ -1,11 +1,11 @@
 """The state of all subjects: it feeds the policy, and says which diagnoses are wanted."""
 
 from collections.abc import Iterable, Mapping, Sequence
-
-from quorate.contract.plan import Obj
-from quorate.diagnosis import alerts as labelled
-from quorate.kernel.clock import MINUTE, SECOND, Instant
 from dataclasses import dataclass, replace
+
+from quorate.diagnose import alerts as labelled
+from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.notify.incident import Incident, has_lasted, is_open
 from quorate.watch.notify.notification import notification_of
 from quorate.watch.notify.policy import decide

@@ -3,18 +3,18 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import SECOND, Duration
-from quorate.nodes.csi.classes import csi_driver
-from quorate.nodes.simulated.annotations import DOWN
-from quorate.nodes.simulated.node import healthy_conditions
-from quorate.objects.attachments import CSI_DRIVERS
-from quorate.objects.int_or_percent import scaled_value
-from quorate.objects.owners import controller_reference
-from quorate.objects.pod import condition, is_ready
-from quorate.objects.pod_resources import amounts, pod_requests
-from quorate.objects.times import time_text
-from quorate.rehearsal.pod_data import claims_of
+from quorate.drills.pod_data import claims_of
+from quorate.kube.attachments import CSI_DRIVERS
+from quorate.kube.clock import SECOND, Duration
+from quorate.kube.int_or_percent import scaled_value
+from quorate.kube.owners import controller_reference
+from quorate.kube.pod import condition, is_ready
+from quorate.kube.pod_resources import amounts, pod_requests
+from quorate.kube.times import time_text
+from quorate.simulator.nodes.csi.classes import csi_driver
+from quorate.simulator.nodes.simulated.annotations import DOWN
+from quorate.simulator.nodes.simulated.node import healthy_conditions
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.pod_owner import POD_NAME, REPLICATED
 from quorate.watch.questions.owners import (
     BUDGETS,

@@ -3,11 +3,11 @@
 from collections.abc import Callable, Iterator
 from typing import Literal
 
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import Duration
-from quorate.objects.pod import is_terminating
-from quorate.rehearsal.durations import short_duration
-from quorate.rehearsal.unavailability import join_words
+from quorate.drills.durations import short_duration
+from quorate.drills.unavailability import join_words
+from quorate.kube.clock import Duration
+from quorate.kube.pod import is_terminating
+from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import Recognised
 from quorate.watch.needs import members_needed, needs_of
 from quorate.watch.pod_owner import REPLICATED

@@ -1,16 +1,16 @@
 """The pods of a live cluster by their owner, and which of them work."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import cached_property
 from statistics import median_low
 
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE, SECOND, Duration, Instant
-from dataclasses import dataclass, field
-from quorate.nodes.simulated.annotations import is_unreachable
-from quorate.objects.pod import condition, is_finished, is_ready, is_terminating
-from quorate.objects.times import parse_time
-from quorate.rehearsal.pod_data import claims_of
+from quorate.drills.pod_data import claims_of
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
+from quorate.kube.times import parse_time
+from quorate.simulator.nodes.simulated.annotations import is_unreachable
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.pod_owner import REPLICATED, owner_of
 from quorate.watch.workload import workload_id
 

@@ -1,16 +1,16 @@
 """Plays the event in the copy, and records what happens to the pods of each owner."""
 
+from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.contract.errors import StatusError
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import MINUTE, SECOND, Duration
-from dataclasses import dataclass, field
-from quorate.nodes.simulated.annotations import DOWN
-from quorate.objects.pod import condition, is_ready, is_terminating
-from quorate.rehearsal.not_ready_reason import shorten
-from quorate.rehearsal.ports import World
-from quorate.rehearsal.steps.nodes import EVICTION_RETRY, refusal_text
+from quorate.drills.not_ready_reason import shorten
+from quorate.drills.ports import World
+from quorate.drills.steps.nodes import EVICTION_RETRY, refusal_text
+from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.errors import StatusError
+from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.simulator.nodes.simulated.annotations import DOWN
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.pod_owner import REPLICATED
 from quorate.watch.questions.copies import label_of, start_of
 from quorate.watch.questions.owners import LiveCluster, Owner, key_of, name_of, node_of, object_labels

@@ -1,11 +1,11 @@
 """The remedy for members that stay on a dead node. Whether the out-of-service taint helps is tried in the copy."""
 
 from collections.abc import Iterator
-
-from quorate.contract.plan import Obj
 from dataclasses import replace
-from quorate.objects.taints import OUT_OF_SERVICE, tolerated
-from quorate.rehearsal.unavailability import join_words
+
+from quorate.drills.unavailability import join_words
+from quorate.kube.taints import OUT_OF_SERVICE, tolerated
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.pod_owner import REPLICATED
 from quorate.watch.questions.effects import stuck_pods
 from quorate.watch.questions.owners import LiveCluster, key_of, name_of, node_of

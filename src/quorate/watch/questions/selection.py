@@ -2,13 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-
-from quorate.contract.plan import Obj
 from dataclasses import dataclass
-from quorate.objects.pod import is_terminating
-from quorate.objects.pod_resources import host_ports
-from quorate.objects.selectors import selector
-from quorate.rehearsal.pod_data import claims_of
+
+from quorate.drills.pod_data import claims_of
+from quorate.kube.pod import is_terminating
+from quorate.kube.pod_resources import host_ports
+from quorate.kube.selectors import selector
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.questions.owners import (
     BUDGETS,
     WITH_THEIR_NODE,

@@ -1,12 +1,12 @@
 """The nodes or the pod that a question names."""
 
 from collections.abc import Collection
+from dataclasses import dataclass
 from typing import get_args
 
-from quorate.diagnosis.suggestions import nearest
-from dataclasses import dataclass
-from quorate.objects.node_labels import ZONE
-from quorate.rehearsal.unavailability import join_words
+from quorate.diagnose.suggestions import nearest
+from quorate.drills.unavailability import join_words
+from quorate.kube.node_labels import ZONE
 from quorate.watch.questions.owners import LiveCluster, PodKey, node_of, object_labels
 from quorate.watch.what_if import Event, Question, QuestionError
 

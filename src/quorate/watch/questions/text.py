@@ -3,9 +3,9 @@
 from dataclasses import asdict
 from textwrap import fill
 
-from quorate.contract.plan import Obj
-from quorate.kernel.clock import SECOND, Duration
-from quorate.rehearsal.durations import short_duration
+from quorate.drills.durations import short_duration
+from quorate.kube.clock import SECOND, Duration
+from quorate.simulator.runtime.plan import Obj
 from quorate.watch.what_if import Answer, Effect
 
 SHOWN = 20

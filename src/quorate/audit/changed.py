@@ -1,0 +1,57 @@
+"""Audit what some changed files of a repository belong to, as a pre-commit hook needs it."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+from quorate.audit.auditing import input_of_documents, run_audit
+from quorate.audit.changes import ObjectRef
+from quorate.audit.configuration import Configuration
+from quorate.audit.finding import Finding, Undecided
+from quorate.audit.ignoring import configured
+from quorate.audit.report.places import file_of
+from quorate.audit.result import AuditResult, combined
+from quorate.audit.scope import Scope
+from quorate.checks import Check
+from quorate.sources.manifests.changed_files import ChangedFiles
+from quorate.system.repository import folders_up_to_root
+
+
+def audit_changed(
+    paths: Sequence[str],
+    checks: Sequence[Check],
+    configuration: Configuration,
+    *,
+    namespace: str = "",
+    version: str = "",
+    on_progress: Callable[[str], None],
+) -> AuditResult:
+    """Audit each chart, overlay and group of manifests by itself. Raises ManifestError, WorkerError."""
+    changed, results = ChangedFiles(folders_up_to_root()[-1], namespace), []
+    for unit in changed.units(paths):
+        given = input_of_documents(unit.manifests, unit.name, namespace=namespace, version=version)
+        if unit.folders is None:
+            result = run_audit(given, checks, on_progress=on_progress)
+        else:
+            near = {ref for ref, place in given.places.items() if Path(file_of(place)).parent in unit.folders}
+            narrowed = [replace(check, detect=partial(_detect_near, check, near)) for check in checks]
+            result = run_audit(given, narrowed, on_progress=on_progress)
+            concerned = near | {f.workload for f in result.findings}
+            result = replace(result, workloads=tuple(w for w in result.workloads if w in concerned))
+        results.append(configured(result, given, configuration))
+    source = ", ".join(dict.fromkeys(r.source for r in results)) or "the changed files"
+    result = combined(results, source, [text.replace("quorate rehearse ", "quorate audit ") for text in changed.unread])
+    return replace(result, warnings=(*changed.warnings, *result.warnings))
+
+
+def _detect_near(check: Check, near: Collection[ObjectRef], scope: Scope) -> Iterator[Finding | Undecided]:
+    """Yield what concerns these objects, or a workload that one of them belongs to. The rest is not even played."""
+    for found in check.detect(scope):
+        workload = scope.workload(found.workload if isinstance(found, Finding) else found.object)
+        refs = [found.object]
+        if workload is not None:
+            related = (*workload.budgets, *workload.services, *workload.configuration)
+            refs += [*(peer.ref for peer in workload.peers), *map(ObjectRef.of, related)]
+        if any(ref is None or ref in near for ref in refs):
+            yield found

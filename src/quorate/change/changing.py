@@ -1,0 +1,269 @@
+"""Changing a live StatefulSet: try the change in a copy of the cluster first, then do it."""
+
+from collections.abc import Callable, Collection, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Any
+
+from quorate.change.decision import Decision, Do, Done, Stop, Wait
+from quorate.change.leadership import Leaders, Leads
+from quorate.change.machine import Begin, Machine
+from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
+from quorate.change.view import SetView, read_view
+from quorate.diagnose.diagnosing import diagnose_world
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch, Ref
+from quorate.diagnose.fixing.targets import WorldTransport
+from quorate.diagnose.latest import cluster_time
+from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.target import Target, TargetError
+from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
+from quorate.kube.errors import StatusError
+from quorate.kube.indexer import key_of
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import is_ready, is_terminating
+from quorate.simulator.apiserver.store.store import Change
+from quorate.simulator.cluster_copy import copy_of_cluster, read_objects, simulated
+from quorate.simulator.controllers import statefulset
+from quorate.simulator.controllers.statefulset.names import PODS, parse_pod_name
+from quorate.simulator.runtime.plan import Key
+from quorate.simulator.world import World
+from quorate.sources.cluster.api_writer import ApiWriter
+from quorate.sources.cluster.client import ClusterClient
+
+Obj = dict[str, Any]
+DIAGNOSE = lazy_regex(r"(?:why: )?quorate diagnose (\w+)/(\S+) -n [\w-]+")
+"""The command that a Stop recommends."""
+
+
+@dataclass(frozen=True, slots=True)
+class Rehearsal:
+    """How a change went in a copy of the cluster.
+
+    events      its steps, at times since the beginning
+    duration    of the whole change; volumes of the simulated driver grow in 30 s each
+    away        the most members that were not ready at once
+    restarted   the pods that were replaced or restarted
+    """
+
+    result: Done | Stop
+    events: tuple[Event, ...]
+    duration: Duration
+    away: int
+    restarted: tuple[str, ...]
+
+    @property
+    def planned(self) -> set[str] | None:
+        """The writes that the change needs; None if it did not come to its end."""
+        has_ended = isinstance(self.result, Done) or self.result.wanted
+        return {e.text for e in self.events if e.state == "done"} if has_ended else None
+
+    @property
+    def outcome(self) -> str:
+        return self.result.summary if isinstance(self.result, Done) else self.result.reason
+
+    def data(self) -> Obj:
+        """Return it for -o json; times in seconds."""
+        began = self.events[0].at if self.events else 0
+        steps = [{"at": (e.at - began) / SECOND, "do": e.text} for e in self.events if e.state == "done"]
+        return {"steps": steps, "seconds": self.duration / SECOND, "away": self.away, "restarted": list(self.restarted)}
+
+
+class Members:
+    """Watches the members of a set in a world, from commit to commit."""
+
+    def __init__(self, world: World, view: SetView) -> None:
+        self.namespace, self.name = view.namespace, view.name
+        self.first = {p["metadata"]["name"]: p["metadata"]["uid"] for p in view.pods.values()}
+        self.ready = {p["metadata"]["name"] for p in view.pods.values() if is_ready(p)}
+        self.away, self.count = 0, len(self.ready)
+        self.restarted: dict[str, None] = {}
+        world.subscribe(self.on_change)
+
+    def on_change(self, change: Change) -> None:
+        obj = change.new
+        meta = obj["metadata"]
+        if (
+            change.resource != PODS
+            or meta["namespace"] != self.namespace
+            or parse_pod_name(meta["name"])[0] != self.name
+        ):
+            return
+        name = meta["name"]
+        if change.type != "DELETED" and is_ready(obj) and not is_terminating(obj):
+            self.ready.add(name)
+        else:
+            self.ready.discard(name)
+        if change.type == "DELETED" or meta["uid"] != self.first.get(name, meta["uid"]):
+            self.restarted[name] = None
+        self.away = max(self.away, self.count - len(self.ready))
+
+
+class CopyWriter(ApiWriter):
+    """Writes to a world that is a copy of a cluster, and reads its objects as they are, which takes no time."""
+
+    def __init__(self, world: World) -> None:
+        transport = WorldTransport(world)
+        super().__init__(transport, transport, MANAGER)
+        self.world = world
+
+    def read(self, ref: Ref) -> Obj | None:
+        return self.world.get(ref.resource, ref.namespace, ref.name)
+
+    def list(self, resource: str, namespace: str) -> list[Obj]:
+        return list(self.world.reader.list(resource, namespace or None))
+
+    def send(self, do: Patch | Delete | Evict | Create, uid: str, version: str, dry_run: bool) -> Obj:
+        if isinstance(do, Create):
+            do = Create(do.ref, simulated(do.ref.resource, do.obj))
+        return super().send(do, uid, version, dry_run)
+
+
+class RunningLabels:
+    """Gives a new pod of a copy the labels that the software gave its predecessor, such as its role: budgets may select by them."""
+
+    def __init__(self, world: World, view: SetView) -> None:
+        self.world = world
+        template = ((view.obj or {}).get("spec") or {}).get("template") or {}
+        given = (template.get("metadata") or {}).get("labels") or {}
+        self.labels = {
+            key_of(p): {k: v for k, v in (p["metadata"].get("labels") or {}).items() if k not in given}
+            for p in view.pods.values()
+        }
+        world.subscribe(self.on_change)
+
+    def on_change(self, change: Change) -> None:
+        if change.resource == PODS and change.type == "ADDED":
+            key, has = key_of(change.new), change.new["metadata"].get("labels") or {}
+            if lost := {k: v for k, v in self.labels.get(key, {}).items() if k not in has}:
+                self.world.loop.call_later(MILLISECOND, self._label, key, lost)
+
+    def _label(self, key: Key, labels: Obj) -> None:
+        with suppress(StatusError):  # it has gone again
+            self.world.client().patch(PODS, *key, {"metadata": {"labels": labels}})
+
+
+def rehearse_change(
+    world: World, namespace: str, name: str, begin: Begin | None, machine: Machine, leaders: Leaders | None = None
+) -> Rehearsal:
+    """Do the change in this world, which is a copy. If it fails, the reason says what a diagnosis of the copy finds.
+
+    leaders   those of the live cluster: no software runs in the copy, so nobody is elected there
+    """
+
+    def decide(view: SetView) -> Decision:
+        decision = machine.decide(view)
+        if isinstance(decision, Wait) and decision.awaited is not None:
+            return decision.awaited
+        if isinstance(decision, Wait) and decision.at_least > POLL_INTERVAL:
+            world.run_for(
+                decision.at_least - POLL_INTERVAL
+            )  # Nobody else writes here, so there is nothing to watch for.
+        return decision
+
+    def act(writer: ClusterWriter, view: SetView, show: Show) -> Done | Stop:
+        RunningLabels(world, view)
+        leads = None if leaders is None else lambda *_: leaders
+        return begin_and_run(writer, view, begin, replace(machine, decide=decide), show, leads=leads)
+
+    # Each sync looks at all members. With a short delay, one serves all the changes of a moment, as in a real controller.
+    world.manager.runners[statefulset.CONTROLLERS[0].name].set_delay(MILLISECOND)
+    done = rehearse(world, namespace, name, act)
+    if isinstance(done.result, Done) or done.result.wanted:
+        return done
+    # The recommended command would look at the live cluster, where that pod is healthy or does not exist.
+    reason = DIAGNOSE.sub(lambda found: _causes(world, namespace, found[1], found[2]), done.result.reason)
+    return replace(done, result=Stop(reason))
+
+
+def _causes(world: World, namespace: str, kind: str, name: str) -> str:
+    """Return why an object of the copy does not work, as far as a diagnosis finds it."""
+    world.run_for(MINUTE)  # A container that has just crashed once is not yet known to crash.
+    kind = {"pod": "Pod", "statefulset": "StatefulSet"}[kind]
+    try:
+        found = diagnose_world(world, DiagnosisRequest(((Target(kind, name, namespace), None),), namespace))
+    except TargetError:
+        found = None
+    causes = [d.first.sentence for d in found.diagnoses if d.first is not None] if found else []
+    return "; ".join(causes) or "the copy does not tell why"
+
+
+def rehearse(
+    world: World, namespace: str, name: str, act: Callable[[ClusterWriter, SetView, Show], Done | Stop]
+) -> Rehearsal:
+    """Act in this world and watch the members of the set. A write that its API server refuses is the result, as a Stop."""
+    writer = CopyWriter(world)
+    view = read_view(writer, namespace, name)
+    members, started = Members(world, view), writer.now
+    events: list[Event] = []
+    try:
+        result = act(writer, view, events.append)
+    except RequestError as error:
+        result = Stop(str(error))
+    return Rehearsal(result, tuple(events), writer.now - started, members.away, tuple(members.restarted))
+
+
+def begin_and_run(
+    writer: ClusterWriter,
+    view: SetView,
+    begin: Begin | None,
+    machine: Machine,
+    show: Show,
+    judge: Judge = lambda _: "",
+    planned: Collection[str] | None = None,
+    leads: Leads | None = None,
+) -> Done | Stop:
+    """Write the record, unless the change is under way (`begin` None), and run the machine as `run` does. Raises RequestError."""
+    if begin is not None:
+        show(event_of(send_first(writer, view, begin), writer.now, view))
+    try:
+        result = run(machine.decide, writer, view.namespace, view.name, show, judge, planned, leads=leads)
+    except KeyboardInterrupt:
+        if failure := hold(writer, view, machine):
+            raise KeyboardInterrupt(failure) from None
+        raise
+    if isinstance(result, Stop) and (failure := hold(writer, view, machine)):
+        return Stop(f"{result.reason}\n{failure}")
+    return result
+
+
+def send_first(writer: ClusterWriter, view: SetView, begin: Begin) -> Do:
+    """Send the write with which a change begins, is paused or aborted, and return it. Raises RequestError."""
+    attempts = 0
+    while True:
+        first, attempts = begin(view), attempts + 1
+        try:
+            send(first, writer)
+        except RequestError as error:
+            if error.code != CONFLICT or view.record is None or attempts > MAX_REPEATS:
+                raise
+            # Another process runs the change, and has just noted its progress.
+            view = read_view(writer, view.namespace, view.name)
+            if view.record is None or view.record["metadata"]["uid"] != first.uid:
+                raise
+        else:
+            return first
+
+
+def hold(writer: ClusterWriter, view: SetView, machine: Machine) -> str:
+    """Leave the set so that it is safe while nobody runs the change. Returns why that has failed; "" if it has not."""
+    needed = machine.hold
+    if needed is None:
+        return ""
+    try:
+        held = run(lambda seen: needed(seen) or Done("held"), writer, view.namespace, view.name, lambda _: None)
+    except KeyboardInterrupt:
+        held = Stop("interrupted again")
+    if isinstance(held, Done):
+        return ""
+    return f"{view.ref.label} may not be held back, so that lost members come back with the new template: {held.reason}"
+
+
+def copy_of(cluster: ClusterClient, namespace: str, new: Sequence[Obj] = ()) -> World:
+    """Return a world made of the live namespace, its nodes, volumes and classes; `new`: see copy_of_cluster.
+
+    Raises CopyError, ClusterError.
+    """
+    objects = read_objects(cluster, namespace)
+    now = cluster_time(cluster.now, (obj for items in objects.values() for obj in items))
+    return copy_of_cluster(objects, namespace, now, new)

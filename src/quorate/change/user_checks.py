@@ -1,0 +1,81 @@
+"""The user's checks of a new member: conditions for Prometheus, and a command."""
+
+import os
+import subprocess
+import tempfile
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+
+import orjson
+
+from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.prometheus import Prometheus
+
+TIMEOUT = 60
+"""Seconds for a command, by default."""
+
+
+class UserChecks:
+    """Call it with the name of a pod. `$POD` and `$NAMESPACE` stand for it in the conditions, and are set for the command."""
+
+    def __init__(
+        self,
+        cluster: ClusterClient,
+        namespace: str,
+        conditions: Sequence[str],
+        prometheus: Prometheus | None,
+        command: str,
+        timeout: int = TIMEOUT,
+    ) -> None:
+        self.namespace, self.conditions, self.prometheus, self.command = namespace, conditions, prometheus, command
+        self.cluster, self.timeout = cluster, timeout
+
+    def __call__(self, pod: str) -> str:
+        """Return the first objection; "" if there is none. Raises InputError for an invalid condition."""
+        for condition in self.conditions:
+            assert self.prometheus is not None
+            text = condition.replace("$POD", pod).replace("$NAMESPACE", self.namespace)
+            if objection := self.prometheus.objection(text):
+                return objection
+        return self._ask_command(pod) if self.command else ""
+
+    def _ask_command(self, pod: str) -> str:
+        try:
+            with _kubectl_variables(self.cluster, self.namespace) as variables:
+                environment = {**os.environ, **variables, "POD": pod, "NAMESPACE": self.namespace}
+                ended = subprocess.run(
+                    self.command,
+                    shell=True,
+                    env=environment,
+                    stdin=subprocess.DEVNULL,
+                    capture_output=True,
+                    text=True,
+                    errors="replace",
+                    timeout=self.timeout,
+                    check=False,
+                )
+        except subprocess.TimeoutExpired:
+            return f"{self.command} has not ended within {self.timeout} s"
+        if not ended.returncode:
+            return ""
+        messages = (ended.stderr or ended.stdout).strip().splitlines()
+        return f"{self.command} ended with {ended.returncode}{f': {messages[-1]}' if messages else ''}"
+
+
+@contextmanager
+def _kubectl_variables(cluster: ClusterClient, namespace: str) -> Iterator[dict[str, str]]:
+    """Yield the variables with which kubectl asks this cluster and namespace.
+
+    In the user's current context a pod of the same name would answer: the original of a restored member, or one of another cluster.
+    """
+    if not cluster.kubeconfigs:
+        yield {"POD_NAMESPACE": namespace}  # In a pod, kubectl prefers it to the namespace of the service account.
+        return
+    context = {"name": cluster.context, "context": {**cluster.context_fields, "namespace": namespace}}
+    config = {"apiVersion": "v1", "kind": "Config", "current-context": cluster.context, "contexts": [context]}
+    with tempfile.TemporaryDirectory(prefix="quorate-") as folder:
+        # The first file that names a context wins. The credentials stay in the others.
+        first = Path(folder, "kubeconfig")
+        first.write_bytes(orjson.dumps(config))
+        yield {"KUBECONFIG": os.pathsep.join(map(str, (first, *cluster.kubeconfigs)))}

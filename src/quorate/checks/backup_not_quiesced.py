@@ -1,0 +1,87 @@
+"""Volumes are copied while the software writes, and no hook stops it. A VolumeSnapshot of a single volume is as after a power
+cut, which databases survive. Files that are copied one by one, or volumes that are copied at different moments, may not fit
+together."""
+
+from collections.abc import Iterator, Sequence
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.backups.sources import copies_files, is_sharded, pod_annotations
+from quorate.audit.backups.status import BackupStatus, newest_backup, unread_sources
+from quorate.audit.backups.tools import member_claims, other_tool
+from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
+from quorate.audit.resources import SETS
+from quorate.audit.scope import Scope
+from quorate.kube.selectors import matches
+from quorate.simulator.runtime.plan import Obj
+
+ID = "backup-not-quiesced"
+TITLE = "A backup copies the data while it is written"
+SEVERITY = "note"
+SOURCES = ("a8",)
+EVIDENCE = (
+    "how Velero or VolumeSnapshots copy the volumes; hooks in Velero's objects and in the annotations of the pods"
+)
+PROOF = "it cannot be played: only a restore shows whether the data fits together"
+FIX = "a hook before the backup that dumps the data or stops the writes"
+SILENT = "one snapshot of known software, which survives a crash; a hook, an operator, or a dump beside it"
+NEEDS = (SETS,)
+HOOK = "pre.hook.backup.velero.io/command"
+
+
+def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+    for workload in (w for w in scope.applications if w.keeps_data):
+        status = newest_backup(workload)
+        copies = _copies(status)
+        if not copies and scope.input.kind == "cluster":
+            yield from [Undecided(ID, scope.namespace, *unread) for unread in unread_sources(workload)][:1]
+        if not copies or any(s.kind == "CronJob" for s in status.schedules) or other_tool(workload):
+            continue
+        if _has_hook(workload, [spec for _, spec in copies]):
+            continue
+        risks = [_risk(workload, spec) for _, spec in copies]
+        if all(risks):
+            label, is_set = copies[0][0], workload.ref.kind == "StatefulSet" and scope.is_live
+            drill = f"quorate drill restore {workload.ref.label} -n {scope.namespace}"
+            yield Finding(
+                ID,
+                workload.ref,
+                "backups",
+                f"{label} copies {risks[0]} while it writes",
+                (f"its pods have no annotation {HOOK}, and no hook of Velero selects them",),
+                AuditProof("not played", "only a restore shows whether the data is usable"),
+                Fix(
+                    "dump the data or stop the writes in a hook before the backup, or use the software's own backup",
+                    commands=(drill,) if is_set and not copies_files(copies[0][1], workload) else (),
+                    caveat="a hook that stops writes needs one after the backup that allows them again",
+                ),
+                workload.ref,
+            )
+
+
+def _copies(status: BackupStatus) -> list[tuple[str, Obj]]:
+    """Return (label, what Velero is asked for) of all that copy the volumes; the latter is empty for VolumeSnapshots."""
+    schedules = (s for s in status.schedules if s.kind == "Velero" and not s.is_suspended)
+    copies = [(s.label, s.obj["spec"].get("template") or {}) for s in schedules]
+    backup = status.backup
+    if not copies and backup is not None and status.state == "fresh" and backup.kind in ("Velero", "VolumeSnapshot"):
+        return [(backup.label, backup.obj["spec"] if backup.kind == "Velero" else {})]
+    return copies
+
+
+def _has_hook(workload: AuditedWorkload, specs: Sequence[Obj]) -> bool:
+    hooks = [h for spec in specs for h in (spec.get("hooks") or {}).get("resources") or () if h.get("pre")]
+    namespaces = {"*", workload.scope.namespace}
+    selectors = [h.get("labelSelector") or {} for h in hooks if namespaces & {*(h.get("includedNamespaces") or "*")}]
+    return any(HOOK in pod_annotations(w) or any(matches(s, w.pod_labels) for s in selectors) for w in workload.peers)
+
+
+def _risk(workload: AuditedWorkload, spec: Obj) -> str:
+    """Return what is copied in a way that a crash would not leave it; "" if nothing is."""
+    volumes = max(map(len, member_claims(workload)), default=0)
+    if spec and copies_files(spec, workload):
+        return "its files one by one"
+    if volumes > 1:
+        return f"the {volumes} volumes of a member at different moments"
+    if is_sharded(workload):
+        return "the shards of its members at different moments"
+    return "" if workload.application is not None and workload.application.is_known else "its volume"

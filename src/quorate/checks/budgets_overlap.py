@@ -1,0 +1,103 @@
+"""Two PodDisruptionBudgets select the same pod. The API server then refuses each eviction of it with an error, whatever the budgets allow."""
+
+from collections.abc import Iterator, Sequence
+
+from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.changes import Change, ObjectRef
+from quorate.audit.finding import Finding, Fix
+from quorate.audit.resources import BUDGETS, SETS
+from quorate.audit.scope import Scope
+from quorate.checks._budget_selectors import with_selector
+from quorate.checks._budgets import Budget, PodGroup, allowed_evictions, budgets_of, one_at_a_time
+from quorate.checks._evictions import Eviction
+from quorate.drills.unavailability import join_words
+from quorate.kube.selectors import matches, selector
+from quorate.simulator.runtime.plan import Obj
+
+ID = "budgets-overlap"
+TITLE = "Two budgets select the same pods"
+SEVERITY = "error"
+SOURCES = ("b2", "r1")
+EVIDENCE = "the selectors of the budgets; the labels of templates and pods"
+PROOF = "an eviction in the simulated API server: 500"
+FIX = "narrow the wider selector; if that would split a quorum, or both select the same pods, delete one budget"
+SILENT = "sets scaled to 0"
+NEEDS = (SETS, BUDGETS)
+
+
+def detect(scope: Scope) -> Iterator[Finding]:
+    valid, reported = {id(b.obj): b for b in budgets_of(scope)}, set()
+    for workload in scope.workloads if len(valid) > 1 else ():
+        for labels in (workload.pod_labels, *(pod["metadata"].get("labels") or {} for pod in workload.pods)):
+            budgets = [valid[id(b)] for b in scope.budget_index.matching(labels) if id(b) in valid]
+            names = tuple(b.ref.name for b in budgets)
+            if workload.replicas and len(budgets) > 1 and names not in reported:
+                reported.add(names)
+                yield _finding(workload, PodGroup(workload.ref, labels, workload.replicas), budgets)
+                break
+
+
+def _finding(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]) -> Finding:
+    kept, *others = sorted(budgets, key=lambda budget: _unsuitability(budget, workload))
+    changes = [_narrowed(other, kept) for other in others]
+    narrowed = [change for change in changes if change is not None]
+    deleted = [other.ref.name for other, change in zip(others, changes, strict=True) if change is None]
+    steps = [f"let budget {ObjectRef.of(c.new).name} leave out these pods" for c in narrowed]
+    steps += [f"delete budget {name}" for name in deleted]
+    is_written = not deleted and not any(other.is_of_operator for other in others)
+    fix = Fix(
+        f"keep budget {kept.ref.name} for them, and {join_words(steps)}",
+        tuple(narrowed) if is_written else (),
+        tuple(f"kubectl delete pdb {name} -n {own.ref.namespace}" for name in deleted if workload.scope.is_live),
+        "" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
+    )
+    groups = (own, *(group for group in kept.groups if group.ref != own.ref))
+    # A budget that blocks is another mistake.
+    remaining = kept.obj if kept.allowed else one_at_a_time(kept.obj).new
+    return Finding(
+        ID,
+        others[0].ref,
+        "spec.selector",
+        f"it selects the pods of {workload.ref.label}, as budget {kept.ref.name} does",
+        tuple(
+            f"{b.ref.name} ({b.limit}) selects {selector(b.obj['spec'].get('selector')).text() or 'all pods'}"
+            for b in budgets
+        ),
+        Eviction(groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))),
+        fix,
+        workload.ref,
+    )
+
+
+def _unsuitability(budget: Budget, workload: AuditedWorkload) -> tuple[int, ...]:
+    """The best budget was written for the application, counts all its members and no other pods, and allows few evictions."""
+    selected, peers = {group.ref for group in budget.groups}, {peer.ref for peer in workload.peers}
+    terms = len(selector(budget.obj["spec"].get("selector")).requirements)
+    return (
+        not budget.is_of_operator,
+        not terms,
+        len(peers - selected),
+        len(selected - peers),
+        not budget.allowed,
+        budget.allowed,
+        -terms,
+    )
+
+
+def _narrowed(wide: Budget, kept: Budget) -> Change | None:
+    """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label tells them apart."""
+    shared = [group for group in wide.groups if group in kept.groups]
+    rest = [group for group in wide.groups if group not in kept.groups]
+    if not shared or not rest:
+        return None
+    old: Obj = wide.obj["spec"]["selector"]
+    # The labels of a selector do not change with the version.
+    for key in ((kept.obj["spec"].get("selector") or {}).get("matchLabels") or {}) | dict(shared[0].labels):
+        values = sorted({group.labels.get(key, "") for group in shared})
+        expression = {"key": key, "operator": "NotIn", "values": values}
+        new = {**old, "matchExpressions": [*(old.get("matchExpressions") or ()), expression]}
+        if all(matches(new, group.labels) == (group in rest) for group in wide.groups):
+            budget = with_selector(wide.obj, new)
+            blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))
+            return Change(wide.obj, one_at_a_time(budget).new if blocks else budget)
+    return None

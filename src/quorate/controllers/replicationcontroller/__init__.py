@@ -1,6 +1,0 @@
-"""The ReplicationController controller: the ReplicaSet controller for another kind (Kubernetes: pkg/controller/replication)."""
-
-from quorate.controllers.replicaset import controller
-from quorate.controllers.replicaset.kinds import REPLICATION_CONTROLLER
-
-CONTROLLERS = (controller("replication-controller", REPLICATION_CONTROLLER, "replication-controller"),)

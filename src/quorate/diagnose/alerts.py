@@ -1,0 +1,186 @@
+"""Find the playbook and the object for an alert, by its name and labels.
+
+Accepts the body of an Alertmanager webhook, the responses of Prometheus (/api/v1/alerts, /api/v1/rules, a query of ALERTS)
+and of Alertmanager's API, and a single alert.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from quorate.diagnose.playbook import Playbook, built_in, built_in_names
+from quorate.diagnose.suggestions import nearest
+from quorate.diagnose.target import Target, TargetError
+from quorate.diagnose.telemetry import kind_of
+from quorate.kube.clock import Instant
+from quorate.model.events import instant
+
+
+@dataclass(frozen=True, slots=True)
+class Alert:
+    """An alert. `started_at` (startsAt, activeAt) is later than the problem by the `for` duration of its rule."""
+
+    name: str
+    labels: Mapping[str, str]
+    started_at: Instant | None
+
+    @property
+    def namespace(self) -> str | None:
+        return self.label("namespace") or None
+
+    def label(self, name: str) -> str:
+        """Return the label of the object, not of the scrape target.
+
+        Unless a scrape honors labels, Prometheus renames the object's labels to exported_*; the plain ones are those of
+        kube-state-metrics itself.
+        """
+        return self.labels.get(f"exported_{name}") or self.labels.get(name) or ""
+
+
+def alerts_in(document: Any) -> list[Alert]:
+    """Return the firing alerts, in order. Raises TargetError if there are none."""
+    alerts = list(_walk(document))
+    firing = [alert for alert, fires in alerts if fires]
+    if firing:
+        return firing
+    if alerts:
+        names = ", ".join(dict.fromkeys(alert.name for alert, _ in alerts))
+        raise TargetError(f"no alert in it fires (any more): {names}")
+    raise TargetError("no alert in it: expected an Alertmanager webhook or a Prometheus alert, with labels.alertname")
+
+
+NESTED_FIELDS = ("alerts", "data", "groups", "rules", "result")
+"""The fields that contain alerts, from the outside in."""
+
+
+def _walk(document: Any) -> Iterator[tuple[Alert, bool]]:
+    """Yield each alert with whether it fires."""
+    if isinstance(document, list):
+        for item in document:
+            yield from _walk(item)
+        return
+    if not isinstance(document, dict):
+        return
+    for field in NESTED_FIELDS:
+        if isinstance(document.get(field), list | dict):
+            yield from _walk(document[field])
+            return
+    labels = document.get("labels") or document.get("commonLabels") or document.get("metric") or {}
+    name = labels.get("alertname") if isinstance(labels, dict) else None
+    if not name:
+        return
+    state = document.get("status") if isinstance(document.get("status"), str) else document.get("state")
+    state = state or labels.get("alertstate")
+    started_at = instant(document.get("startsAt") or document.get("activeAt"))
+    alert = Alert(str(name), {str(k): str(v) for k, v in labels.items()}, started_at)
+    yield alert, state not in ("resolved", "pending", "inactive")
+
+
+@lru_cache(maxsize=1)
+def _rules() -> Mapping[str, Any]:
+    from quorate.kube import go_yaml
+
+    found: Mapping[str, Any] = go_yaml.load(Path(__file__).with_name("alerts.yaml").read_bytes())
+    return found
+
+
+def aliases() -> Mapping[str, str | None]:
+    """Return the playbook name for each normalized alert name; None: the playbook follows from the symptoms."""
+    found: Mapping[str, str | None] = _rules()["aliases"]
+    return found
+
+
+def normalized_name(name: str) -> str:
+    """Normalize the name of an alert.
+
+    KubernetesStatefulsetDown, KubeStatefulSetDown and k8s_statefulset_down are the same alert in three rule sets.
+    """
+    bare = re.sub(r"[-_ .:]", "", name).lower()
+    return re.sub(r"^(kubernetes|kube|k8s)", "", bare)
+
+
+@lru_cache(maxsize=1)
+def _built_in_alerts() -> Mapping[str, str]:
+    """Map normalized alert names to the built-in playbooks that list them."""
+    books = [built_in(name) for name in built_in_names()]
+    return {normalized_name(alert): book.name for book in books for alert in (book.name, *book.alerts)}
+
+
+def playbook_for(alert: Alert, own_playbooks: tuple[Playbook, ...] = ()) -> Playbook | None:
+    """Return the playbook for the alert, by its name in any known rule set. Users' playbooks take precedence.
+
+    None means that the playbook follows from the symptoms.
+
+    Raises TargetError if no playbook handles the alert.
+    """
+    for book in own_playbooks:
+        if alert.name == book.name or alert.name in book.alerts:
+            return book
+    if alert.name in built_in_names():
+        return built_in(alert.name)
+    known = {**aliases(), **_built_in_alerts()}
+    normalized = normalized_name(alert.name)
+    if normalized in known:
+        name = known[normalized]
+        return built_in(name) if name else None
+    if kind_of(alert.name):
+        return None
+    suggestions = nearest(alert.name, [a for n in built_in_names() for a in built_in(n).alerts], 3)
+    hint = f"did you mean {', '.join(suggestions)}?" if suggestions else "give --playbooks DIR with one of your own"
+    raise TargetError(f"no playbook handles the alert {alert.name} ({hint})")
+
+
+def target_of(alert: Alert, book: Playbook | None) -> Target | None:
+    """Return the object of the alert: the most specific label whose kind the playbook applies to, if there is one.
+
+    None if the alert names no object: then it concerns its namespace or the cluster.
+    """
+    targets = [(kind, name) for label, kind in _rules()["labels"] if (name := alert.label(label))]
+    # The labels may also name the pod and Service of kube-state-metrics, so workloads come first.
+    preferred = [f for f in targets if book is not None and f[0] in book.kinds] or targets
+    return Target(*preferred[0], alert.namespace) if preferred else None
+
+
+@dataclass(frozen=True, slots=True)
+class AlertTargets:
+    """What to diagnose for some alerts: objects with their playbooks; if there are none, a namespace or the whole cluster.
+
+    `left_out` has a message for each alert that no playbook handles.
+    """
+
+    targets: tuple[tuple[Target, Playbook | None], ...]
+    namespace: str | None
+    everywhere: bool
+    left_out: tuple[str, ...]
+
+
+def targets_of_alerts(
+    alerts: Sequence[Alert], books: tuple[Playbook, ...] = (), book: Playbook | None = None
+) -> AlertTargets:
+    """Return what to diagnose for the alerts, all with the playbook `book` if given. Raises TargetError if none can be handled."""
+    targets: dict[Target, Playbook | None] = {}
+    namespaces: dict[str | None, None] = {}
+    left_out = []
+    for alert in alerts:
+        try:
+            playbook = book or playbook_for(alert, books)
+        except TargetError as error:
+            left_out.append(str(error))
+            continue
+        # Whoever is slow may only wait for others, so such an alert concerns the whole namespace.
+        is_sign = playbook is None and normalized_name(alert.name) not in aliases() and kind_of(alert.name)
+        target = None if is_sign else target_of(alert, playbook)
+        if target is None:
+            # An alert about a controller's Lease concerns all objects of the controller, not the namespace of the Lease.
+            namespaces[None if "lease" in alert.labels else alert.namespace] = None
+        else:
+            targets.setdefault(target, playbook)
+    if left_out and not targets and not namespaces:
+        raise TargetError("; ".join(dict.fromkeys(left_out)))
+    namespace = next(iter(namespaces)) if len(namespaces) == 1 and not targets else None
+    return AlertTargets(
+        tuple(targets.items()), namespace, not targets and namespace is None, tuple(dict.fromkeys(left_out))
+    )

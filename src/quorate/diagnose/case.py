@@ -1,0 +1,383 @@
+"""The object of a diagnosis and the facts that follow from the evidence. Causes decide what they mean."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+from quorate.diagnose.awaited_jobs import awaited_job, is_at_work
+from quorate.diagnose.crash_loop import crash_loop_start, estimated_start
+from quorate.diagnose.creation_failures import CreationFailure, creation_failures_of
+from quorate.diagnose.diagnosed_object import DiagnosedObject
+from quorate.diagnose.log_messages import messages_of
+from quorate.diagnose.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
+from quorate.diagnose.node_states import node_states
+from quorate.diagnose.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
+from quorate.diagnose.pods_with_labels import services_selecting
+from quorate.diagnose.recovered import fixed_since, has_recovered
+from quorate.diagnose.retries import successful_retry
+from quorate.diagnose.standbys import is_standby
+from quorate.diagnose.unseen import UNNAMED_CONTAINER, is_from_text
+from quorate.diagnose.workload import WORKLOADS, desired_pods, pods_of
+from quorate.kube.claims import storage_class_name, waits_for_consumer
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.pod import claim_names
+from quorate.kube.selectors import selector
+from quorate.model.events import Event, instant
+
+Obj = dict[str, Any]
+
+
+UNREADY_TOLERANCE: Duration = 20 * SECOND
+"""How long a pod that was ready may be unready before that counts: it may have missed a probe."""
+LONG_RUNNING_KINDS = ("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController")
+"""Kinds whose pods run forever: a pod that has succeeded ended too early."""
+
+
+class Case(DiagnosedObject):
+    """A diagnosed object with its pods, claims, events and writes."""
+
+    @cached_property
+    def pods(self) -> list[PodState]:
+        unreachable = self.unreachable_nodes - node_states(self.evidence).reporting
+        pods = [state_of(p, self.now, unreachable, self.ready_nodes) for p in pods_of(self.evidence, self.obj)]
+        if self.kind in LONG_RUNNING_KINDS:
+            pods = [as_failed(p) if p.stage == "succeeded" else p for p in pods]
+        pods = [self._by_first_to_fail(p) if p.stage == "crashing" else p for p in pods]
+        for i, pod in enumerate(pods):
+            if pod.stage == "crashing" and has_recovered(self.evidence, pod):
+                pods[i] = replace(pod, stage="ready")
+            elif pod.stage in ("crashing", "init"):
+                started = crash_loop_start(pod, self.events_of(pod.pod, "BackOff")) or estimated_start(pod)
+                pods[i] = pod if started is None else replace(pod, since=started)
+            elif pod.reason == "Evicted" and (evictions := self.events_of(pod.pod, "Evicted")):
+                pods[i] = replace(pod, since=evictions[0].first)
+            elif pod.stage == "unready" and is_standby(self.evidence, pod.pod, pod.container):
+                pods[i] = replace(pod, stage="standby")
+        return sorted(pods, key=lambda s: (s.ordinal, s.name)) if self.kind == "StatefulSet" else pods
+
+    def _by_first_to_fail(self, pod: PodState) -> PodState:
+        """Of two containers that fail, return the one that the other needs: that does not start at all, or is called in vain."""
+        other = held_up_by_other(pod, self.now)
+        if other is pod or other.stage != "crashing":
+            return other
+        calls = (m for m in messages_of(self.evidence, pod.pod, pod.container) if m.kind == "refused")
+        return other if any(m.named("host").strip("[]") in ("localhost", "127.0.0.1", "::1") for m in calls) else pod
+
+    @cached_property
+    def unreachable_nodes(self) -> frozenset[str]:
+        """Nodes whose kubelet has stopped reporting, and missing nodes that pods are still bound to."""
+        out = set(node_states(self.evidence).unreachable)
+        if self.evidence.was_read("nodes") and self.evidence.list("nodes"):
+            for pod in pods_of(self.evidence, self.obj):
+                name = pod["spec"].get("nodeName")
+                if name and self.evidence.get("nodes", "", name) is None:
+                    out.add(name)
+        return frozenset(out)
+
+    @cached_property
+    def ready_nodes(self) -> frozenset[str]:
+        """Nodes whose Ready condition is True."""
+        return node_states(self.evidence).ready
+
+    def awaited_job(self, pod: PodState) -> Obj | None:
+        """Return the Job that runs as it should and for which a pod waits before it starts; None if there is none."""
+        job = awaited_job(self.evidence, pod.pod, pod.container) if pod.stage == "init" else None
+        return job if job is not None and is_at_work(self.evidence, job) else None
+
+    def in_stage(self, *stages: Stage) -> list[PodState]:
+        """Return the pods in these stages. Of a text, those come first of which it shows more than a row of a table."""
+        found = [p for p in self.pods if p.stage in stages]
+        return sorted(found, key=self._is_only_a_row) if self.evidence.text else found
+
+    def _is_only_a_row(self, pod: PodState) -> bool:
+        logs = (self.evidence.timed_log(pod.pod, UNNAMED_CONTAINER, previous) for previous in (False, True))
+        is_described = any(c.get("image") for c in pod.pod["spec"].get("containers") or ())
+        return not (is_described or any(logs) or self.events_of(pod.pod))
+
+    @cached_property
+    def outdated(self) -> list[PodState]:
+        """Pods that do not run the newest template."""
+        if not self.update_hash:
+            return []
+        return [
+            p for p in self.pods if self.hash_of(p) and not self.updated(p) and p.stage not in ("terminating", "failed")
+        ]
+
+    @cached_property
+    def desired(self) -> int:
+        return desired_pods(self.obj)
+
+    @cached_property
+    def pods_read(self) -> bool:
+        """Whether the pods were read, so that a pod which is not among them does not exist."""
+        return (
+            self.kind == "Pod" or self.evidence.was_read("pods", self.namespace) or 0 < self.desired <= len(self.pods)
+        )
+
+    @cached_property
+    def ready(self) -> int:
+        """The number of ready pods. If the pods or their states were not read, it comes from the status of the object."""
+        if not self.pods_read or (self.in_stage("unseen") and self.kind != "Pod"):
+            return int(self.status.get("readyReplicas") or self.status.get("numberReady") or 0)
+        return len(self.in_stage("ready"))
+
+    @cached_property
+    def is_ready_known(self) -> bool:
+        """Whether the states of its pods were read, or their count in its status."""
+        if self.kind == "StatefulSet" and not self.pods_read:
+            # The API omits a count of 0. A description never has the count, and neither has a set that was inferred from a pod.
+            return "readyReplicas" in self.status or ("replicas" in self.status and not is_from_text(self.obj))
+        return not self.in_stage("unseen") or any(
+            k in self.status for k in ("readyReplicas", "numberReady", "replicas")
+        )
+
+    @cached_property
+    def unhealthy_pods(self) -> list[PodState]:
+        """Pods that are neither ready nor succeeded."""
+        return [p for p in self.pods if not p.is_healthy]
+
+    @cached_property
+    def server_fixed(self) -> str:
+        """What has changed since each of its unhealthy pods last ended for want of a server, so that the next start tells; else ""."""
+        change = ""
+        for pod in self.unhealthy_pods:
+            if not (change := fixed_since(self.evidence, pod)):
+                break
+        return change
+
+    @cached_property
+    def retry(self) -> Obj | None:
+        """The later pod that has done the work of this failed pod; None if there is none."""
+        return successful_retry(self.evidence, self.obj) if self.kind == "Pod" else None
+
+    def was_replaced(self, pod: PodState) -> bool:
+        """Whether a failed pod has been replaced by a healthy one, so that its failure no longer matters."""
+        if pod.stage != "failed":
+            return False
+        if self.kind == "Pod":
+            return self.retry is not None
+        if self.kind == "Job":
+            continues = self.in_stage("ready", "succeeded") and len(self.in_stage("failed")) < 2
+            return self.condition_failed is None and (bool(continues) or bool(self.status.get("completionTime")))
+        return self.ready >= self.desired and not self.missing_count
+
+    @cached_property
+    def missing(self) -> list[str]:
+        """Names of a StatefulSet's missing pods, lowest ordinal first."""
+        if self.kind != "StatefulSet" or not self.pods_read:
+            return []
+        existing = {p.name for p in self.pods}
+        names = (f"{self.name}-{self.start + i}" for i in range(self.desired))
+        return [n for n in names if n not in existing]
+
+    @cached_property
+    def missing_count(self) -> int:
+        """How many pods its controller has not created yet."""
+        if not self.pods_read:
+            # The status of a Deployment omits a count of zero.
+            none = 0 if self.observed and not self.unobserved else self.desired
+            present = self.status.get("replicas", self.status.get("currentNumberScheduled"))
+            return max(0, self.desired - int(none if present is None else present))
+        if self.kind == "StatefulSet":
+            return len(self.missing)
+        active = [p for p in self.pods if p.stage not in ("terminating", "failed", "succeeded")]
+        if self.kind == "Deployment":
+            out = 0
+            for revision in self.revisions:
+                count = sum(1 for p in active if self.hash_of(p) == revision.hash)
+                out += max(0, int(revision.obj["spec"].get("replicas") or 0) - count)
+            return out if self.revisions else max(0, self.desired - len(active))
+        if self.kind in ("ReplicaSet", "DaemonSet", "ReplicationController"):
+            return max(0, self.desired - len(active))
+        if self.kind == "Job":
+            return max(0, self.desired - len(self.pods)) if not self.status.get("completionTime") else 0
+        return 0
+
+    @cached_property
+    def blocking_pod(self) -> PodState | None:
+        """The pod that must become ready before an ordered StatefulSet creates the next one; None if there is none."""
+        if not self.ordered:
+            return None
+        return next((p for p in self.pods if not p.is_healthy and p.ordinal < self.start + self.desired), None)
+
+    @property
+    def waits_for_earlier_pod(self) -> bool:
+        """Whether the missing pods are not created because an earlier pod is not ready."""
+        if not self.ordered or not self.missing:
+            return False
+        first = int(self.missing[0].rpartition("-")[2])
+        if self.blocking_pod is not None and self.blocking_pod.ordinal < first:
+            return True
+        return any(p.ordinal < first and self.is_becoming_available(p) for p in self.pods)
+
+    @cached_property
+    def min_ready(self) -> Duration:
+        """How long a pod must be ready before it counts as available (minReadySeconds)."""
+        return int(self.spec.get("minReadySeconds") or 0) * SECOND
+
+    def is_becoming_available(self, pod: PodState) -> bool:
+        """Whether a pod is ready, but for less than minReadySeconds."""
+        return pod.stage == "ready" and pod.since is not None and self.now - pod.since < self.min_ready
+
+    @cached_property
+    def usual_start(self) -> Duration | None:
+        """The median time from creation to ready of its ready pods; None if there are none."""
+        times = []
+        for pod in self.in_stage("ready"):
+            created = instant(pod.pod["metadata"].get("creationTimestamp"))
+            if created is not None and pod.since is not None and pod.restarts == 0:
+                times.append(max(0, pod.since - created))
+        return sorted(times)[len(times) // 2] if times else None
+
+    def startup_limit(self, pod: PodState) -> Duration:
+        """Return how long the pod may stay unready before that counts as a problem."""
+        usual = self.usual_start
+        if pod.was_ready and not _is_too_soon(pod, usual):
+            return UNREADY_TOLERANCE
+        probes = 0
+        for container in pod.pod["spec"].get("containers") or ():
+            startup, ready = container.get("startupProbe"), container.get("readinessProbe")
+            probes = max(
+                probes, time_to_failure(startup) + (int((ready or {}).get("initialDelaySeconds") or 0)) * SECOND
+            )
+        min_ = MINUTE if usual is None else max(30 * SECOND, 3 * usual)
+        return max(min_, probes)
+
+    # Claims
+
+    @cached_property
+    def claims(self) -> list[Obj]:
+        """The claims of its pods and claim templates, by name."""
+        if self.kind == "PersistentVolumeClaim":
+            return [self.obj]
+        names = {n for p in self.pods for n in claim_names(p.pod)}
+        for template in self.spec.get("volumeClaimTemplates") or ():
+            for i in range(self.desired):
+                names.add(f"{template['metadata']['name']}-{self.name}-{self.start + i}")
+        found = (self.evidence.get("persistentvolumeclaims", self.namespace, n) for n in sorted(names))
+        return [c for c in found if c is not None]
+
+    @cached_property
+    def pending_claims(self) -> list[Obj]:
+        return [c for c in self.claims if (c.get("status") or {}).get("phase", "Pending") == "Pending"]
+
+    @cached_property
+    def is_unused_claim(self) -> bool:
+        """Whether the object is a claim that is bound only when a pod uses it (WaitForFirstConsumer), and no pod does."""
+        if self.kind != "PersistentVolumeClaim" or self.pods:
+            return False
+        name = storage_class_name(self.obj)
+        found = self.evidence.get("storageclasses.storage.k8s.io", "", name) if name else None
+        return waits_for_consumer(found) or bool(self.events_of(self.obj, "WaitForFirstConsumer"))
+
+    def pods_using(self, claim: Obj) -> list[PodState]:
+        return [p for p in self.pods if claim["metadata"]["name"] in claim_names(p.pod)]
+
+    # Events and writes
+
+    @cached_property
+    def events(self) -> list[Event]:
+        """Events about the object and its ReplicaSets, oldest first."""
+        found = self.evidence.events_of(self.obj)
+        for revision in self.revisions if self.kind == "Deployment" else ():
+            found += self.evidence.events_of(revision.obj)
+        return sorted(found, key=lambda t: t.last)
+
+    def events_of(self, obj: Obj, *reasons: str) -> list[Event]:
+        return self.evidence.events_of(obj, *reasons)
+
+    @cached_property
+    def creation_failures(self) -> list[CreationFailure]:
+        """Failures to create pods, claims or revisions that still matter, latest first."""
+        return creation_failures_of(self)
+
+    @cached_property
+    def spec_writes(self) -> list[ManagedFieldsEntry]:
+        """Writes of the spec from managedFields, latest first."""
+        return spec_writes(self.obj)
+
+    @cached_property
+    def spec_changed_at(self) -> Instant | None:
+        """When the spec was last written; None without managedFields.
+
+        A write that only removes fields leaves no entry there. If it changed the template, the controller has then created or
+        renumbered a ControllerRevision, whose managedFields have the time.
+        """
+        if not self.spec_writes:
+            return None
+        newest = [r.obj for r in self.revisions if r.hash == self.update_hash and self.kind != "Deployment"]
+        times = [
+            w.at for w in (self.spec_writes[0], *(f for r in newest for f in managed_fields_of(r))) if w.at is not None
+        ]
+        return max(times, default=None)
+
+    # Related objects
+
+    @cached_property
+    def template(self) -> Obj:
+        """The pod template, or the pod itself; empty for an object without pods of its own."""
+        if self.kind == "Pod":
+            return self.obj
+        return self.spec.get("template") or {} if self.kind in WORKLOADS else {}
+
+    @cached_property
+    def pod_labels(self) -> dict[str, str]:
+        return dict((self.template.get("metadata") or {}).get("labels") or {})
+
+    @cached_property
+    def services(self) -> list[Obj]:
+        """Services that select its pods."""
+        return services_selecting(self.evidence, self.namespace, self.pod_labels)
+
+    @cached_property
+    def budgets(self) -> list[Obj]:
+        """PodDisruptionBudgets that select its pods."""
+        if self.kind not in WORKLOADS and self.kind != "Pod":
+            return []
+        found = self.evidence.list("poddisruptionbudgets.policy", self.namespace)
+        return [b for b in found if selector(b["spec"].get("selector")).matches(self.pod_labels)]
+
+    @property
+    def quorum(self) -> int | None:
+        """The majority of the replicas of a StatefulSet with at least two; None for other objects, and where one leads and others stand by."""
+        is_group = self.kind == "StatefulSet" and self.desired > 1 and not self.in_stage("standby")
+        return self.desired // 2 + 1 if is_group else None
+
+
+def _is_too_soon(pod: PodState, usual: Duration | None) -> bool:
+    """Whether Ready became False within a probe's period of the start, long before its peers were ready: it has not served yet."""
+    lasted = (pod.since or 0) - (pod.running_since or 0)
+    # A peer that seems to have taken longer has lost its readiness in between.
+    return usual is not None and lasted < 10 * SECOND and 3 * lasted < usual < 10 * MINUTE
+
+
+def time_to_failure(probe: Obj | None) -> Duration:
+    """Return how long after its start a container can fail the probe before the kubelet acts."""
+    if not probe:
+        return 0
+    tries = int(probe.get("failureThreshold") or 3) * int(probe.get("periodSeconds") or 10)
+    return (int(probe.get("initialDelaySeconds") or 0) + tries) * SECOND
+
+
+def names(pods: Sequence[PodState], max_: int = 3) -> str:
+    """Return "web-0, web-1 and 3 more"."""
+    names_ = [p.name for p in pods[:max_]]
+    more = len(pods) - len(names_)
+    if more:
+        return f"{', '.join(names_)} and {more} more"
+    return " and ".join([", ".join(names_[:-1]), names_[-1]]) if len(names_) > 1 else "".join(names_)
+
+
+def plural(count: int, noun: str) -> str:
+    """Return "1 pod" or "2 pods"."""
+    return f"{count} {noun}{'' if count == 1 else 's'}"
+
+
+PLURAL = {"is": "are", "was": "were", "has": "have", "does": "do", "crashes": "crash"}
+
+
+def verb(pods: Sequence[PodState] | int, singular: str) -> str:
+    """Return the verb for these pods, or for so many: "waits" for one, "wait" for several."""
+    count = pods if isinstance(pods, int) else len(pods)
+    return singular if count == 1 else PLURAL.get(singular, singular.removesuffix("s"))

@@ -1,0 +1,111 @@
+"""An autoscaler cannot measure the load: containers without requests, no metrics API, or an unknown metric."""
+
+import re
+
+from quorate.diagnose.api_services import service_of_group
+from quorate.diagnose.autoscaling import failing, target_of, target_subject
+from quorate.diagnose.case import Case
+from quorate.diagnose.components import component_down
+from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.kube.lazy_regex import lazy_regex
+
+ID = "autoscaler-without-metrics"
+TITLE = "An autoscaler cannot measure the load"
+NEEDS = ("horizontalpodautoscalers.autoscaling", "apiservices.apiregistration.k8s.io")
+EXPLAINS = ()
+
+_REQUEST = lazy_regex(r"missing request for ([\w./-]+)(?: (?:in|on) container (\S+) (?:of Pod|in pod) (\S+))?")
+_GROUP = lazy_regex(r"\b((?:custom\.|external\.)?metrics\.k8s\.io)|from (resource|custom|external) metrics API")
+_UNKNOWN = lazy_regex(r"could not find the metric (\S+)|unable to get (?:external |pods |object )?metric (\S+?):? ")
+_GROUPS = {"resource": "metrics.k8s.io", "custom": "custom.metrics.k8s.io", "external": "external.metrics.k8s.io"}
+SERVED_BY = {
+    "metrics.k8s.io": "metrics-server",
+    "custom.metrics.k8s.io": "an adapter, such as prometheus-adapter",
+    "external.metrics.k8s.io": "an adapter, such as KEDA's metrics server",
+}
+_OF_PODS = lazy_regex(r"-[a-z0-9]{8,10}-[a-z0-9]{5}$|-\d+$")
+"""What the names of the pods of a Deployment or StatefulSet have behind its own."""
+PROXIES = {
+    "linkerd-proxy": "config.linkerd.io/proxy-cpu-request",
+    "istio-proxy": "sidecar.istio.io/proxyCPU",
+    "daprd": "dapr.io/sidecar-cpu-request",
+    "vault-agent": "vault.hashicorp.com/agent-requests-cpu",
+}
+"""Containers that a webhook injects, and the annotations of pods that set the CPU that they request."""
+FIRST_REQUEST = {"cpu": "100m", "memory": "128Mi"}
+
+
+def detect(case: Case) -> Finding | None:
+    found = failing(case, "ScalingActive")
+    if found is None or found[0] in ("ScalingDisabled", "AmbiguousSelector", "InvalidSelector"):
+        return None
+    reason, message, since = found
+    assessment = Assessment().supports(0.85, message, f"{case.label} condition ScalingActive: {reason}", since)
+    target = " ".join(target_of(case.obj)).strip().lower() or "its target"
+    if request := _REQUEST.search(message):
+        return _without_request(case, assessment, request)
+    group_found = _GROUP.search(message)
+    group = "" if group_found is None else group_found[1] or _GROUPS[group_found[2]]
+    service = service_of_group(case.evidence, group) if group else None
+    by: Subject | None = None
+    unknown = _UNKNOWN.search(message)
+    metric = next((m for m in unknown.groups() if m), "").strip("\"'") if unknown else ""
+    lacks_api = "could not find the requested resource" in message or f"no custom metrics API ({group})" in message
+    if service is not None and not service.is_available:
+        assessment.supports(
+            0.5, f"{service.name} is not available: {service.message}", f"APIService/{service.name}", service.since
+        )
+        problem, by = f"{group} does not answer", Subject("APIService", "", service.name)
+        advice = Advice(f"Bring the server of {group} back", (f"kubectl describe apiservice {service.name}",))
+    elif service is None and "unable to handle the request" in message:
+        problem, by = f"{group or 'the metrics API'} does not answer", component_down(case.evidence, "metrics-server")
+        advice = Advice("Bring its server back", ("kubectl get apiservices", "kubectl get pods -A | grep metrics"))
+    elif service is None and group and (lacks_api or case.evidence.was_read("apiservices.apiregistration.k8s.io")):
+        assessment.supports(0.4, f"no APIService serves {group}", "APIServices")
+        problem = f"nothing in the cluster serves {group}"
+        advice = Advice(f"Install {SERVED_BY[group]}", (f"kubectl get --raw /apis/{group}", "kubectl get apiservices"))
+    elif "pods might be unready" in message or "no pods returned" in message:
+        problem, by = f"no pod of {target} is ready", target_subject(case)
+        advice = Advice(
+            f"Get the pods of {target} ready: an autoscaler does not measure the others",
+            (f"kubectl get pods -n {case.namespace}",),
+        )
+    elif metric:
+        problem = f"there is no metric {metric}"
+        advice = Advice(
+            "Correct the name of the metric, or let its adapter provide it",
+            (
+                f"kubectl get --raw /apis/{group or 'custom.metrics.k8s.io'}/v1beta1",
+                f"kubectl describe hpa {case.name} -n {case.namespace}",
+            ),
+        )
+    else:
+        problem = message
+        advice = Advice(
+            "See whether metrics-server answers (kubectl top), and whether each container of the pods has a request for what is measured",
+            (f"kubectl describe hpa {case.name} -n {case.namespace}", f"kubectl top pods -n {case.namespace}"),
+        )
+    sentence = f"autoscaler {case.name} does not scale {target}: {problem}"
+    return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice, suspect=by)
+
+
+def _without_request(case: Case, assessment: Assessment, request: re.Match[str]) -> Finding | None:
+    kind, name = target_of(case.obj)
+    resource, container, pod = request[1], request[2] or "", (request[3] or "").rpartition("/")[2]
+    kind, name = kind or "Deployment", name or _OF_PODS.sub("", pod) or "<name>"
+    amount, namespace = FIRST_REQUEST.get(resource, "1"), (request[3] or "").rpartition("/")[0] or case.namespace
+    only = f" -c {container}" if container else ""
+    where = f"container {container} of {kind.lower()} {name}" if container else f"a container of {kind.lower()} {name}"
+    summary = f"Give {where} a request for {resource}: the autoscaler measures the use in percent of it. Begin with what it uses on average. "
+    change = f"kubectl set resources {kind.lower()}/{name} -n {namespace}{only} --requests={resource}={amount}"
+    if resource == "cpu" and (annotation := PROXIES.get(container)) is not None:
+        # The webhook that injects it would overwrite its resources.
+        summary += f"It is injected, so its pods say it by the annotation {annotation}"
+        patch = f'{{"spec":{{"template":{{"metadata":{{"annotations":{{"{annotation}":"{amount}"}}}}}}}}}}'
+        change = f"kubectl patch {kind.lower()} {name} -n {namespace} --type merge -p '{patch}'"
+    else:
+        summary += "If the container is injected, set it where it is injected, or scale by a ContainerResource metric of the main container"
+    commands = (f"kubectl top pods -n {namespace} --containers", change)
+    advice = Advice(summary, commands, "this replaces its pods one after the other")
+    sentence = f"autoscaler {case.name} cannot measure the load: {where} requests no {resource}"
+    return assessment.finding(ID, TITLE, sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)

@@ -1,0 +1,87 @@
+"""The first pod waits for its peers, and the StatefulSet creates them only when the first pod is ready."""
+
+import re
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.commands import recreate_command
+from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.log_messages import messages_of
+from quorate.diagnose.server_software import runs_one_of
+from quorate.diagnose.side_issues import OF_MEMBERS
+
+ID = "bootstrap-deadlock"
+TITLE = "The first pod waits for peers that are created only after it is ready"
+NEEDS = ("pods", "services", "controllerrevisions.apps")
+EXPLAINS = ("not-ready", "name-unresolved")
+
+
+def detect(case: Case) -> Finding | None:
+    if not case.ordered or case.desired < 2 or not case.pods:
+        return None
+    first = case.pods[0]
+    later = [p for p in case.pods if p.ordinal > first.ordinal]
+    if (
+        first.ordinal != case.start
+        or first.stage not in ("unready", "crashing")
+        or later
+        or len(case.missing) != case.desired - 1
+    ):
+        return None
+    if first.stage == "unready" and not first.in_stage_for(case.now, case.startup_limit(first)):
+        return None
+    peers = _peers_named(case)
+    messages = messages_of(case.evidence, first.pod, first.container)
+    log_lines = [
+        m.text
+        for m in messages
+        if (m.kind in OF_MEMBERS and any(n in m.text for n in case.missing))
+        # After a stop of the whole group the first member knows the others from its data.
+        or (m.kind == "no-leader" and not m.phrase.routine and runs_one_of(first.container_spec(), m.phrase.servers))
+    ]
+    if not peers and not log_lines:
+        return None
+    assessment = Assessment()
+    assessment.supports(
+        0.5,
+        f"{first.name} is not ready, and OrderedReady creates no later pod before it is",
+        f"{case.label} spec.podManagementPolicy",
+        first.since,
+    )
+    if peers:
+        assessment.supports(
+            0.75, f"its configuration names its peers {', '.join(peers[:3])}", f"{case.label} spec.template"
+        )
+    if log_lines:
+        assessment.supports(0.8, f"its log says: {log_lines[-1]}", f"log of {first.label}")
+    service = case.evidence.get("services", case.namespace, str(case.spec.get("serviceName") or ""))
+    if service is not None and not service["spec"].get("publishNotReadyAddresses"):
+        assessment.supports(
+            0.3,
+            f"Service {service['metadata']['name']} publishes no DNS names for pods that are not ready",
+            f"Service/{service['metadata']['name']} spec.publishNotReadyAddresses",
+        )
+    sentence = (
+        f"{first.name} waits for {', '.join(case.missing[:2])}, which {case.label} creates only once "
+        f"{first.name} is ready"
+    )
+    advice = Advice(
+        "Start the pods together, and let them find each other before they are ready: set podManagementPolicy: Parallel "
+        "(re-create the StatefulSet without deleting its pods) and publishNotReadyAddresses: true on the Service. "
+        "Or configure the first pod so that it becomes ready alone",
+        (
+            f'kubectl patch service {case.spec.get("serviceName")} -n {case.namespace} -p \'{{"spec":{{"publishNotReadyAddresses":true}}}}\'',
+            recreate_command(case, "podManagementPolicy: OrderedReady", "podManagementPolicy: Parallel"),
+        ),
+        "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay",
+    )
+    return assessment.finding(ID, TITLE, sentence, objects=[first.label, case.label], advice=advice)
+
+
+def _peers_named(case: Case) -> list[str]:
+    """Return the missing pods whose names occur in commands, arguments or variables of the template."""
+    texts: list[str] = []
+    for container in (case.template.get("spec") or {}).get("containers") or ():
+        texts += [str(t) for t in (*(container.get("command") or ()), *(container.get("args") or ()))]
+        texts += [str(v.get("value")) for v in container.get("env") or () if v.get("value")]
+    whole = "\n".join(texts)
+    return [n for n in case.missing if re.search(rf"\b{re.escape(n)}\b", whole)]

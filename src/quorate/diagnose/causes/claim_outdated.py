@@ -1,0 +1,90 @@
+"""A claim that was never bound still asks for what no longer holds: the class of an earlier template, or a node that is gone.
+
+A StatefulSet takes a claim that exists as it is, also after it was installed again with another template.
+"""
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.claims import CLASSES, PendingClaim, assess, concerned_objects, pending_claims
+from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.unseen import is_from_text
+from quorate.kube.claims import storage_class_name
+from quorate.kube.clock import MINUTE
+
+ID = "claim-outdated"
+TITLE = "The claim asks for what no longer holds"
+NEEDS = ("persistentvolumeclaims", "storageclasses.storage.k8s.io", "nodes")
+EXPLAINS = (
+    "claim-pending",
+    "storage-class-unset",
+    "storage-class-missing",
+    "provisioner-silent",
+    "provisioning-failed",
+    "no-matching-volume",
+    "progress-deadline",
+    "bootstrap-deadlock",
+)
+
+SELECTED_NODE = "volume.kubernetes.io/selected-node"
+PATIENCE = 5 * MINUTE
+"""Whoever moves data to another class creates claims that differ from the template, and they are bound by then."""
+
+
+def detect(case: Case) -> Finding | None:
+    for claim in pending_claims(case):
+        # A claim with a source or a volume of its own was made so on purpose.
+        if (
+            claim.volume_name
+            or claim.obj["spec"].get("dataSource")
+            or claim.obj["spec"].get("dataSourceRef")
+            or (claim.since is not None and case.now - claim.since < PATIENCE)
+        ):
+            continue
+        if (finding := _of_earlier_template(case, claim) or _for_lost_node(case, claim)) is not None:
+            return finding
+    return None
+
+
+def _of_earlier_template(case: Case, claim: PendingClaim) -> Finding | None:
+    templates = case.spec.get("volumeClaimTemplates") or ()
+    template = next((t for t in templates if claim.name.startswith(f"{t['metadata']['name']}-{case.name}-")), None)
+    wanted = storage_class_name(template) if template is not None else ""
+    if (
+        not wanted
+        or wanted == claim.class_name
+        or not claim.newest_event("FailedBinding", "ProvisioningFailed", "ExternalProvisioning")
+    ):
+        return None
+    if case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", wanted) is None:
+        return None  # A new claim would not be bound either.
+    has = f"class {claim.class_name}" if claim.class_name else "no class"
+    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending")
+    assessment.supports(0.85, f"it has {has}, and the template {wanted}", f"{case.label} spec.volumeClaimTemplates")
+    sentence = f"claim {claim.name} cannot be bound: it is of an earlier template and has {has}, while {case.label} now asks for {wanted}"
+    pods = [f"kubectl delete pod {p.name} -n {case.namespace}" for p in case.pods_using(claim.obj)]
+    advice = Advice(
+        f"Delete the claim and its pod: {case.label} creates both again, from its template",
+        (f"kubectl delete pvc {claim.name} -n {case.namespace}", *pods),
+        "the claim was never bound, so it holds no data",
+    )
+    return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, [claim]), advice=advice)
+
+
+def _for_lost_node(case: Case, claim: PendingClaim) -> Finding | None:
+    node = (claim.obj["metadata"].get("annotations") or {}).get(SELECTED_NODE)
+    nodes = case.evidence.list("nodes") if case.evidence.was_read("nodes") else []
+    is_told = any(f'"{node}" not found' in event.message for event in claim.events)
+    is_gone = bool(nodes) and not is_from_text(claim.obj) and case.evidence.get("nodes", "", str(node)) is None
+    if not node or not (is_told or is_gone):
+        return None
+    assessment = assess(claim, 0.4, f"claim {claim.name} is Pending")
+    assessment.supports(
+        0.85,
+        f"its volume is to be created for {node}, which does not exist",
+        f"{claim.label} annotation {SELECTED_NODE}",
+    )
+    sentence = f"claim {claim.name} cannot be bound: the scheduler chose {node} for it, and that node is gone"
+    advice = Advice(
+        "Take that choice out of the claim: the scheduler then makes a new one",
+        (f"kubectl annotate pvc {claim.name} -n {case.namespace} {SELECTED_NODE}-",),
+    )
+    return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, [claim]), advice=advice)

@@ -1,0 +1,77 @@
+"""The last runs of a CronJob have failed."""
+
+from quorate.diagnose.case import Case, plural
+from quorate.diagnose.cron_runs import CronRuns, outcome
+from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.kube.clock import MINUTE
+from quorate.kube.times import time_text
+from quorate.model.events import instant
+
+ID = "cronjob-runs-fail"
+TITLE = "The runs of a CronJob fail"
+NEEDS = ("cronjobs.batch", "jobs.batch", "pods", "events")
+EXPLAINS = ()
+
+
+def detect(case: Case) -> Finding | None:
+    if case.kind != "CronJob":
+        return None
+    runs = CronRuns(case)
+    ended = [j for j in runs.jobs if outcome(j) is not None]
+    if ended:
+        failed = []
+        while ended and outcome(ended[-1]) == "Failed":
+            failed.append(ended.pop())
+        return _failed(case, [str(j["metadata"]["name"]) for j in failed]) if failed else None
+    return _no_success(case, runs)
+
+
+def _failed(case: Case, names: list[str]) -> Finding | None:
+    assessment = Assessment().supports(
+        0.9,
+        f"its last {'run has' if len(names) == 1 else f'{len(names)} runs have'} failed: {', '.join(names[:3])}",
+        f"Job/{names[0]} condition Failed",
+    )
+    advice = Advice(
+        "Find out why its pods fail. The next run starts at its scheduled time, or by hand",
+        (
+            f"kubectl logs job/{names[0]} -n {case.namespace} --all-containers --tail=50",
+            f"kubectl create job {case.name[:40]}-by-hand -n {case.namespace} --from={case.resource}",
+        ),
+        "start one by hand only if a run outside of the schedule does no harm",
+    )
+    sentence = f"{plural(len(names), 'run')} of {case.label} {'has' if len(names) == 1 else 'have'} failed, the last one as {names[0]}"
+    return assessment.finding(
+        ID,
+        TITLE,
+        sentence,
+        objects=[case.label, f"Job/{names[0]}"],
+        advice=advice,
+        suspect=Subject("Job", case.namespace, names[0]),
+    )
+
+
+def _no_success(case: Case, runs: CronRuns) -> Finding | None:
+    """Detect it by the status alone: failed Jobs are deleted at once if none may be kept."""
+    succeeded = instant(case.status.get("lastSuccessfulTime"))
+    if runs.last is None or runs.running or case.status.get("active") or case.now - runs.last < 5 * MINUTE:
+        return None
+    # Clusters before 1.21 do not record successes.
+    if succeeded is None or succeeded >= runs.last:
+        return None
+    assessment = Assessment().supports(
+        0.75,
+        f"its last run began at {time_text(runs.last)}, and no run has succeeded since",
+        f"{case.label} status.lastSuccessfulTime",
+        runs.last,
+    )
+    assessment.missing("its Job is not there any more, with its pods and logs")
+    spec = '{"spec":{"failedJobsHistoryLimit":3,"jobTemplate":{"spec":{"ttlSecondsAfterFinished":null}}}}'
+    advice = Advice(
+        "Keep failed Jobs, so that the next one shows its error",
+        (f"kubectl patch {case.resource} -n {case.namespace} --type=merge -p '{spec}'",),
+    )
+    sentence = (
+        f"the last run of {case.label} has not succeeded, and its Job was deleted before anybody could read its log"
+    )
+    return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

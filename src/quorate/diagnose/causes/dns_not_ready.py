@@ -1,0 +1,108 @@
+"""The cluster's DNS does not run, so pods cannot resolve the names of their peers."""
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.commands import patch_command
+from quorate.diagnose.connections.listening import pods_behind
+from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.logged_problems import assess, logged
+from quorate.diagnose.pod_state import state_of
+from quorate.diagnose.pods_with_labels import labels_of_pods
+from quorate.diagnose.workload import WORKLOADS, workload_of
+from quorate.model.evidence import Obj
+
+ID = "dns-not-ready"
+TITLE = "The cluster's DNS is not ready"
+NEEDS = ("pods", "deployments.apps", "services")
+EXPLAINS = (
+    "name-unresolved",
+    "logged-error",
+    "not-ready",
+    "crash-application",
+    "bootstrap-deadlock",
+    "progress-deadline",
+    "unhealthy-surge",
+)
+
+LABEL = ("k8s-app", "kube-dns")
+
+
+def detect(case: Case) -> Finding | None:
+    if case.namespace == "kube-system":
+        return None
+    servers = [
+        p
+        for p in case.evidence.list("pods", "kube-system")
+        if (p["metadata"].get("labels") or {}).get(LABEL[0]) == LABEL[1]
+    ]
+    states = [state_of(p, case.now, case.unreachable_nodes) for p in servers]
+    if not states:
+        return _without_pods(case)
+    if any(s.stage == "ready" for s in states):
+        return _unselected(case, servers)
+    affected, problem = case.in_stage("unready", "crashing", "init"), logged(case, "unresolved")
+    assessment = Assessment().supports(
+        0.75 if affected else 0.5,
+        f"0 of {len(states)} DNS pods are ready: {states[0].name} is {states[0].stage}",
+        f"Pod/{states[0].name} (kube-system)",
+        states[0].since,
+    )
+    if problem is not None:
+        assessment.supports(0.6, f"its log says: {problem.message.text}", problem.where)
+    if not affected:
+        assessment.contradicts(0.3, "its own pods are ready")
+    sentence = "names cannot be resolved: the DNS of the cluster is not ready" + (
+        f"; this affects {names(affected)}" if affected else ""
+    )
+    advice = Advice(
+        "Bring CoreDNS back. Old answers stay cached for up to 30 s",
+        (
+            "kubectl get pods -n kube-system -l k8s-app=kube-dns -o wide",
+            "kubectl logs -n kube-system -l k8s-app=kube-dns --tail=50",
+        ),
+    )
+    # Why a container is not ready says less than that the DNS is down.
+    server = workload_of(case.evidence, servers[0]) if states[0].stage != "unready" else None
+    return assessment.finding(
+        ID,
+        TITLE,
+        sentence,
+        objects=[p.label for p in affected] or [case.label],
+        advice=advice,
+        suspect=Subject(server["kind"], "kube-system", server["metadata"]["name"]) if server is not None else None,
+    )
+
+
+def _without_pods(case: Case) -> Finding | None:
+    """Find the Deployment of the DNS without a pod: it is scaled to 0, or its pods are not created."""
+    found = case.evidence.list(WORKLOADS["Deployment"], "kube-system")
+    servers = [d for d in found if labels_of_pods(d).get(LABEL[0]) == LABEL[1]]
+    if not servers or any((d.get("status") or {}).get("readyReplicas") for d in servers):
+        return None
+    name = servers[0]["metadata"]["name"]
+    subject = Subject("Deployment", "kube-system", name)
+    if any(d["spec"].get("replicas", 1) for d in servers):
+        advice = Advice("See why it has no pods", (f"kubectl describe deployment/{name} -n kube-system",))
+        return _of_log(case, subject, "has no ready pod", advice)
+    advice = Advice("Scale it up again", (f"kubectl scale deployment/{name} -n kube-system --replicas=2",))
+    return _of_log(case, subject, "is scaled to 0", advice)
+
+
+def _unselected(case: Case, servers: list[Obj]) -> Finding | None:
+    """Find the Service of the DNS that leads to none of its pods."""
+    service = case.evidence.get("services", "kube-system", "kube-dns")
+    if service is None or not service["spec"].get("selector") or pods_behind(case.evidence, service):
+        return None
+    change: list[Obj] = [{"op": "replace", "path": "/spec/selector", "value": dict([LABEL])}]
+    advice = Advice("Let it select the pods of the DNS", (patch_command("service/kube-dns", "kube-system", change),))
+    text = f"does not select {servers[0]['metadata']['name']}, nor any other pod"
+    return _of_log(case, Subject("Service", "kube-system", "kube-dns"), text, advice)
+
+
+def _of_log(case: Case, at: Subject, fault: str, advice: Advice) -> Finding | None:
+    """Return the fault if the log misses a name: a cluster may have another DNS in the place of this one."""
+    problem = logged(case, "unresolved")
+    if problem is None:
+        return None
+    assessment = assess(case, problem).supports(0.85, f"{at.label} {fault}", f"{at.label} (kube-system)")
+    sentence = f"names cannot be resolved: {at.label} in kube-system, the DNS of the cluster, {fault}"
+    return assessment.finding(ID, TITLE, sentence, objects=[at.label, *problem.labels], advice=advice)

@@ -1,0 +1,80 @@
+"""Nodes are cordoned, and the pod fits on no other node."""
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
+from quorate.kube.pod import condition
+
+ID = "nodes-cordoned"
+TITLE = "Nodes are cordoned"
+NEEDS = ("pods", "nodes", "events")
+EXPLAINS = (
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+    "anti-affinity",
+    "taints-untolerated",
+    "topology-spread",
+    "volume-zone",
+    "insufficient-cpu",
+    "insufficient-memory",
+    "insufficient-other",
+)
+
+REASON = "were unschedulable"
+
+
+def detect(case: Case) -> Finding | None:
+    if case.kind == "Node":
+        return _of_node(case)
+    blocked_pods = find_unschedulable(case, REASON)
+    if blocked_pods is None:
+        return None
+    others = [n for n, reason in blocked_pods.failure.reasons if REASON not in reason]
+    if not case.evidence.list("nodes") and max(others, default=0) > blocked_pods.failure.count(REASON):
+        return None  # What keeps it from most nodes decides, and tells of these, too.
+    assessment = assess(case, blocked_pods, REASON)
+    nodes = blocked_pods.nodes or case.evidence.list("nodes")
+    cordoned = [n for n in nodes if n["spec"].get("unschedulable")]
+    if cordoned:
+        assessment.supports(
+            0.6,
+            f"{node_names(cordoned)} {'is' if len(cordoned) == 1 else 'are'} cordoned",
+            f"Node/{cordoned[0]['metadata']['name']} spec.unschedulable",
+        )
+    elif case.evidence.list("nodes"):
+        assessment.contradicts(0.6, "no node is cordoned any more")
+    node_text = node_names(cordoned) or "some nodes"
+    sentence = (
+        f"{names(blocked_pods.pods)} cannot be scheduled: {node_text} {'is' if len(cordoned) == 1 else 'are'} cordoned, "
+        "and no other node fits"
+    )
+    usable = [n for n in cordoned if (condition(n, "Ready") or {}).get("status") in (None, "True")]
+    advice = Advice(
+        "Uncordon a node when its maintenance is over, or add one"
+        + ("" if usable or not cordoned else f": {node_text} cannot run pods now, as the kubelet is not ready"),
+        tuple(f"kubectl uncordon {n['metadata']['name']}" for n in usable[:3]),
+        "it may have been cordoned because it is broken",
+        tuple(RemedyRef("uncordon", f"Node/{n['metadata']['name']}") for n in usable[:3]),
+    )
+    return assessment.finding(
+        ID,
+        TITLE,
+        sentence,
+        objects=[*(p.label for p in blocked_pods.pods), *(f"Node/{n['metadata']['name']}" for n in cordoned)],
+        advice=advice,
+    )
+
+
+def _of_node(case: Case) -> Finding | None:
+    """Assess a node of which no pods were seen."""
+    if not case.spec.get("unschedulable"):
+        return None
+    advice = Advice(
+        "Uncordon it if its maintenance is over: a drain or an upgrade that was interrupted leaves it so",
+        (f"kubectl uncordon {case.name}",),
+        "it may have been cordoned because it is broken",
+    )
+    sentence = f"{case.name} is cordoned, so no new pod is placed there"
+    assessment = Assessment().supports(0.8, "it is marked as unschedulable", f"{case.label} spec.unschedulable")
+    return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

@@ -1,0 +1,103 @@
+"""A server lets the user of an application in, but has not granted it the right to do what it wants."""
+
+import re
+
+from quorate.diagnose.called_server import label_of, server_of, troubled_clients
+from quorate.diagnose.case import Case
+from quorate.diagnose.connections.addresses import words_of
+from quorate.diagnose.connections.settings import settings_of
+from quorate.diagnose.finding import Advice, Finding, Subject, subject_of
+from quorate.diagnose.log_phrases import GENERAL
+from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, logged
+from quorate.diagnose.workload import pods_of
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.evidence import Obj
+
+ID = "privilege-missing"
+TITLE = "A server has not granted its user a right"
+NEEDS = ("pods", "services", "configmaps")
+EXPLAINS = (
+    "crash-application",
+    "not-ready",
+    "slow-start",
+    "readiness-probe-wrong",
+    "liveness-probe-wrong",
+    "init-stuck",
+    "progress-deadline",
+    "unhealthy-surge",
+    "server-unavailable",
+    "logged-error",
+    "requests-fail",
+)
+
+TOOLS = {
+    "PostgreSQL": (
+        """psql -U "${{POSTGRES_USER:-postgres}}" -d "${{POSTGRES_DB:-postgres}}" -c '\\dp'""",
+        "GRANT ... TO {user}",
+    ),
+    "MySQL": (
+        # Images of MariaDB have no mysql since version 11.
+        """$(command -v mysql || echo mariadb) -u root -p"${{MYSQL_ROOT_PASSWORD:-$MARIADB_ROOT_PASSWORD}}" """
+        """-e "SELECT User, Host FROM mysql.user; SHOW GRANTS FOR '{user}'\"""",
+        "GRANT ... TO {user}",
+    ),
+    "MongoDB": ("", "db.grantRolesToUser"),
+    "Redis": ('REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ACL LIST', "ACL SETUSER {user}"),
+    "Kafka": ("", "kafka-acls.sh --add, or KafkaUser with Strimzi"),
+    "RabbitMQ": ("rabbitmqctl list_user_permissions {user}", "rabbitmqctl set_permissions"),
+}
+"""By software: what shows the rights of users, and what grants them."""
+USER = lazy_regex(r"://([^:/@\s]+)(?::[^@\s]*)?@")
+
+
+def detect(case: Case) -> Finding | None:
+    """Detect it at the server, where the remedy begins; at its client only if the server is not among what was read."""
+    for client, complaint in troubled_clients(case, "no-privilege"):
+        return _assess(client, complaint, case.obj, None)
+    problem = logged(case, "no-privilege")
+    if problem is None:
+        return None
+    if (finding := explained(case, problem, ID, TITLE)) is not None:
+        return finding
+    server = server_of(case, problem.message)
+    return _assess(case, problem, server, None if server is None else subject_of(server))
+
+
+def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: Subject | None) -> Finding | None:
+    software, what = problem.message.phrase.software, problem.named("name")
+    user = problem.named("user") or _user(client)
+    who = label_of(server) if server is not None else "the server" if software == GENERAL else software
+    assessment = assess(client, problem)
+    if server is not None:
+        assessment.supports(0.3, f"{client.label} calls {who}, which lets it in", who)
+    right = f"the rights of user {user}" if user else "the rights of its user"
+    sentence = f"{who} lets {client.label} in, but {right}{f' on {what}' if what else ''} do not suffice: {problem.message.text}"
+    show, grant = TOOLS.get(software, ("", ""))
+    command = f"kubectl logs {problem.first.name} -n {client.namespace} -c {problem.container} --tail=50"
+    pods = pods_of(client.evidence, server) if server is not None else []
+    if pods and show and (user or "{user}" not in show):
+        namespace, pod = pods[0]["metadata"]["namespace"], pods[0]["metadata"]["name"]
+        command = f"kubectl exec {pod} -n {namespace} -- sh -c {_quoted(show.format(user=user))}"
+    how = f" ({grant.format(user=user or 'its user')})" if grant else ""
+    advice = Advice(
+        f"Grant {f'user {user}' if user else 'its user'} the right in {who}{how}. "
+        "Which rights it may have is for the owner of the data to decide",
+        (command,),
+        "nothing has to be restarted",
+    )
+    objects = [*([who] if server is not None else []), client.label, *problem.labels]
+    return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=suspect)
+
+
+def _quoted(script: str) -> str:
+    return "'" + script.replace("'", "'\\''") + "'"
+
+
+def _user(client: Case) -> str:
+    """Return the user with which the application logs in, as far as its settings tell."""
+    for setting in settings_of(client.evidence, client.obj):
+        if words_of(setting.key)[-1:] in (("user",), ("username",)) and re.fullmatch(r"[\w.-]+", setting.value):
+            return setting.value
+        if (match := USER.search(setting.value)) and "$" not in match[1]:
+            return match[1]
+    return ""

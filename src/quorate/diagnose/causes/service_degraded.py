@@ -1,0 +1,35 @@
+"""Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers, troubled_server
+from quorate.diagnose.workload import ROLLED_OUT
+
+ID = "service-degraded"
+TITLE = "It is slow, fails or loses packets"
+TELLS_WHY = False
+NEEDS = ("services", "pods")
+
+
+def detect(case: Case) -> Finding | None:
+    """Name the workload. If a server that it calls has trouble as well, the diagnosis looks there: the deepest is the suspect."""
+    signs = [s for s in signs_about(case) if s.kind in DEGRADED] if case.template else []
+    if not signs:
+        return None
+    assessment = Assessment()
+    for sign in {s.text: s for s in signs}.values():
+        assessment.supports(0.75, sign.text, "metrics", sign.since)
+    server = troubled_server(case)
+    callers = troubled_callers(case)
+    if callers and server is None:
+        assessment.supports(
+            0.5, f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has"
+        )
+    logs = f"kubectl logs {case.resource} -n {case.namespace} --all-containers --since=1h --tail=100"
+    advice = Advice(
+        "Compare its log with the time at which it began",
+        (logs, f"kubectl rollout history {case.resource} -n {case.namespace}") if case.kind in ROLLED_OUT else (logs,),
+    )
+    return assessment.finding(
+        ID, TITLE, f"{case.label}: {signs[0].text}", objects=[case.label], advice=advice, suspect=server
+    )

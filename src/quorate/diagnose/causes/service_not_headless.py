@@ -1,0 +1,81 @@
+"""The governing Service of a StatefulSet has a cluster IP, so the pods have no DNS names."""
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.connections.calls import callers_of
+from quorate.diagnose.connections.complaints import logs_were_read
+from quorate.diagnose.connections.settings import settings_of
+from quorate.diagnose.external_owners import HELM_RELEASE, owner_of
+from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
+from quorate.diagnose.logged_problems import logged, misses_no_name
+
+ID = "service-not-headless"
+TITLE = "The governing Service is not headless"
+NEEDS = ("services",)
+EXPLAINS = ("dns-not-ready",)
+
+
+def _needs_no_names(case: Case) -> bool:
+    """Whether neither its settings nor its logs, which were read, have the name of a member: then its trouble is another one."""
+    if not logs_were_read(case.evidence, case.obj) or logged(case, "unresolved", "refused", "no-leader") is not None:
+        return False
+    domain = f".{case.spec['serviceName']}"
+    lines = (
+        line for p in case.pods for c in p.pod["spec"]["containers"] for line in case.evidence.log(p.pod, c["name"])
+    )
+    return not any(domain in text for text in (*(s.value for s in settings_of(case.evidence, case.obj)), *lines))
+
+
+def detect(case: Case) -> Finding | None:
+    name = case.spec.get("serviceName") if case.kind == "StatefulSet" else None
+    service = case.evidence.get("services", case.namespace, str(name)) if name else None
+    if (
+        service is None
+        or service["spec"].get("clusterIP") in ("None", None, "")
+        or service["spec"].get("type") == "ExternalName"
+    ):
+        return None
+    if case.desired == 1 and logged(case, "unresolved") is None:
+        return None  # A single member has no peers, and clients call the Service.
+    if not service["spec"].get("selector") or ((owner := owner_of(case)) is not None and not owner.gitops):
+        return None  # Patroni and other operators write its endpoints, and name the members in their own way.
+    ip = service["spec"]["clusterIP"]
+    assessment = Assessment().supports(0.8, f"Service {name} has the cluster IP {ip}", f"Service/{name} spec.clusterIP")
+    sentence = (
+        f"Service {name} is not headless (clusterIP {ip}): {case.name}-0.{name}.{case.namespace}.svc has no "
+        "address of its own"
+    )
+    addresses = " ".join(f"-e '/^  - {a}$/d'" for a in service["spec"].get("clusterIPs") or (ip,))
+    kind = service["spec"].get("type") or "ClusterIP"
+    if kind != "ClusterIP" or callers_of(case.evidence, service):
+        # The API refuses a headless one of another type: after the deletion it could not be created again.
+        reason = (
+            f"A Service of type {kind} cannot be headless, and clients use it"
+            if kind != "ClusterIP"
+            else "Clients use it"
+        )
+        advice = Advice(
+            f"{reason}: create another Service with clusterIP: None, and "
+            f"create {case.label} again with its name as serviceName, without deleting the pods",
+            (f"kubectl get service {name} -n {case.namespace} -o yaml",),
+            f"do not delete Service {name}: its address may not come back",
+        )
+    else:
+        advice = Advice(
+            f"Make it headless: clusterIP is immutable, so Service {name} is deleted and created again with clusterIP: None; "
+            "clients that load-balance need a second Service",
+            (
+                f"kubectl get service {name} -n {case.namespace} -o yaml | sed -e 's/  clusterIP: .*/  clusterIP: None/' -e '/  clusterIPs:/d' "
+                f"{addresses} | kubectl replace --force -f -",
+            ),
+            "the Service is gone for a moment: clients of its address lose their connection",
+        )
+    # Charts do so on purpose for members without data, such as proxies and caches, which nobody calls by name. Members that
+    # are all ready and miss no name do without.
+    meta = case.obj["metadata"]
+    from_chart = HELM_RELEASE in (meta.get("annotations") or {}) or "Helm" in (meta.get("labels") or {}).values()
+    is_alike = not case.spec.get("volumeClaimTemplates") and not case.unhealthy_pods and not case.missing_count
+    severity: Severity = (
+        "notice" if misses_no_name(case) or _needs_no_names(case) or (from_chart and is_alike) else "problem"
+    )
+    objects = [f"Service/{name}", case.label]
+    return assessment.finding(ID, TITLE, sentence, objects=objects, severity=severity, advice=advice)

@@ -1,0 +1,157 @@
+"""The application cannot use its volume: the directory belongs to another user, or its file system lacks links or locks."""
+
+import json
+import re
+import shlex
+from dataclasses import replace
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.logged_problems import (
+    LoggedProblem,
+    advice_of,
+    assess,
+    log_command,
+    logged,
+    sentence_of,
+    state_of_pods,
+    title_of,
+)
+from quorate.diagnose.server_software import runs_one_of
+from quorate.diagnose.unseen import is_from_text
+from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.evidence import Obj
+
+ID = "volume-permission"
+TITLE = "The application may not write to its volume"
+NEEDS = ("pods",)
+EXPLAINS = (
+    "crash-application",
+    "data-corrupt",
+    "logged-error",
+    "not-ready",
+    "progress-deadline",
+    "unhealthy-surge",
+    "bootstrap-deadlock",
+)
+
+_CHANGES_OWNER = lazy_regex(r"\bchown\b")
+IN_MEMORY = ("redis", "valkey", "keydb", "dragonfly")
+"""Servers whose newest data is only in memory."""
+
+
+def detect(case: Case) -> Finding | None:
+    if (problem := logged(case, "wrong-file-system")) is not None:
+        advice = advice_of(problem, "Keep this data on a block volume", log_command(case, problem))
+        objects = [*problem.labels, case.label]
+        # What the log says after it follows from it.
+        return assess(case, replace(problem, decides=True)).finding(
+            ID, title_of(problem, TITLE), sentence_of(problem, ""), objects=objects, advice=advice
+        )
+    problem = logged(case, "not-permitted")
+    if problem is None:
+        return None
+    file, pod = problem.named("file"), problem.first
+    mount = problem.volume_at(file)
+    mounts = [m["mountPath"] for m in problem.spec.get("volumeMounts") or () if not m.get("readOnly")]
+    named = re.search(r"server root dir (/[^\s)]+)", problem.message.text)
+    mount_path = named[1] if named else mount[0] if mount is not None else next(iter(mounts), "")
+    if mount is None and (file.startswith("/") or (not mount_path and not file and pod.stage == "unseen")):
+        return None  # It belongs to the image, or nothing tells of a volume.
+    if mount is not None and "emptyDir" in mount[1] and pod.stage == "init" and pod.restarts:
+        return _left_in_empty_dir(case, problem, mount[1]["name"])
+    security = {**(pod.pod["spec"].get("securityContext") or {}), **(problem.spec.get("securityContext") or {})}
+    assessment, group = assess(case, problem), security.get("runAsGroup") or security.get("runAsUser")
+    if mount is not None:
+        assessment.supports(
+            0.5,
+            f"{mount[0]} is the mount of a volume",
+            f"{pod.label} spec.containers[{problem.container}].volumeMounts",
+        )
+    if security.get("fsGroup") is None and not is_from_text(pod.pod):
+        assessment.supports(
+            0.2, "no fsGroup is set, so the volume keeps its owner", f"{pod.label} spec.securityContext"
+        )
+    sentence = f"{state_of_pods(problem)}: container {problem.container} may not use its volume: {problem.message.text}"
+    change = json.dumps({"spec": {"template": {"spec": {"securityContext": {"fsGroup": group}}}}})
+    known = f"{group}, the group" if group else "the group"
+    advice = Advice(
+        f"Set securityContext.fsGroup to {known} that the application runs as (or runAsUser to the owner of the data)",
+        (
+            f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(change)}"
+            if group and case.kind in WORKLOADS
+            else f"kubectl get {case.resource} -n {case.namespace} -o jsonpath='{{.spec..securityContext}}'",
+        ),
+        "a change of fsGroup on a large volume makes the next start slow, unless fsGroupChangePolicy is OnRootMismatch",
+    )
+    if problem.message.phrase.advice and not (group and case.kind in WORKLOADS):
+        advice = advice_of(problem, "", log_command(case, problem))
+    elif _CHANGES_OWNER.search(problem.message.text):
+        summary = "Only root may change the owner of files, and NFS refuses it even to root (root_squash). Switch that step off and set securityContext.fsGroup, or change the owner where the files are kept"
+        advice = advice_of(problem, summary, log_command(case, problem))
+    if security.get("fsGroup") is not None and group in (None, security["fsGroup"]):
+        summary = (
+            f"fsGroup is {security['fsGroup']} already, and does not make it the owner. If the storage ignores fsGroup or refuses root, as NFS and SMB "
+            "do, change the owner where the files are kept, or use a block volume. Else let an init container that runs as root change it (chown)"
+        )
+        advice = Advice(summary, (log_command(case, problem),))
+    if mount is not None and (kind := _without_fs_group(case, mount[1])):
+        user = security.get("runAsUser")
+        sentence += f". It is {kind}, where fsGroup has no effect"
+        summary = f"Give the directory to {f'user {user}' if user is not None else 'the user of the application'} where its files are kept (chown), or by an init container that runs as root"
+        advice = Advice(summary, (log_command(case, problem),), "others may use the same directory")
+    if problem.is_running and mount_path and runs_one_of(problem.spec, IN_MEMORY):
+        advice = _save_first(case, problem, mount_path, security.get("runAsUser"))
+    return assessment.finding(
+        ID,
+        title_of(problem, TITLE),
+        sentence_of(problem, sentence),
+        objects=[*problem.labels, case.label],
+        advice=advice,
+    )
+
+
+def _without_fs_group(case: Case, volume: Obj) -> str:
+    """Return what a volume is if the kubelet does not give it to fsGroup: "an NFS export"; "" if it does, or that is not known."""
+    name = str((volume.get("persistentVolumeClaim") or {}).get("claimName") or "")
+    claim = case.evidence.get("persistentvolumeclaims", case.namespace, name)
+    bound = (
+        case.evidence.get("persistentvolumes", "", str(claim["spec"].get("volumeName"))) if claim is not None else None
+    )
+    source = bound["spec"] if bound is not None else volume
+    return "an NFS export" if "nfs" in source else "a hostPath" if "hostPath" in source else ""
+
+
+def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Finding | None:
+    """Everybody may write to an emptyDir: what is in the way was put there in this pod, and outlives a restart of its node."""
+    assessment = assess(case, problem).contradicts(0.2, "who wrote the file is not known")
+    sentence = f"{state_of_pods(problem)}: emptyDir {volume} has files that it may not replace, of an earlier run or another container: {problem.message.text}"
+    advice = Advice(
+        f"Let {problem.container} remove or overwrite what is there (cp -f), as the user that wrote it. If an earlier run left it, a new pod starts again",
+        (
+            log_command(case, problem),
+            *(() if case.kind == "Pod" else (f"kubectl delete pod {problem.first.name} -n {case.namespace}",)),
+        ),
+        "a new pod has nothing of what is in the emptyDirs of this one",
+    )
+    return assessment.finding(ID, TITLE, sentence, objects=[*problem.labels, case.label], advice=advice)
+
+
+def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None) -> Advice:
+    """Advise to save before any restart: the newest data is only in the memory of the server, which cannot save it when it stops."""
+    pod, container = problem.first.name, problem.container
+    owner = user if user is not None else "<user id of the server>"
+    # Without its password Redis saves nothing, and redis-cli ends with 0 all the same.
+    has_password = any(v["name"] == "REDIS_PASSWORD" for v in problem.spec.get("env") or ())
+    client = """sh -c 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli {}'""" if has_password else "redis-cli {}"
+    return Advice(
+        f"Do not restart it yet. Make {path} writable in the running pod, and let it save. Only when that has succeeded, set "
+        f"securityContext.fsGroup{f' to {user}' if user is not None else ''} in {case.label}, so that the volume stays writable",
+        (
+            f"kubectl debug {pod} -n {case.namespace} --image=busybox --target={container} --profile=sysadmin -- chown -R {owner} /proc/1/root{path}",
+            f"kubectl exec {pod} -n {case.namespace} -c {container} -- {client.format('BGSAVE')}",
+            f"kubectl exec {pod} -n {case.namespace} -c {container} -- {client.format('INFO persistence')}",
+        ),
+        "any restart before a save succeeds loses all that was written since the last one, also that by a change of its template",
+    )

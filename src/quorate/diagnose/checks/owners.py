@@ -1,0 +1,18 @@
+"""The external owner of the workload: an operator or a GitOps tool."""
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.external_owners import owner_of
+from quorate.diagnose.observation import Observation
+
+ID = "owners"
+
+
+def observe(case: Case) -> Observation:
+    owner = owner_of(case)
+    read = (f"{case.resource}: ownerReferences, managedFields, labels and annotations",)
+    lines = (
+        (f"{owner.name} owns it, and will revert direct changes",)
+        if owner is not None
+        else ("no operator and no GitOps tool",)
+    )
+    return Observation(read, lines)

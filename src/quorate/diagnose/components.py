@@ -1,0 +1,155 @@
+"""The parts of a cluster that run in it: scheduler, DNS, CSI drivers, operators. They are found by words in their names."""
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.diagnose.finding import Subject, subject_of
+from quorate.diagnose.workload import ROLLED_OUT, WORKLOADS
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import is_ready
+from quorate.model.evidence import Evidence
+
+Obj = dict[str, Any]
+
+_GENERAL = frozenset(
+    {
+        "kubernetes",
+        "finalizer",
+        "finalizers",
+        "controller",
+        "operator",
+        "cleanup",
+        "clean",
+        "protection",
+        "resources",
+        "resource",
+        "delete",
+        "deletion",
+        "example",
+        "test",
+        "cluster",
+        "service",
+        "ingress",
+        "namespace",
+        "manager",
+        "storage",
+        "apps",
+        "volume",
+        "driver",
+        "provisioner",
+        "external",
+        "kube-system",
+        "default",
+    }
+)
+"""Words that tell nothing about whose a finalizer, a driver or an API group is."""
+
+NETWORK_PLUGINS = (
+    "calico",
+    "canal",
+    "cilium",
+    "flannel",
+    "weave",
+    "antrea",
+    "kindnet",
+    "ovnkube",
+    "multus",
+    "aws-node",
+    "azure-cni",
+    "kube-router",
+    "cni",
+)
+"""Names of their pods, which run on each node."""
+
+
+@dataclass(frozen=True, slots=True)
+class Component:
+    """A workload, or a pod that a kubelet runs by itself, with its ready and its desired pods."""
+
+    subject: Subject
+    ready: int
+    desired: int
+
+    @property
+    def is_down(self) -> bool:
+        return self.ready == 0
+
+
+def words_of(name: str) -> set[str]:
+    """Return the words by which a workload belongs to a finalizer, a driver or an API group."""
+    parts = re.split(r"[./]", name.lower())
+    words = {w for part in parts for w in (part, *part.split("-"))}
+    return {w for w in words if len(w) > 2 and w not in _GENERAL and w not in ("com", "org", "net", "dev", "k8s")}
+
+
+def find_component(evidence: Evidence, words: Collection[str]) -> Component | None:
+    """Return the component with most of these words in its name; None if there is none among what was read."""
+    found: list[tuple[int, Component]] = []
+    for kind in ROLLED_OUT:
+        for obj in evidence.list(WORKLOADS[kind]):
+            if count := matches(obj, words):
+                status = obj.get("status") or {}
+                desired = (
+                    status.get("desiredNumberScheduled") if kind == "DaemonSet" else obj["spec"].get("replicas", 1)
+                )
+                ready = int(status.get("readyReplicas") or status.get("numberReady") or 0)
+                found.append((count, Component(subject_of(obj), ready, int(desired or 0))))
+    if not found:
+        pods = [
+            p for p in evidence.list("pods") if (controller_of(p) or {}).get("kind") == "Node" and matches(p, words)
+        ]
+        ready_pods = [p for p in pods if is_ready(p)]
+        # Of several instances one is enough.
+        for pod in (ready_pods or pods)[:1]:
+            found.append((1, Component(subject_of(pod), len(ready_pods), len(pods))))
+    return max(found, key=lambda f: f[0])[1] if found else None
+
+
+def component_down(evidence: Evidence, *words: str) -> Subject | None:
+    """Return the component with one of these words in its name if none of its pods is ready."""
+    found = find_component(evidence, words)
+    return found.subject if found is not None and found.is_down else None
+
+
+def operator_down(evidence: Evidence, obj: Obj) -> Subject | None:
+    """Return the operator of the custom resource that owns an object, if none of its pods is ready."""
+    owner = controller_of(obj) or {}
+    group = str(owner.get("apiVersion") or "").rpartition("/")[0]
+    words = words_of(f"{group}/{owner.get('kind')}") if "." in group else set()
+    operators = [
+        d
+        for d in evidence.list(WORKLOADS["Deployment"])
+        if matches(d, words) and matches(d, ("operator", "controller"))
+    ]
+    is_down = operators and not any((d.get("status") or {}).get("readyReplicas") for d in operators)
+    return subject_of(operators[0]) if is_down else None
+
+
+def pod_on(evidence: Evidence, node: str, words: Collection[str]) -> Subject | None:
+    """Return the pod of such a component on this node."""
+    return next((subject_of(p) for p in evidence.objects.indexed("pods", "node", node) if matches(p, words)), None)
+
+
+def pod_down_on(evidence: Evidence, node: str, words: Collection[str]) -> Subject | None:
+    """Return the pod of such a component on this node if it is not ready there."""
+    pods = [p for p in evidence.objects.indexed("pods", "node", node) if matches(p, words)]
+    return subject_of(pods[0]) if pods and not any(map(is_ready, pods)) else None
+
+
+def network_down_on(evidence: Evidence, node: str) -> Subject | None:
+    """Return the pod that should lead to Services, or connect the pods of this node, if it is not ready."""
+    known: dict[str, Subject | None] = evidence.cache.setdefault("network agents that are down", {})
+    if node not in known:
+        parts = (("kube-proxy",), NETWORK_PLUGINS, ("node-local-dns", "nodelocaldns"))
+        known[node] = next((s for words in parts if (s := pod_down_on(evidence, node, words)) is not None), None)
+    return known[node]
+
+
+def matches(obj: Obj, words: Collection[str]) -> int:
+    """Return how many of these words the name of an object has."""
+    name = str(obj["metadata"]["name"])
+    parts = name.split("-")
+    # "ebs" is a word of ebs-csi-controller, not of websocket.
+    return sum(w in parts or (len(w) > 4 and w in name) for w in words)

@@ -1,0 +1,104 @@
+"""The workloads that another object concerns: those behind a Service, of an autoscaler or a custom resource."""
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from quorate.diagnose.pods_with_labels import labels_of_pods, with_labels
+from quorate.diagnose.workload import WORKLOADS, claim_owner, workload_of
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.selectors import Selector, of_labels, selector
+from quorate.model.evidence import Evidence
+
+Obj = dict[str, Any]
+
+_BUDGET = lazy_regex(r"(?i)\bpdb\b[^/]{0,60}?([\w-]+)/([\w.-]+)")
+"""How Karpenter names the budget that keeps it from a node."""
+
+
+def concerned_objects(evidence: Evidence, obj: Obj) -> list[Obj]:
+    """Return the objects to diagnose with `obj`, without `obj` itself: workloads, and the Services or owners between."""
+    found: dict[str, Obj] = {}
+    following = [obj]
+    while following:
+        for other in _next(evidence, following.pop(0)):
+            if other["metadata"]["uid"] not in found and other is not obj:
+                found[other["metadata"]["uid"]] = other
+                following.append(other)
+    return list(found.values())
+
+
+def _next(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
+    spec, namespace = obj.get("spec") or {}, obj["metadata"].get("namespace", "")
+    match obj["kind"]:
+        case "Service":
+            return selected_workloads(evidence, namespace, of_labels(spec.get("selector")))
+        case "PodDisruptionBudget":
+            return selected_workloads(evidence, namespace, selector(spec.get("selector")))
+        case "HorizontalPodAutoscaler":
+            ref = spec.get("scaleTargetRef") or {}
+            resource = WORKLOADS.get(ref.get("kind") or "")
+            return _present(evidence.get(resource, namespace, str(ref.get("name"))) if resource else None)
+        case "CronJob":
+            jobs = evidence.owned("jobs.batch", obj)
+            return sorted(jobs, key=lambda j: str(j["metadata"].get("creationTimestamp") or ""))[-1:]
+        case "Node":
+            pods = evidence.objects.indexed("pods", "node", obj["metadata"]["name"])
+            named = [m for e in evidence.events_of(obj, "DisruptionBlocked") for m in _BUDGET.findall(e.message)]
+            budgets = _present(*(evidence.get("poddisruptionbudgets.policy", *place) for place in named))
+            return unique((*(workload_of(evidence, p) for p in pods), *budgets))
+        case "PersistentVolume":
+            ref = spec.get("claimRef") or {}
+            claim = evidence.get("persistentvolumeclaims", ref.get("namespace") or "", ref.get("name") or "")
+            return _present(claim_owner(evidence, claim) if claim is not None else None)
+        case "Ingress":
+            return _present(*(evidence.get("services", namespace, name) for name in backend_names(spec)))
+        case "APIService":
+            return _services(evidence, [spec])
+        case "ValidatingWebhookConfiguration" | "MutatingWebhookConfiguration":
+            return _services(evidence, [w.get("clientConfig") or {} for w in obj.get("webhooks") or ()])
+        case kind if kind in WORKLOADS or kind in ("Pod", "Namespace"):
+            return ()
+        case _:
+            # The objects of an operator: its StatefulSets, pods, and further custom resources.
+            owned = evidence.objects.indexed("*", "owners", obj["metadata"]["uid"])
+            return [
+                o for o in owned if o["kind"] in (*WORKLOADS, "Pod") or "." in o.get("apiVersion", "").partition("/")[0]
+            ]
+
+
+def _present(*objects: Obj | None) -> list[Obj]:
+    return [o for o in objects if o is not None]
+
+
+def backend_names(ingress: Obj) -> Iterator[str]:
+    """Yield the names of the Services that an Ingress sends to."""
+    paths = [p for r in ingress.get("rules") or () for p in (r.get("http") or {}).get("paths") or ()]
+    for backend in (ingress.get("defaultBackend") or {}, *(p.get("backend") or {} for p in paths)):
+        yield str((backend.get("service") or {}).get("name") or "")
+
+
+def _services(evidence: Evidence, clients: Iterable[Obj]) -> list[Obj]:
+    """Return the Services that the API server calls."""
+    refs = [c.get("service") or {} for c in clients]
+    return unique(_present(*(evidence.get("services", r.get("namespace") or "", r.get("name") or "") for r in refs)))
+
+
+def selected_workloads(evidence: Evidence, namespace: str, labels: Selector) -> list[Obj]:
+    """Return the workloads whose pods, or whose templates, have these labels."""
+    known: dict[tuple[str, Selector], list[Obj]] = evidence.cache.setdefault("selected workloads", {})
+    if (namespace, labels) not in known:
+        known[namespace, labels] = _selected_workloads(evidence, namespace, labels)
+    return known[namespace, labels]
+
+
+def _selected_workloads(evidence: Evidence, namespace: str, labels: Selector) -> list[Obj]:
+    found = [workload_of(evidence, p) for p in with_labels(evidence, "pods", namespace, labels)]
+    for kind, resource in WORKLOADS.items():
+        for workload in with_labels(evidence, resource, namespace, labels):
+            if labels_of_pods(workload) and (kind != "ReplicaSet" or workload_of(evidence, workload) is workload):
+                found.append(workload)
+    return unique(found)
+
+
+def unique(found: Iterable[Obj]) -> list[Obj]:
+    return list({o["metadata"]["uid"]: o for o in found}.values())

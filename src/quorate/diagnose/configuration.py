@@ -1,0 +1,253 @@
+"""Missing ConfigMaps and Secrets of pods, and missing keys in them."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from quorate.diagnose.case import Case, names
+from quorate.diagnose.components import operator_down
+from quorate.diagnose.external_owners import owner_of
+from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.full_quotas import full_count
+from quorate.diagnose.operator_status import complaints
+from quorate.diagnose.pod_state import PodState
+from quorate.diagnose.rollback import advice_with_rollback
+from quorate.diagnose.secret_makers import maker_of, maker_of_another
+from quorate.diagnose.unseen import is_from_text
+from quorate.kube.clock import SECOND
+from quorate.kube.lazy_regex import lazy_regex
+
+Obj = dict[str, Any]
+Holder = Literal["ConfigMap", "Secret"]
+
+RESOURCES: dict[str, str] = {"ConfigMap": "configmaps", "Secret": "secrets"}
+_MISSING = lazy_regex(r'\b(configmap|secret)s? "([^"]+)" not found', re.I)
+_KEY = lazy_regex(r"couldn't find key (\S+) in (ConfigMap|Secret) \S+?/(\S+)")
+_ITEM = lazy_regex(r"references non-existent (config|secret) key: (\S+)")
+
+
+@dataclass(frozen=True, slots=True)
+class ConfigReference:
+    """A pod's reference to a ConfigMap or Secret; `key` is "" for all keys."""
+
+    holder: Holder
+    name: str
+    key: str
+    optional: bool
+    where: str
+
+
+def config_references(pod: Obj) -> Iterator[ConfigReference]:
+    spec = pod.get("spec") or {}
+    for container in (*(spec.get("initContainers") or ()), *(spec.get("containers") or ())):
+        at = f"spec.containers[{container.get('name')}]"
+        for source in container.get("envFrom") or ():
+            for field, holder in (("configMapRef", "ConfigMap"), ("secretRef", "Secret")):
+                if source.get(field):
+                    yield _reference(holder, source[field], "", f"{at}.envFrom")
+        for variable in container.get("env") or ():
+            for field, holder in (("configMapKeyRef", "ConfigMap"), ("secretKeyRef", "Secret")):
+                ref = (variable.get("valueFrom") or {}).get(field)
+                if ref:
+                    yield _reference(holder, ref, ref.get("key") or "", f"{at}.env[{variable.get('name')}]")
+    for volume in spec.get("volumes") or ():
+        yield from _references_of_volume(volume, f"spec.volumes[{volume.get('name')}]")
+
+
+def _references_of_volume(volume: Obj, at: str) -> Iterator[ConfigReference]:
+    sources = [volume, *((volume.get("projected") or {}).get("sources") or ())]
+    for source in sources:
+        for field, holder, name in (("configMap", "ConfigMap", "name"), ("secret", "Secret", "secretName")):
+            ref = source.get(field)
+            if not ref:
+                continue
+            ref = {**ref, "name": ref.get(name) or ref.get("name")}
+            items = ref.get("items") or ()
+            if not items:
+                yield _reference(holder, ref, "", at)
+            for item in items:
+                yield _reference(holder, ref, item.get("key") or "", at)
+
+
+def _reference(holder: str, ref: Obj, key: str, where: str) -> ConfigReference:
+    return ConfigReference(holder, str(ref.get("name") or ""), key, bool(ref.get("optional")), where)  # type: ignore[arg-type]
+
+
+def pods_waiting_for_config(case: Case) -> list[tuple[PodState, str]]:
+    """Return the pods that wait for configuration, with the kubelet's messages about it."""
+    out = []
+    for pod in case.in_stage("config", "creating", "init"):
+        message = pod.message
+        if not message or pod.stage == "creating":
+            events = [t.message for t in case.events_of(pod.pod, "FailedMount", "Failed")]
+            message = "\n".join([message, *events[-3:]])
+        out.append((pod, message))
+    return out
+
+
+def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> Finding | None:
+    """Find pods whose ConfigMap or Secret does not exist."""
+    resource = RESOURCES[holder]
+    pods: list[PodState] = []
+    assessment, name, where = Assessment(), "", ""
+    for pod, message in pods_waiting_for_config(case):
+        reported = [m[2] for m in _MISSING.finditer(message) if m[1].lower() == holder.lower()]
+        objects_read = case.evidence.was_read(resource, case.namespace)
+        # A text may lack the part of the specification that refers to it.
+        untold = [ConfigReference(holder, n, "", False, "spec") for n in reported if is_from_text(pod.pod)]
+        for reference in (*config_references(pod.pod), *untold):
+            if (
+                reference.holder != holder
+                or reference.optional
+                or not reference.name
+                or (name and reference.name != name)
+            ):
+                continue
+            is_missing = objects_read and case.evidence.get(resource, case.namespace, reference.name) is None
+            if reference.name == "kube-root-ca.crt" and reference.name not in reported:
+                continue
+            if reference.name not in reported and not (
+                is_missing and (pod.stage == "config" or pod.in_stage_for(case.now, 20 * SECOND))
+            ):
+                continue
+            if not name:
+                name, where = reference.name, reference.where
+                if reference.name in reported:
+                    assessment.supports(
+                        0.85, _line(message, reference.name), f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since
+                    )
+                if is_missing:
+                    assessment.supports(
+                        0.8,
+                        f"there is no {holder} {reference.name} in {case.namespace}",
+                        f"{pod.label} {reference.where}",
+                        pod.since,
+                    )
+                elif objects_read:
+                    assessment.contradicts(
+                        0.5, f"{holder} {reference.name} exists by now: the kubelet's next try should find it"
+                    )
+                else:
+                    assessment.missing(f"{resource} were not read, so it may exist by now")
+            pods.append(pod)
+            break
+    if not pods:
+        return None
+    sentence = f"{names(pods)} cannot start: {holder} {name} does not exist"
+    kind = "configmap" if holder == "ConfigMap" else "secret generic"
+    remedy = advice_with_rollback(
+        case,
+        f"Create {holder} {name} (or correct its name in {where}): the kubelet retries by itself",
+        f"kubectl get {resource} -n {case.namespace}",
+        f"kubectl create {kind} {name} -n {case.namespace} {_contents(pods[0].pod, holder, name)}",
+    )
+    objects = [*(p.label for p in pods), f"{holder}/{name}"]
+    owner = owner_of(case)
+    if owner is not None and owner.label and name.startswith(owner.label.partition("/")[2]):
+        # Operators name what they make after their custom resource.
+        objects.append(owner.label)
+        remedy = Advice(
+            f"{owner.label} owns {case.label}, and its operator probably has to make {holder} {name}: see its status and the log of the operator",
+            (f"kubectl describe {owner.resource} -n {case.namespace}",),
+            f"create it yourself only if {owner.label} names it as one that it expects",
+        )
+    if (full := full_count(case.evidence, case.namespace, resource)) is not None:
+        sentence += f", and {full.text}"
+        assessment.supports(0.1, full.text, f"{full.label} status.used")
+        remedy, objects = full.before(remedy), [full.label, *objects]
+    maker, by = maker_of(case.evidence, case.namespace, name) if holder == "Secret" else None, None
+    if maker is not None:
+        by = Subject(maker["kind"], case.namespace, maker["metadata"]["name"])
+        group = str(maker["apiVersion"]).rpartition("/")[0]
+        reason = next((f" ({c.message or c.name})" for c in complaints(maker)), "")
+        sentence += f": {by.label} has not made it{reason}"
+        remedy = Advice(
+            f"See why the operator has not made it from {by.label}, and correct that: it then creates {holder} {name}, and the kubelet retries "
+            "by itself",
+            (f"kubectl describe {maker['kind'].lower()}.{group}/{by.name} -n {case.namespace}",),
+            f"a {holder} that is made by hand would stand in its way",
+        )
+    elif holder == "Secret" and (other := maker_of_another(case.evidence, case.namespace, name)) is not None:
+        source = f"{other[0]['kind']}/{other[0]['metadata']['name']}"
+        sentence += f": {source} writes Secret {other[1]}"
+        assessment.supports(0.3, f"{source} writes Secret {other[1]}", f"{source} spec")
+        remedy, objects = (
+            Advice(
+                f"Name Secret {other[1]} in {where}: {name} is the name of the {other[0]['kind']}, not of what it writes",
+                (f"kubectl get secret {other[1]} -n {case.namespace}",),
+                "a Secret that is made by hand would never be renewed",
+            ),
+            [*objects, source],
+        )
+    return assessment.finding(
+        cause, title, sentence, objects=objects, advice=remedy, suspect=by or operator_down(case.evidence, case.obj)
+    )
+
+
+def find_missing_key(case: Case, cause: str, title: str) -> Finding | None:
+    """Find pods whose ConfigMap or Secret exists, but lacks a key."""
+    for pod, message in pods_waiting_for_config(case):
+        if match := _KEY.search(message):
+            holder, name, key = match[2], match[3], match[1]
+        elif match := _ITEM.search(message):
+            holder, key = ("ConfigMap" if match[1] == "config" else "Secret"), match[2]
+            name = next((n.name for n in config_references(pod.pod) if n.holder == holder and n.key == key), "")
+        else:
+            missing = _missing_key_by_state(case, pod)
+            if missing is None:
+                continue
+            holder, name, key = missing
+        pods = [p for p, s in pods_waiting_for_config(case) if key in s or p is pod]
+        assessment = Assessment()
+        if match:
+            assessment.supports(0.85, _line(message, key), f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since)
+        config = case.evidence.get(RESOURCES[holder], case.namespace, name)
+        if config is not None:
+            keys = sorted([*(config.get("data") or {}), *(config.get("binaryData") or {})])
+            if key in keys:
+                assessment.contradicts(0.5, f"{holder} {name} has the key {key} by now")
+            else:
+                assessment.supports(
+                    0.8, f"{holder} {name} has the keys {', '.join(keys) or 'none'}", f"{holder}/{name} data"
+                )
+        sentence = f"{names(pods)} cannot start: {holder} {name} has no key {key}"
+        remedy = advice_with_rollback(
+            case,
+            f"Add the key {key} to {holder} {name}, or correct the reference",
+            f"kubectl patch {holder.lower()} {name} -n {case.namespace} -p {_with_key(holder, key)}",
+        )
+        return assessment.finding(
+            cause, title, sentence, objects=[*(p.label for p in pods), f"{holder}/{name}"], advice=remedy
+        )
+    return None
+
+
+def _contents(pod: Obj, holder: Holder, name: str) -> str:
+    """Return the arguments of kubectl create for the keys that the pod needs; for all keys of a folder or file if it names none."""
+    needed = [r for r in config_references(pod) if (r.holder, r.name) == (holder, name)]
+    keys = dict.fromkeys(r.key for r in needed if r.key)
+    if keys:
+        return " ".join(f"--from-literal={k}=<{k}>" for k in keys)
+    return "--from-env-file=<path>" if any(r.where.endswith(".envFrom") for r in needed) else "--from-file=<path>"
+
+
+def _with_key(holder: str, key: str) -> str:
+    """Return a patch that adds a key. Its value is outside of the quotes: a shell refuses to run it before it is filled in."""
+    return f"""'{{"{"stringData" if holder == "Secret" else "data"}":{{"{key}":"'<value>'"}}}}'"""
+
+
+def _missing_key_by_state(case: Case, pod: PodState) -> tuple[str, str, str] | None:
+    if pod.stage == "creating" and not pod.in_stage_for(case.now, 20 * SECOND):
+        return None
+    for reference in config_references(pod.pod):
+        config = case.evidence.get(RESOURCES[reference.holder], case.namespace, reference.name)
+        if config is None or not reference.key or reference.optional:
+            continue
+        if reference.key not in (config.get("data") or {}) and reference.key not in (config.get("binaryData") or {}):
+            return reference.holder, reference.name, reference.key
+    return None
+
+
+def _line(message: str, word: str) -> str:
+    return next((line for line in message.splitlines() if word in line), message.splitlines()[0] if message else "")

@@ -1,0 +1,172 @@
+"""Signs of life of the control plane: Leases, events, writes, and other objects of the same kind."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.managed_fields import managed_fields_of, spec_writes
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.model.events import Event, instant, parse_event
+
+Obj = dict[str, Any]
+
+LEASES = "leases.coordination.k8s.io"
+MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"
+OBSERVE_LIMIT: Duration = 10 * SECOND
+"""A healthy controller observes a new spec within this time."""
+
+
+@dataclass(frozen=True, slots=True)
+class Leader:
+    """The holder of a component's Lease. `overdue` is how long its renewal is overdue; 0 if it is renewed in time."""
+
+    holder: str
+    renewed: Instant | None
+    overdue: Duration
+    label: str
+
+    @property
+    def is_healthy(self) -> bool:
+        return bool(self.holder) and not self.overdue
+
+
+def leader_of(case: Case, component: str) -> Leader | None:
+    """Return the leader of the component; None without a Lease, since some clusters hide their control plane."""
+    lease = case.evidence.get(LEASES, "kube-system", component)
+    if lease is None:
+        return None
+    spec = lease["spec"]
+    renewed = instant(spec.get("renewTime"))
+    lasts = int(spec.get("leaseDurationSeconds") or 15) * SECOND
+    late = 0 if renewed is None else max(0, case.now - renewed - 2 * lasts)
+    return Leader(str(spec.get("holderIdentity") or ""), renewed, late, f"Lease/{component}")
+
+
+@dataclass(frozen=True, slots=True)
+class Peers:
+    """Other objects of the same kind: those with an unobserved spec, and those whose later spec was observed."""
+
+    waiting: list[str]
+    processed_after: list[str]
+
+
+MANAGER_CONTROLLERS = frozenset(
+    {
+        "statefulset-controller",
+        "deployment-controller",
+        "daemonset-controller",
+        "replicaset-controller",
+        "job-controller",
+        "cronjob-controller",
+        "persistentvolume-controller",
+        "node-controller",
+        "taint-eviction-controller",
+        "disruption-controller",
+        "horizontal-pod-autoscaler",
+        "attachdetach-controller",
+        "endpoint-slice-controller",
+        "resource-quota-controller",
+    }
+)
+"""The controllers of the controller manager, by the names in their events."""
+WATCHED = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps", "DaemonSet": "daemonsets.apps"}
+
+
+def peers(case: Case) -> Peers:
+    unobserved, processed = [], []
+    since, own_uid = case.spec_changed_at or case.now, case.obj["metadata"]["uid"]
+    for uid, name, observed, at in _observed_specs(case, WATCHED[case.kind]) if case.kind in WATCHED else ():
+        if uid == own_uid:
+            continue
+        if not observed:
+            unobserved.append(name)
+        elif at > since:
+            processed.append(name)
+    return Peers(unobserved, processed)
+
+
+def _observed_specs(case: Case, resource: str) -> list[tuple[str, str, bool, Instant]]:
+    """Return (uid, name, whether its newest spec was observed, when it was processed) of each object. Cached for all cases."""
+    states: list[tuple[str, str, bool, Instant]] | None = case.evidence.cache.get(resource)
+    if states is None:
+        states = case.evidence.cache[resource] = []
+        for obj in case.evidence.list(resource):
+            meta, status = obj["metadata"], obj.get("status") or {}
+            observed = int(meta.get("generation") or 0) == int(status.get("observedGeneration") or 0)
+            states.append(
+                (
+                    meta["uid"],
+                    f"{meta.get('namespace', '')}/{meta['name']}",
+                    observed,
+                    processed_at(obj) if observed else 0,
+                )
+            )
+    return states
+
+
+def processed_at(obj: Obj) -> Instant:
+    """Return when its controller last wrote the status, or when the spec was last written if that is later."""
+    status_writes = [
+        w.at for w in managed_fields_of(obj) if w.subresource == "status" and w.manager == MANAGER and w.at is not None
+    ]
+    spec_writes_ = [w.at for w in spec_writes(obj) if w.at is not None]
+    return max([*status_writes, *spec_writes_], default=0)
+
+
+def unobserved_for(case: Case) -> Duration | None:
+    """Return how long its newest spec has been unobserved; None if the time of the write is not known."""
+    return None if case.spec_changed_at is None else case.now - case.spec_changed_at
+
+
+def manager_writes_after(case: Case, after: Instant) -> list[str]:
+    """Return the objects of the namespace that the controller manager has written after this time."""
+    out = []
+    for resource in ("pods", "replicasets.apps", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"):
+        for obj in case.evidence.list(resource, case.namespace):
+            for entry in managed_fields_of(obj):
+                if entry.manager == MANAGER and entry.at is not None and entry.at > after:
+                    out.append(f"{obj.get('kind')}/{obj['metadata']['name']}")
+                    break
+    return out
+
+
+def missing_since(case: Case) -> Instant | None:
+    """Return the time of the last deletion event of the first missing pod; None if there is none."""
+    if not case.missing:
+        return None
+    deletions = [
+        t.last
+        for t in case.evidence.events_named("Pod", case.namespace, case.missing[0])
+        if t.reason in ("Killing", "TaintManagerEviction")
+    ]
+    return max(deletions, default=None)
+
+
+RECENT: Duration = 2 * MINUTE
+"""If the time of the last spec write is not known, events of this period count as later."""
+
+
+def last_controller_event(case: Case, own: bool) -> Event | None:
+    """Return the last event since the spec was written: by the controller of its kind (`own`), or by any controller."""
+    events = _newest_events(case)
+    after = case.now - RECENT if case.spec_changed_at is None else case.spec_changed_at + OBSERVE_LIMIT
+    own_controller = f"{case.kind.lower()}-controller"
+    recent = [t for who, t in events.items() if t.last > after and (who == own_controller or not own)]
+    return max(recent, key=lambda t: t.last, default=None)
+
+
+def _newest_events(case: Case) -> dict[str, Event]:
+    """Return the newest event of each controller in the namespace. Cached for all cases there."""
+    key = f"words of controllers/{case.namespace}"
+    events: dict[str, Event] | None = case.evidence.cache.get(key)
+    if events is None:
+        events = case.evidence.cache[key] = {}
+        for event in case.evidence.list("events", case.namespace):
+            parsed = parse_event(event)
+            if (
+                parsed is not None
+                and parsed.source in MANAGER_CONTROLLERS
+                and (parsed.source not in events or events[parsed.source].last < parsed.last)
+            ):
+                events[parsed.source] = parsed
+    return events

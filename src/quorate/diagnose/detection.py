@@ -1,0 +1,114 @@
+"""Detect the causes of a case, and follow those that lie in another object."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.causes import explanations, load
+from quorate.diagnose.commands import changes_template, followable
+from quorate.diagnose.finding import Finding, Subject
+from quorate.diagnose.kind_names import built_in_resource, find_custom
+from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_order, rank_findings
+from quorate.diagnose.source_advice import advise_at_source
+from quorate.diagnose.update_order import with_broken_first
+from quorate.diagnose.workload import KINDS, Obj
+from quorate.model.evidence import Evidence
+
+MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
+"""Errors that malformed objects (a dump edited by hand) raise in a cause."""
+MAX_DEPTH = 8
+"""How many objects a cause may be away."""
+
+
+def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Finding], list[str]]:
+    """Return the ranked findings, and the causes that could not be examined.
+
+    A finding that another object causes holds only if that one has a problem, which then comes first. `callers` are the uids of
+    the objects from which the search came: they are not searched again.
+    """
+    found, unexamined = _detect(case)
+    uid = case.obj["metadata"]["uid"]
+    problems: dict[Subject, Finding] = {}
+    for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
+        problem = _problem_at(case.evidence, subject, (*callers, uid))
+        if problem is not None:
+            problems[subject] = problem
+    found = [replace(f, caused_by=f.suspect) if f.suspect in problems else f for f in found]
+    own = [f for f in found if f.caused_by is None or f.caused_by in problems]
+    out = _without_unproven_blame(found, problems)
+    for finding in rank_findings(own, explanations()):
+        cause = problems[finding.caused_by].cause if finding.caused_by is not None else ""
+        if not cause:
+            out.append(finding)
+        elif cause != finding.cause:  # else it is the same cause, seen from the other end
+            out.append(replace(finding, explained_by=cause))
+    return in_order(out), unexamined
+
+
+def culprits_of(case: Case) -> Iterator[Case]:
+    """Yield the objects that its findings blame or suspect, such as the DNS, whether or not a problem is known there."""
+    found = in_order(f for f in _detect(case)[0] if f.severity == "problem")
+    for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
+        if (obj := _object(case.evidence, subject)) is not None:
+            yield Case(case.evidence, obj)
+
+
+def _object(evidence: Evidence, subject: Subject) -> Obj | None:
+    resource = KINDS.get(subject.kind) or built_in_resource(subject.kind)
+    if resource:
+        return evidence.get(resource, subject.namespace, subject.name)
+    return find_custom(evidence, subject.kind, subject.namespace, subject.name)
+
+
+def _without_unproven_blame(found: Iterable[Finding], problems: dict[Subject, Finding]) -> list[Finding]:
+    """Return the problems of other objects, no more certain than that they are to blame here."""
+    certainty = {s: max((f.confidence for f in found if f.caused_by == s), default=0.0) for s in problems}
+    out = {
+        (p.cause, p.caused_by): replace(p, confidence=min(p.confidence, certainty[s]))
+        for s, p in problems.items()
+        if certainty[s]
+    }
+    return list(out.values())
+
+
+def _problem_at(evidence: Evidence, subject: Subject, callers: tuple[str, ...]) -> Finding | None:
+    """Return the main problem of another object, or what causes it in turn; None if none is found."""
+    obj = _object(evidence, subject)
+    if obj is None or obj["metadata"]["uid"] in callers or len(callers) > MAX_DEPTH:
+        return None
+    findings, _ = findings_of(Case(evidence, obj), callers)
+    first = next((f for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE), None)
+    return None if first is None else replace(first, caused_by=first.caused_by or subject)
+
+
+def _detect(case: Case) -> tuple[list[Finding], list[str]]:
+    """Return what the causes find in the case alone. It is kept, as callers of the object need it, too."""
+    known: dict[str, tuple[list[Finding], list[str]]] = case.evidence.cache.setdefault("findings", {})
+    uid = case.obj["metadata"]["uid"]
+    if uid not in known:
+        found, unexamined = [], []
+        # Whatever its configuration says, a Job that has done its work lacks nothing.
+        is_done = (
+            case.kind == "Job"
+            and case.status.get("completionTime")
+            and not case.obj["metadata"].get("deletionTimestamp")
+        )
+        for cause in () if is_done else load():
+            try:
+                # That it crashes or is late is no answer where the reason is known, and gone.
+                finding = cause.detect(case) if cause.tells_why or not case.server_fixed else None
+            except MALFORMED as error:
+                unexamined.append(f"{cause.id}: {type(error).__name__}: {error}")
+                continue
+            if finding is not None:
+                found.append(_advised(case, calibrated(finding, cause.tells_why, bool(case.evidence.text))))
+        known[uid] = found, unexamined
+    return known[uid]
+
+
+def _advised(case: Case, finding: Finding) -> Finding:
+    """Return the finding with advice that can be followed as it stands."""
+    advice = followable(case, finding.advice)
+    finding = advise_at_source(case, replace(finding, advice=advice))
+    is_update = any(changes_template(case, command) for command in advice.commands)
+    return replace(finding, advice=with_broken_first(case, finding.advice)) if is_update else finding

@@ -1,0 +1,119 @@
+"""Diagnose a dump, a live cluster, or a simulated world in this process."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from quorate.diagnose import reading
+from quorate.diagnose.detection import MALFORMED
+from quorate.diagnose.dump_evidence import evidence_for_targets, evidence_of_dump, read_all, read_repaired
+from quorate.diagnose.kind_names import unknown_kind
+from quorate.diagnose.reading import ListRequest
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProgress, cases_of, diagnose_evidence
+from quorate.diagnose.target import TargetError, UnreadTargetError
+from quorate.kube.clock import Instant
+from quorate.model.evidence import Evidence
+from quorate.sources.dump.reader import DumpFiles
+
+if TYPE_CHECKING:
+    from quorate.diagnose.following_up import Request
+    from quorate.simulator.world import World  # other diagnoses need not load the control plane
+    from quorate.sources.cluster.client import ClusterClient
+
+Obj = dict[str, Any]
+AT_ONCE = 2
+"""After so many requests it is decided again which are the most useful."""
+
+
+def evidence_of_world(world: "World") -> Evidence:
+    from quorate.diagnose.world_logs import WorldLogs
+
+    return Evidence(world.store.objects, world.now, source="this world", logs=WorldLogs(world))
+
+
+def diagnose_dump(
+    paths: Sequence[Path], request: DiagnosisRequest, now: Instant | None = None, tell: ShowProgress = lambda _: None
+) -> DiagnosisResult:
+    """Diagnose a dump. Reads only what the request concerns. Raises DumpError, TargetError."""
+    targets = [t if t.namespace else replace(t, namespace=request.namespace) for t, _ in request.targets]
+    namespace = request.namespace or next((t.namespace for t in targets if t.namespace), None)
+    tell("reading the dump")
+    files = DumpFiles(paths, now, namespace, ((t.kind, t.namespace or "default", t.name) for t in targets))
+    try:
+        evidence = evidence_for_targets(files, targets, now) or read_all(files, now)
+        return diagnose_evidence(evidence, request, tell=tell)
+    except MALFORMED:
+        return diagnose_evidence(
+            read_repaired(files, now), request, tell=tell
+        )  # To check every dump would take too long.
+
+
+def diagnose_world(world: "World", request: DiagnosisRequest) -> DiagnosisResult:
+    return diagnose_evidence(evidence_of_world(world), request)
+
+
+def diagnose_cluster(
+    cluster: "ClusterClient", request: DiagnosisRequest, tell: ShowProgress = lambda _: None, at_once: int = AT_ONCE
+) -> DiagnosisResult:
+    """Diagnose a live cluster, by default in its context's namespace. Raises ClusterError, TargetError."""
+    from quorate.diagnose.following_up import subjects_of
+    from quorate.diagnose.live_evidence import EvidenceReader
+
+    cluster.begin()
+    request = _with_custom_kinds(cluster, request).within(cluster.namespace)
+    reader = EvidenceReader(cluster, request)
+    for next_requests in reading.STEPS:
+        reader.read(next_requests(reader.evidence(), request))
+        tell(f"reading {cluster.source}")  # not before: the first request may ask the user to log in
+    subjects = subjects_of([case for case, _ in cases_of(reader.evidence(), request)], cluster.max_requests)
+    while (wanted := reader.next_requests(subjects)) and cluster.requests_left > 0:
+        reader.read(wanted[: min(at_once, cluster.requests_left)])
+    evidence = reader.evidence()
+    if wanted:
+        evidence.remarks = (_limit_reached(wanted, cluster.max_requests),)
+    return diagnose_evidence(evidence, request, cluster.requests, tell)
+
+
+def _name_of_list(request: ListRequest) -> str:
+    """Say where, too: a bare "pods" would seem to be those that were diagnosed."""
+    elsewhere = {"kube-system": "kube-system", "everywhere": "other namespaces"}.get(request.scope, request.namespace)
+    return f"{request.resource} of {elsewhere}" if elsewhere else request.resource
+
+
+def _limit_reached(wanted: "Sequence[Request]", limit: int) -> str:
+    names = list(
+        dict.fromkeys(_name_of_list(r) if isinstance(r, ListRequest) else f"the log of {r[1]}" for r in wanted)
+    )
+    listed = ", ".join(names[:3]) + (" and more" if len(names) > 3 else "")
+    return f"not read (limit of {limit} requests): {listed}; to read on, add --requests {3 * limit}"
+
+
+def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> DiagnosisRequest:
+    """Return the request with the custom resources that its targets name. Raises TargetError for a kind that is not served."""
+    from quorate.sources.cluster.client import StatusError
+
+    targets = []
+    for target, book in request.targets:
+        if target.kind and not target.resource:
+            try:
+                found = cluster.custom_resource(target.kind)
+            except StatusError as error:
+                raise UnreadTargetError(f"{cluster.source}: which kinds there are was not read: {error}") from None
+            if found is None:
+                raise TargetError(unknown_kind(target.kind))
+            target = replace(target, kind=found.kind, custom=found.group_resource)
+        targets.append((target, book))
+    return replace(request, targets=tuple(targets))
+
+
+__all__ = [
+    "DiagnosisRequest",
+    "DiagnosisResult",
+    "TargetError",
+    "diagnose_cluster",
+    "diagnose_dump",
+    "diagnose_evidence",
+    "diagnose_world",
+    "evidence_of_dump",
+]

@@ -1,0 +1,166 @@
+"""Run a diagnosis: symptoms, causes, ranking, blast radius, verdict, playbook."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from quorate.diagnose.blast_radius import blast_radius_of
+from quorate.diagnose.case import Case
+from quorate.diagnose.controllers import LEASES
+from quorate.diagnose.detection import findings_of
+from quorate.diagnose.diagnosis import Diagnosis, Verdict
+from quorate.diagnose.finding import EvidenceItem, Finding
+from quorate.diagnose.next_steps import next_steps, unseen_parts
+from quorate.diagnose.onset import onset_of
+from quorate.diagnose.playbook import Playbook, choose_playbook
+from quorate.diagnose.playbook_run import run_playbook
+from quorate.diagnose.pod_state import FEW_RESTARTS, SETTLED
+from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
+from quorate.diagnose.symptoms import SYMPTOMS, Symptom, symptoms_of
+from quorate.diagnose.template_changes import recent_update, update_that_began_it
+from quorate.diagnose.timeline import shorten, timeline_of
+from quorate.diagnose.unseen import is_from_text, is_unnamed, without_unseen
+from quorate.diagnose.workload import Obj
+from quorate.kube.ages import human_duration
+from quorate.model.events import instant
+from quorate.model.evidence import Evidence
+
+
+def diagnose(evidence: Evidence, obj: Obj, book: Playbook | None = None, books: Sequence[Playbook] = ()) -> Diagnosis:
+    """Diagnose a workload, pod or claim."""
+    return diagnose_case(Case(evidence, obj), book, books)
+
+
+def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Playbook] = ()) -> Diagnosis:
+    """Diagnose a case with the playbook `book`. Without one the symptoms choose it, from `books` first."""
+    symptoms = symptoms_of(case)
+    findings, unexamined = findings_of(case)
+    verdict = _verdict(symptoms, findings)
+    findings = _relevant(verdict, findings)
+    if verdict == "problem":
+        findings = _with_update(case, findings)
+    blast_radius = blast_radius_of(case, findings)
+    findings = [replace(f, blast_radius=blast_radius) for f in findings]
+    onset = onset_of(case, symptoms)
+    if onset is None and verdict == "problem":
+        onset = min((f.since for f in findings if f.since is not None and f.severity == "problem"), default=None)
+    playbook_run, timeline = None, []
+    if verdict != "healthy" or book is not None:
+        book = book or choose_playbook(_playbook_symptoms(case, symptoms, findings), case.kind, books)
+        playbook_run = run_playbook(book, case, onset, findings) if book is not None else None
+        timeline = shorten(timeline_of(case), onset)
+    return Diagnosis(
+        kind=case.kind,
+        namespace=case.namespace if not is_unnamed(case.name) else "",
+        name=case.name,
+        verdict=verdict,
+        headline=_headline(case, verdict, symptoms, findings),
+        at=case.now,
+        onset=onset,
+        symptoms=tuple(symptoms),
+        findings=tuple(findings),
+        blast_radius=blast_radius,
+        playbook=playbook_run,
+        timeline=tuple(timeline),
+        unread=(*(u.text() for u in case.evidence.unread), *(_missing_resources(case) if verdict != "healthy" else ())),
+        unexamined=tuple(unexamined),
+        remarks=case.evidence.remarks,
+        next_steps=tuple(map(without_unseen, next_steps(case))) if _is_open(case, verdict) else (),
+    )
+
+
+def _is_open(case: Case, verdict: Verdict) -> bool:
+    """Whether more has to be read: nobody knows the cause, or a pasted text shows no more than that pods are ready."""
+    is_text = verdict == "healthy" and case.desired > 0 and is_from_text(case.obj)
+    return verdict == "unknown" or (is_text and bool(unseen_parts(case)))
+
+
+OF_READY_PODS = ("logged-error", "requests-fail")
+"""Causes that only repeat the log of a pod: what was changed in it last is the first thing to look at."""
+
+
+def _with_update(case: Case, findings: list[Finding]) -> list[Finding]:
+    """Add to the main finding what the update changed that began the trouble."""
+    first, change = findings[0], update_that_began_it(case)
+    if first.cause in OF_READY_PODS and first.caused_by is None and (update := recent_update(case)):
+        # The logs of the pods before are gone, so nothing shows that it began then.
+        return [replace(first, sentence=f"{first.sentence}; {update}"), *findings[1:]]
+    if not change or first.caused_by is not None or change in first.sentence:
+        return findings
+    # What changed is a fact beside the cause: it does not make it more certain.
+    item = EvidenceItem(f"it began with an update: {change}", 0.0, f"revisions of {case.label}")
+    return [replace(first, evidence_for=(*first.evidence_for[:1], item, *first.evidence_for[1:])), *findings[1:]]
+
+
+def _missing_resources(case: Case) -> list[str]:
+    """Return the important resources that were not read: their absence proves nothing."""
+    unread = {u.resource for u in case.evidence.unread}
+    places = {r: "kube-system" if r == LEASES else case.namespace for r in IMPORTANT_RESOURCES if r not in unread}
+    left_out = [r for r, namespace in places.items() if not case.evidence.was_read(r, namespace)]
+    return [f"{resource}: not among the data that was read" for resource in left_out]
+
+
+IMPORTANT_RESOURCES = ("events", "pods", "nodes", "persistentvolumeclaims", "resourcequotas", LEASES)
+
+DNS_CAUSES = ("headless-service-missing", "service-not-headless", "service-selector-mismatch", "dns-not-ready")
+"""Causes that break DNS between pods. The API shows no such symptom, so they imply the symptom "dns"."""
+
+
+def _playbook_symptoms(case: Case, symptoms: list[Symptom], findings: list[Finding]) -> list[str]:
+    present = {s.id for s in symptoms} | {p.stage for p in case.pods if not p.is_healthy}
+    first = next((f for f in findings if f.severity == "problem"), None)
+    if first is not None and first.cause in DNS_CAUSES:
+        present.add("dns")
+    return [name for name in SYMPTOMS if name in present]
+
+
+def _verdict(symptoms: list[Symptom], findings: list[Finding]) -> Verdict:
+    if any(f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE for f in findings):
+        return "problem"
+    if not symptoms:
+        return "healthy"
+    if any(f.severity == "progress" and f.confidence >= MIN_PROBLEM_CONFIDENCE for f in findings):
+        return "progressing"
+    return "unknown"
+
+
+def _relevant(verdict: Verdict, findings: list[Finding]) -> list[Finding]:
+    """Drop problems if the verdict is healthy or progressing, and progress if it is a problem."""
+    if verdict in ("healthy", "progressing"):
+        return [f for f in findings if f.severity != "problem"]
+    if verdict == "problem":
+        return [f for f in findings if f.severity != "progress"]
+    return findings
+
+
+def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Finding]) -> str:
+    if verdict == "healthy" and case.retry is not None:
+        return f"{case.label} failed, but Pod/{case.retry['metadata']['name']} has done the same since"
+    if verdict == "healthy":
+        seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
+        if unread := unseen_parts(case):
+            return f"{case.label}: {seen or 'no trouble'} as far as was seen; not read: {', '.join(unread)}"
+        return f"{case.label} is healthy{f': {seen}' if seen else ''}{_lately(case)}"
+    first = next((f for f in findings if f.severity == ("progress" if verdict == "progressing" else "problem")), None)
+    if verdict in ("problem", "progressing") and first is not None:
+        return first.sentence
+    if case.waits_for_earlier_pod:
+        symptoms = sorted(symptoms, key=lambda s: s.id == "missing")
+    unseen = next((s for s in symptoms if s.id == "unseen"), None)
+    if unseen is not None:
+        return unseen.message
+    return (
+        f"{symptoms[0].message}, and the evidence does not show why"
+        if symptoms
+        else f"{case.label}: no cause was found"
+    )
+
+
+def _lately(case: Case) -> str:
+    """Return that a ready pod has crashed again and again until a few minutes ago; "" if none has."""
+    for pod in case.in_stage("ready"):
+        for status in pod.pod["status"].get("containerStatuses") or ():
+            started = instant(((status.get("state") or {}).get("running") or {}).get("startedAt"))
+            restarts = int(status.get("restartCount") or 0)
+            if restarts >= FEW_RESTARTS and started is not None and 0 <= case.now - started < SETTLED:
+                return f"; {pod.name} is recovering: the last of {restarts} restarts was {human_duration(case.now - started)} ago"
+    return ""

@@ -1,0 +1,85 @@
+"""Finalizers: which controller has to remove one, and whether it runs."""
+
+import re
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.diagnose.components import Component, find_component, words_of
+from quorate.diagnose.finding import Subject
+from quorate.kube.pod import condition
+from quorate.model.evidence import Evidence
+
+Obj = dict[str, Any]
+
+BUILT_IN = {
+    "kubernetes.io/pvc-protection": "Kubernetes removes it when no pod uses the claim any more",
+    "kubernetes.io/pv-protection": "Kubernetes removes it when no claim is bound to the volume any more",
+    "foregroundDeletion": "Kubernetes removes it when the objects that it owns are gone",
+    "orphan": "the garbage collector removes it",
+    "customresourcecleanup.apiextensions.k8s.io": "the API server removes it when all objects of this kind are gone",
+    "batch.kubernetes.io/job-tracking": "the Job controller removes it",
+}
+"""Finalizers that Kubernetes removes itself, and when."""
+ALIASES = {
+    "cattle": ("rancher",),
+    "fluxcd": ("kustomize-controller", "helm-controller", "source-controller"),
+    "k8s.aws": ("aws-load-balancer",),
+    "load-balancer-cleanup": ("cloud-controller",),
+    "snapshot.storage": ("snapshot-controller",),
+    "external-": ("csi",),
+}
+"""Words in finalizers whose controllers have other names."""
+
+
+@dataclass(frozen=True, slots=True)
+class Keeper:
+    """Who has to remove a finalizer. `controller` is its workload if one was read."""
+
+    text: str
+    controller: Component | None = None
+
+    @property
+    def down(self) -> Subject | None:
+        """Its controller if that does not run."""
+        return self.controller.subject if self.controller is not None and self.controller.is_down else None
+
+
+def keeper_of(evidence: Evidence, finalizer: str) -> Keeper:
+    """Return who has to remove the finalizer. Its controller is found by the words of the finalizer."""
+    if finalizer in BUILT_IN:
+        return Keeper(BUILT_IN[finalizer])
+    aliases = {a for key, names in ALIASES.items() if key in finalizer for a in names}
+    found = find_component(evidence, aliases or words_of(finalizer))
+    if found is not None:
+        state = "does not run" if found.is_down else f"runs ({found.ready} of {found.desired} ready)"
+        at = f"{found.subject.label} in {found.subject.namespace}"
+        return Keeper(f"{at}, which seems to be its controller, {state}", found)
+    if evidence.was_read("deployments.apps"):
+        return Keeper("no workload in the cluster seems to be its controller: it may have been removed")
+    return Keeper("its controller is not among what was read")
+
+
+def advice_for(finalizer: str, keeper: Keeper) -> tuple[str, tuple[str, ...]]:
+    """Return what to do, and the commands that show the controller."""
+    if finalizer in BUILT_IN:
+        return keeper.text, ()
+    if keeper.controller is None:
+        return (
+            f"Find the controller behind {finalizer}, and bring it back: it cleans up, and then removes the finalizer. Only if it is gone for "
+            "good, whoever knows what the finalizer guards may clean that up by hand and take it out",
+            ("kubectl get deployments,statefulsets -A",),
+        )
+    at = keeper.controller.subject
+    target = f"{at.kind.lower()}/{at.name} -n {at.namespace}"
+    if keeper.controller.desired == 0:
+        return f"Start {at.label} again: it cleans up, and removes the finalizer", (
+            f"kubectl scale {target} --replicas=1",
+        )
+    do = "Get it to run" if keeper.down else "See in its log why it does not: its clean-up may fail"
+    return f"{at.label} has to remove {finalizer}. {do}", (f"kubectl logs {target} --tail=100",)
+
+
+def remaining_resources(namespace: Obj) -> list[str]:
+    """Return the resources of which a namespace that is being deleted still has objects, by its conditions."""
+    message = str((condition(namespace, "NamespaceContentRemaining") or {}).get("message") or "")
+    return [r.rstrip(".") for r in re.findall(r"(\S+) has \d+ resource instances", message)]

@@ -1,0 +1,220 @@
+"""Findings: possible causes with the evidence for and against them, and their confidence."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any, Literal
+
+from quorate.diagnose.unseen import readable
+from quorate.kube.clock import Instant
+from quorate.kube.times import time_text
+
+Severity = Literal["problem", "notice", "progress"]
+"""problem: something is wrong; notice: nothing is wrong yet; progress: nothing is wrong, a change is in progress."""
+
+
+@dataclass(frozen=True, slots=True)
+class EvidenceItem:
+    """One piece of evidence. `weight` is the confidence that it gives alone, 0 to 1. `where` names object and field."""
+
+    message: str
+    weight: float
+    where: str = ""
+    at: Instant | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class RemedyRef:
+    """A remedy that `--fix` can run: the id of a file in remedies/, its target ("Pod/web-0") and its parameters.
+
+    `to_set`: what a person has to give with --set, as it is proposed ("memory=1Gi"); None if the remedy would be refused as things are.
+    """
+
+    remedy: str
+    target: str
+    parameters: tuple[tuple[str, Any], ...] = ()
+    to_set: tuple[str, ...] | None = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Advice:
+    """What to do: a summary, commands to type, the risk, and the remedies that `--fix` can run."""
+
+    summary: str
+    commands: tuple[str, ...] = ()
+    risk: str = ""
+    remedies: tuple[RemedyRef, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class BlastRadius:
+    """How far a problem reaches. Fields are None where they do not apply; `pods_counted` is false for objects without pods of their own.
+
+    `quorum_lost_at` is when too few members were left for a majority; None if that is not known. `may_be_more`: `desired` only counts
+    the pods that were seen.
+    """
+
+    ready: int
+    desired: int
+    quorum: int | None = None
+    has_quorum: bool | None = None
+    pods: tuple[str, ...] = ()
+    claims_at_risk: tuple[str, ...] = ()
+    services_without_endpoints: tuple[str, ...] = ()
+    quorum_lost_at: Instant | None = None
+    pods_counted: bool = True
+    may_be_more: bool = False
+
+    def text(self) -> str:
+        parts = [f"{self.ready} of {self.desired} ready"] if self.pods_counted else []
+        if self.may_be_more and self.pods_counted:
+            parts = [f"{self.ready} of the {self.desired} seen ready, and it may have more members"]
+        if self.has_quorum:
+            parts.append(f"majority of {self.quorum} holds")
+        elif self.quorum is not None:
+            since = f" since {time_text(self.quorum_lost_at)}" if self.quorum_lost_at is not None else ""
+            parts = [f"no majority{since}: {self.ready} of {self.desired} members serve, {self.quorum} are needed"]
+        if self.claims_at_risk:
+            parts.append(f"data at risk: {', '.join(self.claims_at_risk)}")
+        if self.services_without_endpoints:
+            parts.append(f"without endpoints: {', '.join(self.services_without_endpoints)}")
+        return "; ".join(parts)
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """An object that can be diagnosed. `namespace` is "" for a cluster-scoped one."""
+
+    kind: str
+    namespace: str
+    name: str
+
+    @property
+    def label(self) -> str:
+        return f"{self.kind}/{self.name}"
+
+
+def subject_of(obj: dict[str, Any]) -> Subject:
+    return Subject(obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"])
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """A possible cause. `cause` is the id of its file in causes/.
+
+    caused_by  another object whose problem is the cause of this one, such as the Service that a workload calls. The diagnosis
+               then looks there, and puts what it finds first
+    """
+
+    cause: str
+    title: str
+    sentence: str
+    confidence: float
+    evidence_for: tuple[EvidenceItem, ...]
+    evidence_against: tuple[EvidenceItem, ...] = ()
+    missing: tuple[str, ...] = ()
+    objects: tuple[str, ...] = ()
+    since: Instant | None = None
+    severity: Severity = "problem"
+    advice: Advice = field(default=Advice(""))
+    blast_radius: BlastRadius | None = None
+    explained_by: str = ""
+    """The id of another finding that explains this one; "" if there is none."""
+    caused_by: Subject | None = None
+    suspect: Subject | None = None
+    """Another object that may be the cause. If it has a problem, that comes first; if not, this finding stands alone."""
+
+    waits_for: tuple[str, ...] = ()
+    """Pods ("Pod/web-0") without whose trouble it would not be: whatever is wrong with them explains it."""
+
+    @property
+    def place(self) -> str:
+        """Where it stands among causes and consequences, to follow its confidence: ", at Service/web"; "" for a cause of its own."""
+        if self.explained_by:
+            return f", a consequence of {self.explained_by}"
+        return f", at {self.caused_by.label}" if self.caused_by is not None else ""
+
+    @property
+    def likelihood(self) -> str:
+        return describe_confidence(self.confidence)
+
+
+def describe_confidence(confidence: float) -> str:
+    """Describe a confidence in words."""
+    for threshold, word in ((0.95, "certain"), (0.8, "very likely"), (0.6, "likely"), (0.35, "possible")):
+        if confidence >= threshold:
+            return word
+    return "weak"
+
+
+MISSING_PENALTY = 0.06
+"""How much each missing piece of evidence reduces the confidence."""
+
+
+class Assessment:
+    """Collects the evidence for and against a cause.
+
+    The confidence is 1 - (1-a)(1-b)... for the weights a, b, ... of the supporting evidence, times (1-c) for each weight
+    c of the contradicting evidence, times (1-MISSING_PENALTY) for each piece that is missing.
+    """
+
+    def __init__(self) -> None:
+        self.supporting: list[EvidenceItem] = []
+        self.contradicting: list[EvidenceItem] = []
+        self.gaps: list[str] = []
+
+    def supports(self, weight: float, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
+        self.supporting.append(EvidenceItem(readable(text), weight, readable(where), at))
+        return self
+
+    def contradicts(self, weight: float, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
+        self.contradicting.append(EvidenceItem(text, weight, where, at))
+        return self
+
+    def missing(self, text: str) -> "Assessment":
+        self.gaps.append(text)
+        return self
+
+    @property
+    def confidence(self) -> float:
+        doubt = 1.0
+        for item in self.supporting:
+            doubt *= 1 - item.weight
+        confidence = 1 - doubt
+        for item in self.contradicting:
+            confidence *= 1 - item.weight
+        return round(confidence * (1 - MISSING_PENALTY) ** len(self.gaps), 3)
+
+    def finding(
+        self,
+        cause: str,
+        title: str,
+        sentence: str,
+        *,
+        objects: Sequence[str] = (),
+        since: Instant | None = None,
+        severity: Severity = "problem",
+        advice: Advice | None = None,
+        caused_by: Subject | None = None,
+        suspect: Subject | None = None,
+        waits_for: Sequence[str] = (),
+    ) -> Finding | None:
+        """Return the finding; None without supporting evidence."""
+        if not self.supporting or self.confidence <= 0:
+            return None
+        times = [p.at for p in self.supporting if p.at is not None]
+        return Finding(
+            cause=cause,
+            title=title,
+            sentence=readable(sentence),
+            confidence=self.confidence,
+            evidence_for=tuple(self.supporting),
+            evidence_against=tuple(self.contradicting),
+            missing=tuple(self.gaps),
+            objects=tuple(dict.fromkeys(objects)),
+            since=since if since is not None else min(times, default=None),
+            severity=severity,
+            advice=replace(advice, summary=readable(advice.summary)) if advice is not None else Advice(""),
+            caused_by=caused_by,
+            suspect=suspect,
+            waits_for=tuple(waits_for),
+        )

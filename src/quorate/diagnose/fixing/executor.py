@@ -1,0 +1,238 @@
+"""Execute a fix. Each step first checks that its object has not changed since the diagnosis and that the step is still safe.
+
+preview   what each step would change, by a server-side dry run
+execute   the steps in order, up to the first that fails
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from typing import Any, Literal
+
+from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
+from quorate.diagnose.fixing.diff import diff
+from quorate.diagnose.fixing.disruption import disruption_blocker
+from quorate.diagnose.fixing.drift import find_drift
+from quorate.diagnose.fixing.forbidden import forbidden_reason
+from quorate.diagnose.fixing.steps import Create, Delete, Evict, Fix, Patch, Ref, Step, WaitFor
+from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
+from quorate.diagnose.workload import KINDS
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import is_ready
+
+Obj = dict[str, Any]
+State = Literal["would", "done", "failed", "left"]
+"""would: the dry run succeeded. failed: the step failed and ended the fix. left: not executed, because an earlier step failed."""
+
+POLL_INTERVAL: Duration = 2 * SECOND
+MAX_PATCH_TRIES = 3
+"""How often a patch is tried if only the status of its object changes at the same time."""
+TOO_MANY_REQUESTS = 429
+
+
+class StepError(Exception):
+    """A step cannot be executed. The message says why."""
+
+
+class UnansweredError(RequestError):
+    """The server did not answer a write, and may have executed it."""
+
+
+@dataclass(frozen=True, slots=True)
+class StepResult:
+    """The result of a step. `changes` is a unified diff; `message` is the error, or "".
+
+    `maybe_done`: the step failed, but the server may have executed it.
+    """
+
+    step: Step
+    state: State
+    changes: str = ""
+    message: str = ""
+    maybe_done: bool = False
+
+
+def preview(fix: Fix, writer: ClusterWriter) -> list[StepResult]:
+    """Try each step with a server-side dry run (dryRun=All)."""
+    out = []
+    deleted: set[Ref] = set()
+    for step in fix.steps:
+        try:
+            out.append(StepResult(step, "would", _dry_run(fix, step, writer, deleted)))
+        except (StepError, RequestError) as error:
+            out.append(StepResult(step, "failed", message=str(error)))
+        if isinstance(step.action, Delete):
+            deleted.add(step.action.ref)
+    return out
+
+
+def _dry_run(fix: Fix, step: Step, writer: ClusterWriter, deleted: set[Ref]) -> str:
+    action = step.action
+    if isinstance(action, WaitFor):
+        return ""
+    if isinstance(action, Create) and action.ref in deleted:
+        # In a dry run the old object still exists, so a conflict is expected. Other errors count.
+        try:
+            writer.send(action, "", "", True)
+        except RequestError as error:
+            if error.code != 409:
+                raise
+        return diff(step.expected or writer.read(action.ref), action.obj)
+    old = _current_object(fix, step, writer, step.expected)
+    if step.check_disruption and not step.wait_for_budget:
+        _check_disruption(step, writer, old)
+    uid, version = _preconditions(step, old)
+    new = _send(step, writer, uid, version, True)
+    return diff(old, None if isinstance(action, Delete | Evict) else new)
+
+
+def execute(
+    fix: Fix, writer: ClusterWriter, within: Duration, on_result: Callable[[StepResult], None] | None = None
+) -> list[StepResult]:
+    """Execute the steps and return their results. `within` limits all waits together. `on_result` is called after each step."""
+    out: list[StepResult] = []
+    until = writer.now + within
+    latest: dict[Ref, Obj] = {}
+    for number, step in enumerate(fix.steps):
+        try:
+            result = StepResult(step, "done", _execute_step(fix, step, writer, until, latest))
+        except (StepError, RequestError) as error:
+            result = StepResult(step, "failed", message=str(error), maybe_done=isinstance(error, UnansweredError))
+        except KeyboardInterrupt:
+            # The result has the manifest of an object that was deleted to be created again.
+            result = StepResult(step, "failed", message="interrupted", maybe_done=not isinstance(step.action, WaitFor))
+        out.append(result)
+        if on_result is not None:
+            on_result(result)
+        if result.state == "failed":
+            return out + [StepResult(step_, "left") for step_ in fix.steps[number + 1 :]]
+    return out
+
+
+def _execute_step(fix: Fix, step: Step, writer: ClusterWriter, until: Instant, latest: dict[Ref, Obj]) -> str:
+    action = step.action
+    if isinstance(action, WaitFor):
+        _wait_for(action, writer, until)
+        return ""
+    if isinstance(action, Create):
+        reason = forbidden_reason(fix.remedy, action)
+        if reason is not None:
+            raise StepError(reason)
+        return diff(None, writer.send(action, "", "", False))
+    # Compare with what this fix has written itself.
+    expected = latest.get(action.ref, step.expected)
+    for attempt in range(MAX_PATCH_TRIES):
+        old = _current_object(fix, step, writer, expected)
+        if step.check_disruption and not _wait_until_allowed(step, writer, old, until):
+            old = _current_object(fix, step, writer, expected)
+        uid, version = _preconditions(step, old)
+        try:
+            new = _send_with_retry(step, writer, uid, version, until)
+        except RequestError as error:
+            if error.code == 409 and isinstance(action, Patch) and attempt + 1 < MAX_PATCH_TRIES:
+                continue
+            raise
+        if isinstance(action, Patch):
+            latest[action.ref] = new
+            return diff(old, new)
+        return diff(old, None)
+    raise StepError(f"{action.ref.label} changes all the time")
+
+
+def _current_object(fix: Fix, step: Step, writer: ClusterWriter, expected: Obj | None) -> Obj:
+    """Return the present object. Raises StepError if it has changed since the diagnosis or the step no longer applies."""
+    reason = forbidden_reason(fix.remedy, step.action)
+    if reason is not None:
+        raise StepError(f"never done automatically: {reason}")
+    obj = writer.read(step.action.ref)
+    if expected is not None:
+        change = find_drift(expected, obj)
+        if change is not None:
+            raise StepError(change)
+    if obj is None:
+        raise StepError(f"{step.action.ref.label} does not exist")
+    if step.unready and is_ready(obj):
+        raise StepError(f"{step.action.ref.label} has become ready since it was diagnosed")
+    return obj
+
+
+def _preconditions(step: Step, obj: Obj) -> tuple[str, str]:
+    """Return the preconditions (uid, resourceVersion). For a pod only the uid, since its status changes all the time."""
+    meta = obj["metadata"]
+    version = "" if step.action.ref.resource == "pods" else str(meta.get("resourceVersion") or "")
+    return str(meta.get("uid") or ""), version
+
+
+def _check_disruption(step: Step, writer: ClusterWriter, pod: Obj) -> None:
+    """Raise StepError if a disruption budget or the quorum does not allow the disruption now."""
+    namespace = step.action.ref.namespace
+    ref = controller_of(pod)
+    owner = None
+    if ref is not None and ref.get("kind") in KINDS:
+        owner = writer.read(Ref(ref["kind"], KINDS[ref["kind"]], namespace, ref["name"]))
+    pods = writer.list("pods", namespace)
+    budgets = writer.list("poddisruptionbudgets.policy", namespace)
+    blocker = disruption_blocker(pod, pods, budgets, owner, isinstance(step.action, Evict))
+    if blocker is not None:
+        raise StepError(blocker)
+
+
+def _wait_until_allowed(step: Step, writer: ClusterWriter, pod: Obj, until: Instant) -> bool:
+    """Wait until the disruption is allowed. Return False if that took time. Raises StepError if it is not allowed in time."""
+    at_once = True
+    while True:
+        try:
+            _check_disruption(step, writer, pod)
+            return at_once
+        except StepError as error:
+            if not step.wait_for_budget:
+                raise
+            if writer.now >= until:
+                raise StepError(f"timed out: {error}") from None
+        at_once = False
+        writer.wait(POLL_INTERVAL)
+        obj = writer.read(step.action.ref)
+        if obj is None or obj["metadata"].get("uid") != pod["metadata"].get("uid"):
+            raise StepError(f"{step.action.ref.label} disappeared during the wait")
+        pod = obj
+
+
+def _send_with_retry(step: Step, writer: ClusterWriter, uid: str, version: str, until: Instant) -> Obj:
+    while True:
+        try:
+            return _send(step, writer, uid, version, False)
+        except RequestError as error:
+            if not (step.wait_for_budget and error.code == TOO_MANY_REQUESTS) or writer.now >= until:
+                raise
+        writer.wait(POLL_INTERVAL)
+
+
+def _send(step: Step, writer: ClusterWriter, uid: str, version: str, dry_run: bool) -> Obj:
+    assert not isinstance(step.action, WaitFor)
+    action = step.action
+    if isinstance(action, Patch) and version:
+        action = replace(action, body=_with_precondition(action, version))
+    try:
+        return writer.send(action, uid, version, dry_run)
+    except RequestError as error:
+        if error.code:
+            raise
+        raise UnansweredError(str(error)) from None
+
+
+def _with_precondition(action: Patch, version: str) -> Any:
+    """Return the patch with a resourceVersion precondition: the server refuses it (409) if the object has changed."""
+    if action.type == "json":
+        return [{"op": "replace", "path": "/metadata/resourceVersion", "value": version}, *action.body]
+    return {**action.body, "metadata": {**(action.body.get("metadata") or {}), "resourceVersion": version}}
+
+
+def _wait_for(action: WaitFor, writer: ClusterWriter, until: Instant) -> None:
+    """Wait until the condition is met. Raises StepError on a timeout."""
+    started, limit = writer.now, min(until, writer.now + action.within)
+    while not is_met(action, writer.read(action.ref)):
+        if writer.now >= limit:
+            waited = human_duration(writer.now - started)
+            raise StepError(f"waited {waited} for {action.ref.label} {CONDITION_TEXTS[action.until]}, without success")
+        writer.wait(POLL_INTERVAL)

@@ -1,0 +1,117 @@
+"""Infer missing workloads from their pods: `kubectl cluster-info dump` has no StatefulSets."""
+
+from collections.abc import Container, Iterable
+from typing import Any
+
+from quorate.diagnose.unseen import AT_LEAST
+from quorate.diagnose.workload import WORKLOADS, hash_label
+from quorate.kube.indexer import Indexer
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import is_finished, is_ready
+
+Obj = dict[str, Any]
+
+OWN_LABELS = (
+    "controller-revision-hash",
+    "pod-template-hash",
+    "statefulset.kubernetes.io/pod-name",
+    "apps.kubernetes.io/pod-index",
+    "topology.kubernetes.io/zone",
+    "topology.kubernetes.io/region",
+    "pod-template-generation",
+)
+"""Labels that a pod does not have from its template."""
+
+
+INFERRED = ("StatefulSet", "DaemonSet", "Deployment", "Job")
+
+
+def infer_workloads(objects: Indexer, read: Iterable[str], listed: Container[str] = ()) -> list[Obj]:
+    """Return a workload for each controller of pods whose kind was not read. `listed`: namespaces of which all pods were read."""
+    read_resources = set(read)
+    pods_of: dict[tuple[str, str], list[Obj]] = {}
+    refs: dict[tuple[str, str], Obj] = {}
+    for pod in objects.list("pods"):
+        ref = _workload_of(objects, pod)
+        if ref is None or ref["kind"] not in INFERRED or WORKLOADS[ref["kind"]] in read_resources:
+            continue
+        if ref["kind"] == "Job" and is_finished(pod):
+            continue  # It does not tell how its Job has ended.
+        namespace = pod["metadata"].get("namespace", "")
+        if objects.get(WORKLOADS[ref["kind"]], namespace, ref["name"]) is not None:
+            continue
+        at = (namespace, ref.get("uid") or ref["name"])
+        refs[at] = ref
+        pods_of.setdefault(at, []).append(pod)
+    found = [(_infer_workload(refs[at], at[0], pods), pods) for at, pods in pods_of.items()]
+    for workload, pods in found:
+        if workload["kind"] == "StatefulSet":
+            are_all = "pods" in read_resources or "" in listed or workload["metadata"]["namespace"] in listed
+            _note_size(workload, pods, are_all)
+    return [workload for workload, _ in found]
+
+
+def _note_size(workload: Obj, pods: list[Obj], are_all: bool) -> None:
+    """Say of a StatefulSet that it may be larger: not all pods were read, or the last is not ready and holds up the next."""
+    last = f"{workload['metadata']['name']}-{workload['spec']['replicas'] - 1}"
+    if not are_all or not any(is_ready(p) for p in pods if p["metadata"]["name"] == last):
+        workload["status"][AT_LEAST] = True
+
+
+def _workload_of(objects: Indexer, pod: Obj) -> Obj | None:
+    """Return the reference to a pod's controller; for a ReplicaSet that was not read, to the Deployment after which it is named."""
+    ref = controller_of(pod)
+    if ref is None or ref.get("kind") != "ReplicaSet":
+        return ref
+    hashed = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    if not hashed or not ref["name"].endswith(f"-{hashed}") or objects.count("replicasets.apps"):
+        return None
+    return {"apiVersion": ref.get("apiVersion"), "kind": "Deployment", "name": ref["name"].removesuffix(f"-{hashed}")}
+
+
+def _own_volumes(pod: Obj) -> list[Obj]:
+    """Return the volumes that a member has from claim templates, and does not share: their claims are named after it."""
+    name, volumes = pod["metadata"]["name"], pod["spec"].get("volumes") or ()
+    return [v for v in volumes if (v.get("persistentVolumeClaim") or {}).get("claimName") == f"{v.get('name')}-{name}"]
+
+
+def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
+    newest = max(pods, key=lambda p: str(p["metadata"].get("creationTimestamp") or ""))
+    labels = {k: v for k, v in (newest["metadata"].get("labels") or {}).items() if k not in OWN_LABELS}
+    hashes = {(p["metadata"].get("labels") or {}).get(hash_label(ref["kind"])) for p in pods}
+    spec: Obj = {
+        "selector": {"matchLabels": labels},
+        # The scheduler has set nodeName in the pod.
+        "template": {
+            "metadata": {"labels": labels},
+            "spec": {k: v for k, v in newest["spec"].items() if k != "nodeName"},
+        },
+    }
+    status: Obj = {}
+    if ref["kind"] == "StatefulSet":
+        ordinals = [int(n) for p in pods if (n := p["metadata"]["name"].rpartition("-")[2]).isdecimal()]
+        spec["replicas"] = max(ordinals, default=-1) + 1
+        if own := _own_volumes(newest):
+            spec["volumeClaimTemplates"] = [{"metadata": {"name": v["name"]}, "spec": {}} for v in own]
+            spec["template"]["spec"]["volumes"] = [v for v in newest["spec"]["volumes"] if v not in own]
+        if newest["spec"].get("subdomain"):
+            spec["serviceName"] = newest["spec"]["subdomain"]
+        if len(hashes) > 1:
+            status["updateRevision"] = (newest["metadata"].get("labels") or {}).get(hash_label(ref["kind"])) or ""
+    elif ref["kind"] == "Deployment":
+        spec["replicas"] = max(1, sum(not is_finished(p) for p in pods))
+    elif ref["kind"] == "Job":
+        spec["parallelism"] = len(pods)
+    else:
+        status["desiredNumberScheduled"] = len(pods)
+    return {
+        "apiVersion": ref.get("apiVersion") or ("batch/v1" if ref["kind"] == "Job" else "apps/v1"),
+        "kind": ref["kind"],
+        "metadata": {
+            "name": ref["name"],
+            "namespace": namespace,
+            "uid": ref.get("uid") or f"{ref['kind']}/{namespace}/{ref['name']}",
+        },
+        "spec": spec,
+        "status": status,
+    }

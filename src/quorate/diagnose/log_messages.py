@@ -1,0 +1,396 @@
+"""What a container's log says is wrong: known phrases with what they name, the one that decides first."""
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import takewhile
+
+from quorate.diagnose.good_news import AILING, CONNECTED, NOT, SERVING, THERE, WAITS, WORKS
+from quorate.diagnose.log_lines import LogLine, parse_lines, searcher
+from quorate.diagnose.log_phrases import GENERAL, KINDS, Phrase, PhraseIndex, built_in_files, built_in_index
+from quorate.diagnose.pod_state import has_outlived_crash
+from quorate.diagnose.wrapped_errors import innermost
+from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import is_ready
+from quorate.model.evidence import Evidence, Obj
+
+
+@dataclass(frozen=True, slots=True)
+class LogMessage:
+    """Something that is wrong according to a log.
+
+    kind       one of log_phrases.KINDS
+    text       the line, without passwords
+    names      what it names: host, port, user, file, variable, version ... (log_phrases.NAMES)
+    count      how many lines say it
+    lines_after  how many other messages followed the last of them
+    share      of all messages, 0 to 1
+    at, first_at  when the last and the first of them was said
+    since      when it began to say it without a long pause
+    """
+
+    kind: str
+    text: str
+    phrase: Phrase
+    names: Mapping[str, str] = field(default_factory=dict)
+    count: int = 1
+    lines_after: int = 0
+    share: float = 1.0
+    at: Instant | None = None
+    first_at: Instant | None = None
+    since: Instant | None = None
+
+    def named(self, what: str) -> str:
+        """Return the host, port, user ... that the line names; "" if it names none."""
+        return self.names.get(what, "")
+
+    @property
+    def subject(self) -> str:
+        """What it is about: a host, or a record that is tried again and again. Another record is another matter."""
+        return self.named("host") or self.named("offset")
+
+    @property
+    def meaning(self) -> str:
+        """What is wrong, as exactly as is known."""
+        return self.phrase.with_names(self.phrase.meaning, self.names) or KINDS[self.kind]
+
+
+ADDRESS = lazy_regex(
+    r"""(?<![\w./@-])(?:[a-z][\w+.-]*://(?:[^\s/@]*@)?|\w+@)?
+    (?P<host>\[[0-9a-f:]+\]|(?=[\w.-]*[a-z.])[a-z0-9_](?:[\w.-]*[a-z0-9])?):(?P<port>\d{2,5})(?!\w|\.\w|:\d|->)""",
+    re.X | re.I,
+)
+ERLANG = lazy_regex(r"\{to_address,\{\\?\"(?P<host>[\w.-]*\w)\.?\\?\",(?P<port>\d+)\}")
+"""An address as RabbitMQ, EMQX and CouchDB write it."""
+LIBPQ = lazy_regex(r'server at "(?P<host>[^"]+)"(?: \([^)]*\))?, port (?P<port>\d+)')
+"""An address as the library of PostgreSQL writes it."""
+SOURCE = lazy_regex(r"\.(java|go|py|js|ts|rb|php|cs|kt|scala|rs|cc?|cpp|h)$|^\d+\.\d+$", re.I)
+"""File names before a line number look like hosts before a port."""
+CLIENT_PORTS = 32768
+"""From this port on Linux numbers the connections of clients: no server of a cluster listens there, as its node ports end below."""
+LOOPBACK = ("localhost", "127.0.0.1", "[::1]", "::1")
+PEER_KINDS = frozenset(
+    {
+        "refused",
+        "unresolved",
+        "login-denied",
+        "too-many-connections",
+        "read-only",
+        "certificate",
+        "tls-mismatch",
+        "auth-method",
+        "no-leader",
+        "connection-gone",
+        "gave-up",
+        "server-error",
+        "unknown-host",
+    }
+)
+"""Kinds that concern a server that it calls."""
+UNREACHED = ("refused", "connection-gone", "unresolved")
+"""What clients say of a server that is not there."""
+OWN_STATES = ("replication", "archive")
+"""Kinds that say what a server cannot do. The same line may also say why: a login that is refused."""
+HARMLESS = "harmless"
+"""The kind of what sounds like an error and is none: the line tells of no trouble."""
+STOPS = lazy_regex(r"\bshut(ting)? ?down\b|\bstopp(ing|ed)\b|\bstepping down\b|\bexiting\b|\bbye\b", re.I)
+"""What a program says when it stops,"""
+STOPPING = 6
+"""with at most so many other lines in between."""
+REQUEST = lazy_regex(
+    r"\b(GET|HEAD|PUT|POST|PATCH|DELETE) /|\brequest (started|completed?|finished|handled|received)\b", re.I
+)
+SERVED = lazy_regex(r"\b(GET|PUT|POST|PATCH|DELETE) [^\"]+\"? 2\d\d\b", re.I)
+PROBED = lazy_regex(
+    r"kube-probe/|\b(GET|HEAD) /(\S*/)?[._-]*(health\w*|live\w*|ready|readiness|readyz|ping|metrics|prometheus|up)\b",
+    re.I,
+)
+"""Requests of probes and scrapers are answered whatever else fails, and fill a log."""
+is_probed, is_request = searcher(PROBED), searcher(REQUEST)
+ANSWERED = lazy_regex(r"\b2\d\d\b(?! ?m?s\b)")
+OCCASIONAL = 3
+"""What failed so often is not overcome by a request that succeeds: that one needs something else."""
+OVER = 4
+"""A problem of a ready pod is over if at its rate so many more messages about it would have followed by now,"""
+SILENCE: Duration = 30 * MINUTE
+"""and it has said nothing about it for so long."""
+PAUSE: Duration = 90 * MINUTE
+"""What is said again after a longer pause has begun again."""
+UNTIL_RESTART = ("deadlock", "gave-up", "leak")
+"""Kinds that last although a process says so only once, or for a while."""
+RECENT_LINES = 100_000
+"""So many lines of logs are kept: several causes read the same ones, and all those of a large cluster would need much memory."""
+FRAMES = 12
+"""Lines below an error in which the place is that it comes from."""
+STACK = 200
+"""Lines of an exception with its causes."""
+JUDGED_LINES = 50_000
+"""Of so many different lines it is kept what they say: pods of one workload say the same."""
+ASIDE = lazy_regex(
+    r"telemetry|\botel|\bspans?\b|\b(jaeger|zipkin|dogstatsd|statsd|geoip|profiler|pyroscope)\b|export\w*.{0,30}\b(traces|metrics)\b|\btraces export|"
+    r"/v1/(traces|metrics|logs)\b|:(4317|4318|8125|8126|9411|14268)\b|usage.?(report|stat)|"
+    r"update.{0,12}check|check\w* for (a |an |the )?(new|latest|update)|"
+    r"\b(continu|carry|carri|proceed)\w* (on )?without\b|\bfall(ing|s)? ?back\b|handshake error from ",
+    re.I,
+)
+"""What an application does beside its work (traces, statistics, looking for updates), can do without, or says of its clients."""
+
+
+def messages_of(evidence: Evidence, pod: Obj, container: str) -> tuple[LogMessage, ...]:
+    """Return what is wrong according to the container's log, the message that decides first.
+
+    The log of the last crash counts, or that of the present run if there was none or its log is gone. What has been overcome
+    later in the same log is left out: a server that was not there yet, a lock that was waited for.
+    """
+    key = f"log messages of {pod['metadata']['uid']}/{container}"
+    if key not in evidence.cache:
+        evidence.cache[key] = messages_in(evidence, log_of(evidence, pod, container), is_ready(pod))
+    found: tuple[LogMessage, ...] = evidence.cache[key]
+    return found
+
+
+def log_of(evidence: Evidence, pod: Obj, container: str) -> Sequence[LogLine]:
+    """Return the log that tells most: of the run that crashed last, with its termination message, or else of the present one."""
+    recent: dict[tuple[str, str], list[LogLine]] = evidence.cache.setdefault("recent logs", {})
+    key = pod["metadata"]["uid"], container
+    if key not in recent:
+        lines = _log_of(evidence, pod, container)
+        kept = evidence.cache.get("recent lines", 0) + len(lines)
+        while recent and kept > RECENT_LINES:
+            kept -= len(recent.pop(next(iter(recent))))
+        recent[key], evidence.cache["recent lines"] = lines, kept
+    return recent[key]
+
+
+def may_say(evidence: Evidence, pod: Obj, container: str, words: Iterable[str]) -> bool:
+    """Whether one of these words, in lower case, is in a log of the container at all. This is much faster than `log_of`."""
+    status = next((s for s in _statuses(pod) if s.get("name") == container), {})
+    logs = (*evidence.timed_log(pod, container), *evidence.timed_log(pod, container, True))
+    text = "\n".join((*logs, str(status))).lower()
+    return any(word in text for word in words)
+
+
+def _log_of(evidence: Evidence, pod: Obj, container: str) -> list[LogLine]:
+    status = next((s for s in _statuses(pod) if s.get("name") == container), {})
+    state, last = status.get("state") or {}, status.get("lastState") or {}
+    ended = state.get("terminated") or last.get("terminated") or {}
+    recovered = has_outlived_crash(status, evidence.now)
+    order = (False, True) if recovered or not ended else (True, False)
+    lines: list[LogLine] = next(
+        (found for p in order if (found := parse_lines(evidence.timed_log(pod, container, p)))), []
+    )
+    if ended and not recovered:
+        lines += parse_lines(str(ended.get("message") or "").splitlines())
+    return lines
+
+
+def _statuses(pod: Obj) -> Iterable[Obj]:
+    status = pod.get("status") or {}
+    return (*(status.get("containerStatuses") or ()), *(status.get("initContainerStatuses") or ()))
+
+
+def _judged(evidence: Evidence, lines: Sequence[LogLine]) -> Mapping[str, LogMessage | None]:
+    """Return what each of the lines says, by its text."""
+    known: dict[str, LogMessage | None] = evidence.cache.setdefault("judged lines", {})
+    if len(known) > JUDGED_LINES:
+        known.clear()
+    new = {line.text: line for line in lines if line.text not in known and not line.is_frame}
+    if new:
+        if "phrases" not in evidence.cache:
+            evidence.cache["phrases"] = (
+                PhraseIndex(evidence.phrases, built_in_files()) if evidence.phrases else built_in_index()
+            )
+        phrases = evidence.cache["phrases"].phrases_in("\n".join(new).lower())
+        known.update((text, message_in(line, phrases)) for text, line in new.items())
+    return known
+
+
+def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tuple[LogMessage, ...]:
+    """Return what is wrong according to these lines of a pod that is `ready` or not."""
+    judged = _judged(evidence, lines)
+    found: dict[tuple[str, str, str], LogMessage] = {}
+    order: dict[tuple[str, str, str], tuple[bool, int]] = {}
+    for i, line in enumerate(lines):
+        message = None if line.is_frame else judged[line.text]
+        if message is not None and message.kind == "out-of-memory":
+            message = _length_of_a_peer(evidence, lines[i + 1 : i + FRAMES]) or message
+        if message is None or message.kind == HARMLESS:
+            continue
+        if message.kind == "unresolved" and not message.named("host") and i and line.at is None:
+            # The error goes on in a second line, and the first one has the name.
+            message = replace(message, names={**message.names, **_address(lines[i - 1].text, "")})
+        # An exception has no time of its own: it stands below the line that has it.
+        at = next((w.at for w in reversed(lines[max(0, i - 1) : i + 1]) if w.at is not None), None)
+        if message.kind == "refused" and not message.names and line.text.startswith("Caused by"):
+            message = replace(message, names=_server_above(judged, lines[max(0, i - STACK) : i]))
+        key = message.kind, message.subject, message.named("port")
+        if (old := found.pop(key, None)) is None:
+            message = replace(message, at=at, first_at=at, since=at)
+        else:
+            # What certain software says tells more than what any program may say after it.
+            is_vague = message.phrase.software == GENERAL or len(message.names) < len(old.names)
+            is_vague = (
+                is_vague if bool(old.phrase.meaning) == bool(message.phrase.meaning) else bool(old.phrase.meaning)
+            )
+            is_vague = is_vague if old.phrase.routine == message.phrase.routine else message.phrase.routine
+            message = replace(
+                old if is_vague else message,
+                count=old.count + 1,
+                names={**old.names, **message.names},
+                at=at,
+                first_at=old.first_at,
+                since=old.since if old.at and at and at - old.at <= PAUSE else at,
+            )
+        # That nothing listens in its own pod follows from what else is wrong there.
+        is_own = message.kind == "refused" and message.named("host") in LOOPBACK
+        found[key], order[key] = message, (not is_own and line.level not in ("warning", "info"), i)
+    if not found:
+        return ()
+    for key in [
+        k for k in found if _only_sums_up(found[k], order[k][1], [order[p][1] for p in found if p[0] in UNREACHED])
+    ]:
+        del found[key]
+    end = end_of(lines)
+    messages, total = [], max(1, sum(not line.is_frame and not is_probed(line.text) for line in lines))
+    for key in sorted(found, key=lambda k: order[k], reverse=True):
+        later = [w for w in lines[order[key][1] + 1 :] if not w.is_frame and not is_probed(w.text)]
+        running = [w for w in lines[order[key][1] + 1 : end] if not w.is_frame and not is_probed(w.text)]
+        message, after = found[key], sum(not is_request(w.text) for w in running)
+        is_over = ready and message.kind in UNREACHED and _is_of_the_start(lines[: order[key][1]], later)
+        if not is_over and not _is_overcome(message, later, ready):
+            messages.append(replace(message, lines_after=after, share=min(1.0, message.count / total)))
+    return tuple(messages)
+
+
+def _only_sums_up(message: LogMessage, index: int, unreached: Sequence[int]) -> bool:
+    """Whether a line says in general words that the configuration is not there, right after the server that has it did not answer."""
+    is_general = message.kind == "invalid-setting" and message.phrase.software == GENERAL and not message.names
+    return is_general and any(0 < index - other <= 2 for other in unreached)
+
+
+def _server_above(judged: Mapping[str, LogMessage | None], lines: Sequence[LogLine]) -> Mapping[str, str]:
+    """Return the server that the exception names of which these lines are the end: its causes only say how it failed."""
+    for line in (w for w in reversed(lines) if not w.is_frame):
+        message = judged[line.text]
+        if message is not None and message.kind == "refused" and message.named("host"):
+            return message.names
+        if not line.text.startswith("Caused by"):
+            break
+    return {}
+
+
+def end_of(lines: Sequence[LogLine]) -> int:
+    """Return the index at which a program begins to stop, or else the length of its log. What follows there does not make an error older."""
+    at = len(lines)
+    for i in range(len(lines) - 1, -1, -1):
+        if at - i > STOPPING:
+            break
+        if STOPS.search(lines[i].text):
+            at = i
+    return at
+
+
+def _length_of_a_peer(evidence: Evidence, lines: Sequence[LogLine]) -> LogMessage | None:
+    """Return what the frames below an error of memory say: it may come from reading the answer of another protocol as a length."""
+    frames = list(takewhile(lambda w: w.is_frame or w.text.startswith("at "), lines))
+    phrases = evidence.cache["phrases"].phrases_in("\n".join(w.text for w in frames).lower())
+    found = (message_in(frame, phrases) for frame in frames)
+    return next((m for m in found if m is not None and m.kind == "tls-mismatch"), None)
+
+
+def phrases_for(lines: Iterable[LogLine]) -> list[Phrase]:
+    """Return the built-in phrases that one of these lines may say."""
+    return built_in_index().phrases_in("\n".join(line.text for line in lines).lower())
+
+
+def message_in(line: LogLine, phrases: Iterable[Phrase]) -> LogMessage | None:
+    """Return what a line says by the phrase that fits best: that of certain software, with a meaning of its own, that which names most, the longest."""
+    text, best, exacts = line.text.lower(), None, []
+    for phrase in phrases:
+        if phrase.may_be_in(text) and (names := phrase.names_in(line.text)) is not None:
+            # What it is itself, or that it no longer tries, says more than why something failed.
+            own = phrase.kind in (*OWN_STATES, "gave-up", HARMLESS)
+            exact = phrase.software != GENERAL, not phrase.vague, bool(phrase.meaning)
+            fit = own, *exact, len(names), max(map(len, phrase.literals))
+            if best is None or fit > best[0]:
+                best = fit, phrase, names
+            if all(exact):
+                exacts.append((phrase, names))
+    if best is None:
+        return None
+    _, phrase, names = best
+    if len(exacts) > 1 and not phrase.is_own and phrase.kind != HARMLESS:
+        phrase, names = innermost(line.text, (phrase, names), exacts)
+    if phrase.kind in PEER_KINDS and not names.get("port"):
+        if names.get("host") == "tcp":  # tcp:db:5432
+            names = {**names, **_address(line.text.replace("tcp:", " "), "")}
+        names = {**_address(line.text, names.get("host", "")), **names}
+    return LogMessage(phrase.kind, line.text, phrase, names, at=line.at, first_at=line.at, since=line.at)
+
+
+REQUESTED = lazy_regex(
+    r"\b(?:GET|POST|PUT|PATCH|DELETE|HEAD) [\"']?(?P<scheme>https?)://(?:[^\s/@]*@)?(?P<host>[\w.-]*\w)(?=[/?\"'\s])",
+    re.I,
+)
+"""A request to a host without a port."""
+
+
+def _address(text: str, host: str) -> dict[str, str]:
+    """Return the address in a line, of this host if it is known."""
+    if not host and (request := REQUESTED.search(text)):
+        return {"host": request["host"], "port": "443" if request["scheme"].lower() == "https" else "80"}
+    if not host and (term := ERLANG.search(text)):
+        return term.groupdict()
+    if (server := LIBPQ.search(text)) and host in ("", server["host"]):
+        return server.groupdict()
+    for match in ADDRESS.finditer(text):
+        if int(match["port"]) < CLIENT_PORTS and not SOURCE.search(match["host"]) and host in ("", match["host"]):
+            return match.groupdict()
+    return {}
+
+
+def has_ended(message: LogMessage, now: Instant) -> bool:
+    """Whether what was said again and again has no longer been said for long."""
+    if message.count < OCCASIONAL or message.at is None or message.first_at is None:
+        return False
+    return now - message.at > max(SILENCE, OVER * (message.at - message.first_at) // (message.count - 1))
+
+
+def _is_of_the_start(before: Sequence[LogLine], later: Sequence[LogLine]) -> bool:
+    """Whether a program said it only before it began its work, and nothing but good since. Its lines need have no times."""
+    if len(later) < 2 or any(is_request(w.text) or SERVING.search(w.text) for w in before):
+        return False
+    is_good = not any(
+        NOT.search(w.text) or AILING.search(w.text) or w.level in ("warning", "error", "fatal") for w in later
+    )
+    return is_good and any(WORKS.search(w.text) for w in later)
+
+
+def _is_overcome(message: LogMessage, later: Sequence[LogLine], ready: bool) -> bool:
+    if (ending := message.phrase.ending) is not None:
+        return any(ending.names_in(w.text) is not None for w in later)
+    last = next((w.at for w in reversed(later) if w.at is not None), None)
+    if ready and last is not None and message.kind not in UNTIL_RESTART and has_ended(message, last):
+        # The log goes on without it: requests succeed again, or there are none.
+        requests = [w.text for w in later if is_request(w.text)]
+        if not requests or any(SERVED.search(text) for text in requests):
+            return True
+    if message.kind not in PEER_KINDS | {"locked", "migration", "port-taken", "full"}:
+        return False
+    good = [w.text for w in later if not NOT.search(w.text)]
+    if message.kind == "server-error":
+        return any(message.named("host") in text and ANSWERED.search(text) for text in good)
+    if any(CONNECTED.search(text) for text in good):
+        return True
+    if not ready or message.kind == "gave-up":
+        return False
+    server = re.compile(rf"(?<![\w-]){re.escape(message.named('host').split('.')[0])}(?![\w-])")
+    if message.named("host")[:1].isalpha() and any(server.search(text) and THERE.search(text) for text in good):
+        return True
+    if WAITS.match(message.text) and good:
+        return True  # Who waits for a server does nothing else until it is there.
+    return any(
+        message.count < OCCASIONAL and SERVED.search(text) if is_request(text) else SERVING.search(text)
+        for text in good
+    )

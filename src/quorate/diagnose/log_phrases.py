@@ -1,0 +1,364 @@
+"""The phrases by which software says in its logs what is wrong: the files of logs/, and those of users.
+
+software   who says it, e.g. PostgreSQL; GENERAL for what many say, which counts only if no other phrase fits
+servers    names of the images of that software, if it is a server: in its own log some phrases are about its clients
+phrases    [{kind, pattern, examples: [...], routine: true, vague: true, over, meaning, advice, risk, command}]
+
+`pattern` is a regular expression that is searched for in a line, whatever its case. {host}, {port} and the other NAMES stand
+for what the line names. `routine`: healthy software says it, too, so it counts only if a container ended with it, or a
+log that was sent alone. `vague`: it only says that something failed, so another phrase about the same line comes first. `over`: what a
+later line says when it no longer holds. `meaning`, `advice` and `risk` say more exactly than the kind what is wrong and what to do.
+`command` shows more where the log of a pod does not: {name} stands for what the line names, <name> for what only a person knows.
+"""
+
+import pickle
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property, lru_cache
+from itertools import count
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from quorate.diagnose.literals import Alternatives, alternatives_of, literals_of, may_match
+from quorate.kube.compiled import CompiledFolder
+from quorate.kube.lazy_regex import lazy_regex
+
+if TYPE_CHECKING:
+    from quorate.diagnose.yaml_map import YamlMap
+
+FOLDER = "quorate.diagnose.logs"
+LOGS = Path(__file__).with_name("logs")
+GENERAL = "any program"
+
+KINDS: Mapping[str, str] = {
+    "refused": "nothing listens where it connects to, or nothing answers",
+    "unresolved": "a host name has no address",
+    "login-denied": "a server refuses its user, password or token",
+    "signature": "it refuses tokens, as they were signed with another key than the one it has",
+    "forbidden": "the Kubernetes API refuses its service account",
+    "no-privilege": "a server lets its user in, but does not allow what it wants to do",
+    "too-many-connections": "a server takes no further connection",
+    "pool-empty": "all connections of its own pool are in use",
+    "connection-gone": "its connection was closed, and it does not open a new one",
+    "gave-up": "it has stopped to try to connect",
+    "leak": "it does not give back its connections",
+    "deadlock": "its threads wait for each other for ever",
+    "server-error": "a server answers with an error of its own",
+    "read-only": "a server takes no writes: it is a copy, or set to read-only",
+    "full": "a server has no memory or disk left for further data, and refuses it",
+    "certificate": "a certificate has expired, has another name or an unknown authority",
+    "tls-mismatch": "one side speaks TLS and the other does not",
+    "auth-method": "a server wants another way to log in than its client knows",
+    "no-leader": "the members of a group do not agree on a leader, or too few of them are there",
+    "no-bootstrap": "all members of its group were stopped, and none may start the group again by itself",
+    "dns-loop": "the DNS server forwards its questions to itself",
+    "not-a-member": "the other members of its group do not know it, or know it with data that it no longer has",
+    "not-empty": "the place for its new data is not empty",
+    "left-behind": "it can no longer follow the others: the changes that it lacks are gone, or its data has another history",
+    "copy-failed": "the copy of the data from another member fails",
+    "not-set-up": "it, or the group that it belongs to, is not initialised or not unsealed",
+    "missing-data": "a database, table, topic or bucket does not exist",
+    "migration": "the schema of a database is not yet that of the application",
+    "locked": "another process holds a lock",
+    "old-data": "the data is of another version of the software",
+    "corrupt": "the data is damaged",
+    "disk-full": "no space is left",
+    "disk-fails": "a disk cannot be read or written",
+    "slow-disk": "its disk is too slow",
+    "no-disk": "the node has no empty disk for it",
+    "not-permitted": "it may not use a file",
+    "too-open": "others may read a file or directory that must be its own, so it refuses it",
+    "low-port": "it may not listen on a port below 1024",
+    "read-only-files": "the file system is mounted read-only",
+    "missing-setting": "a setting, variable or key that it needs is missing",
+    "invalid-setting": "a flag, setting or configuration file is not valid",
+    "missing-file": "a file, library or module does not exist",
+    "port-taken": "another process listens on the port",
+    "exec-format": "the program is of another architecture",
+    "old-processor": "the program needs a newer processor",
+    "wrong-runtime": "the program needs another version of its runtime or of a library",
+    "out-of-memory": "its runtime has no memory left",
+    "memory-limit": "it was killed, as its container reached its memory limit",
+    "too-many-files": "it has too many open files",
+    "too-many-requests": "a server refuses further requests for a while",
+    "too-large": "a request or answer is larger than is allowed",
+    "unreadable-record": "it cannot read a record of a queue or topic, and does not get past it",
+    "key-refused": "a provider refuses the key or token of its account: it has expired, was revoked or is not valid",
+    "missing-object": "an object or a kind of object that it needs is not in the cluster",
+    "retired-version": "this cluster no longer serves the version of an API in which an object is written",
+    "immutable": "a field of an object would have to change that cannot be changed",
+    "no-class": "an Ingress names no class that the controller serves, so the controller ignores it",
+    "budget": "a disruption budget does not allow the eviction of a pod",
+    "not-verified": "an authority cannot verify that the domain belongs to it",
+    "cloud-quota": "a quota of the cloud account is used up",
+    "no-addresses": "no address is left for further pods, or the node has no range of addresses",
+    "no-routes": "the network plugin does not exchange routes with the other nodes",
+    "no-network": "the node has no network plugin, or it is not ready",
+    "node-setup": "the node lacks a kernel module, a program or a setting that it needs",
+    "runtime-down": "the container runtime of the node does not answer as it should",
+    "clock": "the clocks of two machines differ",
+    "archive": "its write-ahead log or its backups cannot be stored, so the log fills the volume and backups have a gap",
+    "other-cluster": "the data belongs to another cluster than its configuration",
+    "fixed-layout": "its data is laid out for another number of members, drives or tokens than it is given",
+    "other-release": "a program does not fit the version of the server that it uses",
+    "unfinished": "work that has to come first is not finished",
+    "twice": "there is more than one of what may exist only once",
+    "no-longer-there": "the place from which it wants to read on no longer exists at the server",
+    "no-room": "it is set up for more than there is room for",
+    "too-slow": "it takes longer over its work than it is allowed to",
+    "no-identity": "the cloud does not let its service account in",
+    "wrong-key": "its data was encrypted with another key than the one it gets now",
+    "other-address": "it is called by another address or scheme than the one it is configured for",
+    "unknown-host": "it refuses requests to a host name that it was not told",
+    "plugin": "a plugin is missing, or does not fit this version",
+    "license": "its license is not valid",
+    "gpu": "it finds no GPU that it can use, or the GPU has too little memory",
+    "no-slots": "no worker has room for its jobs",
+    "program": "the program itself is at fault: it was built or put together wrongly",
+    "wrong-file-system": "the file system of its volume lacks what it needs, such as links or locks",
+    "no-such-path": "a server has nothing at the path that is asked for",
+    "not-applied": "what was declared cannot be set up as it is",
+    "harmless": "nothing is wrong, though it sounds so",
+}
+"""What can be wrong, and what each kind means."""
+
+NAMES: Mapping[str, str] = {
+    "host": r"\[[0-9a-f:.]+\]|::1|[a-z0-9_](?:[\w.-]*[a-z0-9_])?",
+    "port": r"\d{1,5}",
+    "user": r"[^\s'\"`]+?",
+    "file": r"[^\s'\":,()`]+",
+    "variable": r"[A-Za-z_][\w.-]*\w",
+    "version": r"v?\d[\w.-]*\w|\d",
+    "expected": r"v?\d[\w.-]*\w|\d",
+    "name": r"[\w./:-]*\w",
+    "status": r"5\d\d|429|402",
+    "holder": r"[\w./:-]*\w",
+    "offset": r"\d+",
+    "value": r"[^'\"`]{1,200}",
+}
+"""What a line can name, and its form. value: that of a setting which it does not understand. expected: the version that would be right. name: a database, table, flag, module or
+resource. status: of an HTTP answer that tells of trouble at the server. holder: who has the lock, port or connections.
+offset: of a record."""
+_END = r"(?=[.,:;)\]]*(?:[\s'\"`]|$))"
+"""What follows a user at the end of a pattern: else the shortest name, of one letter, would do."""
+_PLACE = lazy_regex(r"\{([a-z]+)\}")
+
+
+KNOWN_WORDS = 50_000
+"""Of so many words it is kept which phrases they can belong to: ids in logs look like words, too."""
+MAX_LENGTH, MAX_SECONDS = 1000, 1.0
+"""Limits of a user's patterns: characters, and the time that one may take for a line."""
+
+
+class SlowPatternError(Exception):
+    """A user's pattern takes too long. The message names it."""
+
+
+@dataclass(frozen=True)
+class Phrase:
+    kind: str
+    pattern: str
+    software: str
+    servers: tuple[str, ...] = ()
+    routine: bool = False
+    vague: bool = False
+    examples: tuple[str, ...] = ()
+    is_own: bool = False
+    """Whether a user has written it, so that its pattern may take for ever."""
+    over: str = ""
+    meaning: str = ""
+    advice: str = ""
+    risk: str = ""
+    command: str = ""
+
+    @cached_property
+    def regex(self) -> re.Pattern[str]:
+        # Alternatives may have the same name, but groups may not.
+        numbers = count()
+        places = _PLACE.sub(lambda m: f"(?P<{m[1]}_{next(numbers)}>{NAMES[m[1]]})", self.pattern)
+        return re.compile(places + (_END if self.pattern.endswith("{user}") else ""), re.IGNORECASE)
+
+    def names_in(self, text: str) -> dict[str, str] | None:
+        """Return what the text names; None if it does not say this."""
+        try:
+            match = self._limited.search(text, timeout=MAX_SECONDS) if self.is_own else self.regex.search(text)
+        except TimeoutError:
+            message = (
+                f"a pattern takes longer than {MAX_SECONDS:g} s for one line of a log, make it simpler: {self.pattern}"
+            )
+            raise SlowPatternError(message) from None
+        return None if match is None else {k.partition("_")[0]: v for k, v in match.groupdict().items() if v}
+
+    @cached_property
+    def ending(self) -> "Phrase | None":
+        """What a later line says when this no longer holds."""
+        return replace(self, pattern=self.over, over="") if self.over else None
+
+    def with_names(self, text: str, names: Mapping[str, str]) -> str:
+        """Return its meaning, advice or risk with what a line names: " ({expected})" becomes " (17.2)", or nothing."""
+        return re.sub(r" \(\{(\w+)\}\)", lambda m: f" ({names[m[1]]})" if names.get(m[1]) else "", text)
+
+    def command_with(self, names: Mapping[str, str]) -> str:
+        """Return its command with what a line names."""
+        return _PLACE.sub(lambda m: names.get(m[1]) or f"<{m[1]}>", self.command)
+
+    @cached_property
+    def _limited(self) -> Any:
+        import regex  # only for phrases of users: Python's own module has no time limit
+
+        return regex.compile(self.regex.pattern, regex.IGNORECASE)
+
+    @cached_property
+    def alternatives(self) -> Alternatives:
+        return alternatives_of(self.pattern)
+
+    @cached_property
+    def literals(self) -> tuple[str, ...]:
+        """Texts in lower case of which each match contains one."""
+        return literals_of(self.alternatives)
+
+    def may_be_in(self, text: str) -> bool:
+        """Whether a text in lower case can say this. This is much faster than to search for the pattern."""
+        return may_match(self.alternatives, text)
+
+
+_WORD = lazy_regex("[a-z]+")
+
+
+class PhraseFile(NamedTuple):
+    """The phrases of a file, each pickled apart: to unpickle all takes longer than most diagnoses. `parts`: see `_parts_of`."""
+
+    software: str
+    servers: tuple[str, ...]
+    parts: list[tuple[str, ...]]
+    pickled: list[bytes]
+
+
+class PhraseIndex:
+    """Finds out which of many phrases a text can say: by its words, which are the same in most lines of logs."""
+
+    def __init__(self, phrases: Sequence[Phrase] = (), files: Iterable[PhraseFile] = ()) -> None:
+        self._phrases: list[Phrase | bytes] = [*phrases]
+        parts = [_parts_of(phrase) for phrase in phrases]
+        for file in files:
+            self._phrases += file.pickled
+            parts += file.parts
+        self._parts: dict[str, list[int]] = {}
+        """The phrases of which a match contains this part of a word."""
+        self._known: dict[str, set[int]] = {}
+        """The phrases that a word can belong to."""
+        for i, of_phrase in enumerate(parts):
+            for part in of_phrase:
+                self._parts.setdefault(part, []).append(i)
+
+    def all_phrases(self) -> tuple[Phrase, ...]:
+        return tuple(map(self._phrase, range(len(self._phrases))))
+
+    def _phrase(self, i: int) -> Phrase:
+        phrase = self._phrases[i]
+        if isinstance(phrase, Phrase):
+            return phrase
+        unpacked: Phrase = pickle.loads(phrase)
+        self._phrases[i] = unpacked
+        return unpacked
+
+    def phrases_in(self, text: str) -> list[Phrase]:
+        """Return the phrases that may be in a text in lower case."""
+        words = {"", *_WORD.findall(text)}
+        if len(self._known) > KNOWN_WORDS:
+            self._known = {}  # not cleared: the diagnosis of another thread may be reading it
+        known = self._known
+        if new := words.difference(known):
+            together = " ".join(new)
+            parts = [part for part in self._parts if part in together]
+            for word in new:
+                known[word] = set().union(*(self._parts[part] for part in parts if part in word))
+        found = set().union(*(known[word] for word in words))
+        return [phrase for i in sorted(found) if (phrase := self._phrase(i)).may_be_in(text)]
+
+
+def _parts_of(phrase: Phrase) -> tuple[str, ...]:
+    """Return parts of words of which each match contains one."""
+    return tuple({max(_WORD.findall(literal), key=len, default=""): None for literal in phrase.literals})
+
+
+def has_phrases(text: bytes) -> bool:
+    """Whether a file of a user is one of phrases, not a playbook."""
+    return re.search(rb"^phrases\s*:", text, re.M) is not None
+
+
+@lru_cache(maxsize=1)
+def built_in() -> tuple[Phrase, ...]:
+    """Return all phrases of logs/. For a given text `built_in_index` is much faster."""
+    return built_in_index().all_phrases()
+
+
+@lru_cache(maxsize=1)
+def built_in_index() -> PhraseIndex:
+    return PhraseIndex(files=built_in_files())
+
+
+@lru_cache(maxsize=1)
+def built_in_files() -> tuple[PhraseFile, ...]:
+    return tuple(file for file in phrase_folder().values() if file.pickled)
+
+
+def phrase_folder(folder: Path = LOGS) -> CompiledFolder[PhraseFile]:
+    return CompiledFolder(folder, _phrase_file)
+
+
+def _phrase_file(name: str, text: bytes) -> PhraseFile:
+    phrases = parse(text, name, checked=False)
+    parts = [_parts_of(phrase) for phrase in phrases]  # first, so that the literals are pickled, too
+    software, servers = (phrases[0].software, phrases[0].servers) if phrases else ("", ())
+    return PhraseFile(software, servers, parts, [pickle.dumps(phrase) for phrase in phrases])
+
+
+def parse(text: str | bytes, where: str, *, checked: bool = True) -> tuple[Phrase, ...]:
+    """Read a file of phrases. `where` is its path for error messages. Raises PlaybookError.
+
+    `checked`: compile the patterns and try them on their examples, too, which takes longer than reading them.
+    """
+    from quorate.diagnose.yaml_map import read_map
+
+    top = read_map(text, where, "a file of phrases", ("software", "servers", "phrases"))
+    software, servers = top.text("software", needed=True), top.texts("servers")
+    phrases = top.each(
+        "phrases",
+        "a phrase",
+        ("kind", "pattern", "examples", "routine", "vague", "over", "meaning", "advice", "risk", "command"),
+    )
+    return tuple(_phrase(entry, software, servers, checked) for entry in phrases)
+
+
+def _phrase(entry: "YamlMap", software: str, servers: tuple[str, ...], checked: bool) -> Phrase:
+    from quorate.diagnose.yaml_map import did_you_mean
+
+    (kind, *_) = entry.names("kind", "kind", KINDS, needed=True)
+    pattern = entry.text("pattern", needed=True)
+    more = (entry.text(key) for key in ("over", "meaning", "advice", "risk", "command"))
+    routine, vague = (entry.text(key) == "true" for key in ("routine", "vague"))
+    phrase = Phrase(kind, pattern, software, servers, routine, vague, entry.texts("examples"), checked, *more)
+    if not checked:
+        return phrase
+    at = entry.get("pattern") or entry.node
+    if max(len(pattern), len(phrase.over)) > MAX_LENGTH:
+        raise entry.error(at, f"pattern is longer than {MAX_LENGTH} characters")
+    for name in _PLACE.findall(pattern):
+        if name not in NAMES:
+            raise entry.error(at, f"pattern: there is no {{{name}}} ({did_you_mean(name, NAMES)})")
+    try:
+        _ = phrase.regex, phrase.ending and phrase.ending.regex
+    except re.error as error:
+        raise entry.error(at, f"pattern is not a regular expression: {error}") from None
+    if phrase.names_in("") is not None:
+        raise entry.error(at, "pattern matches every line, because it matches an empty one")
+    for example in phrase.examples:
+        try:
+            names = phrase.names_in(example)
+        except SlowPatternError as error:
+            raise entry.error(at, str(error)) from None
+        if names is None:
+            raise entry.error(at, f"pattern does not match its example: {example}")
+    return phrase

@@ -1,0 +1,240 @@
+"""Run a playbook: execute the checks of its steps, and correlate its rules with the onset."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Literal
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.checks import check_named
+from quorate.diagnose.finding import Finding
+from quorate.diagnose.observation import Observation, Signal
+from quorate.diagnose.playbook import Playbook, Rule
+from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
+from quorate.diagnose.rollback import reason_against_update
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.model.events import EVENT_TTL
+
+Correlation = Literal["correlated", "not correlated", "no evidence"]
+
+
+@dataclass(frozen=True, slots=True)
+class StepRun:
+    instruction: str
+    read: tuple[str, ...]
+    lines: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class RuleRun:
+    """A rule and its result. `within` is the window that was used; `message` names the nearest signal or what is missing."""
+
+    id: str
+    summary: str
+    result: Correlation
+    within: Duration
+    message: str
+    causes: tuple[str, ...]
+    widened: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class DismissedSuspect:
+    """A cause that the source document suspects, and why it does not apply."""
+
+    summary: str
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class PlaybookRun:
+    name: str
+    title: str
+    source: str
+    meaning: str
+    steps: tuple[StepRun, ...]
+    rules: tuple[RuleRun, ...]
+    widened: str
+    """The result of the wider search if no rule correlates; "" if one does."""
+    dismissed: tuple[DismissedSuspect, ...]
+    mitigation: tuple[str, ...]
+
+
+def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Sequence[Finding]) -> PlaybookRun:
+    observations: dict[str, Observation] = {}
+
+    def observe(name: str) -> Observation:
+        if name not in observations:
+            observations[name] = check_named(name)(case)
+        return observations[name]
+
+    steps = tuple(_step(s.instruction, [observe(n) for n in s.checks]) for s in book.steps)
+    if onset is None:
+        rules = [_without_onset(r, [observe(n) for n in r.checks], findings) for r in book.rules]
+    else:
+        rules = [_correlate(r, [observe(n) for n in r.checks], case, onset, r.within) for r in book.rules]
+    rules = [_checked(run_, rule, case, findings) for run_, rule in zip(rules, book.rules, strict=True)]
+    widened = ""
+    timed = [r for r in book.rules if not r.pattern]
+    if (
+        onset is not None
+        and timed
+        and not any(r.result == "correlated" for r, rule in zip(rules, book.rules, strict=True) if not rule.pattern)
+    ):
+        rules = [
+            run_
+            if rule.pattern
+            else _checked(
+                _correlate(rule, [observe(n) for n in rule.checks], case, onset, max(rule.within, book.widen_within)),
+                rule,
+                case,
+                findings,
+            )
+            for run_, rule in zip(rules, book.rules, strict=True)
+        ]
+        lines = [line for n in book.widen_checks for line in observe(n).lines]
+        widened = f"{book.widen_summary or 'nothing correlates in the given windows'}" + (
+            f" | {'; '.join(lines[:6])}" if lines else ""
+        )
+    return PlaybookRun(
+        book.name,
+        book.title,
+        book.source,
+        book.meaning,
+        steps,
+        tuple(rules),
+        widened,
+        tuple(_dismissed(book, case, findings)),
+        book.mitigation,
+    )
+
+
+def _step(instruction: str, observations: list[Observation]) -> StepRun:
+    return StepRun(
+        instruction,
+        tuple(r for s in observations for r in s.read),
+        tuple(line for s in observations for line in s.lines),
+    )
+
+
+def _without_onset(rule: Rule, observations: list[Observation], findings: Sequence[Finding]) -> RuleRun:
+    if not any(f.severity == "problem" for f in findings):
+        return _rule_run(rule, rule.within, "not correlated", "nothing is wrong now, so there is no onset")
+    signals = "; ".join(dict.fromkeys(s.message for f in observations for s in f.signals))
+    message = f"the onset is not known{f'; seen: {signals}' if signals else ''}"
+    return _rule_run(rule, rule.within, "no evidence", message)
+
+
+def _correlate(rule: Rule, observations: list[Observation], case: Case, onset: Instant, within: Duration) -> RuleRun:
+    result = partial(_rule_run, rule, within)
+    if rule.pattern == "persistence":
+        if observations and not any(f.signals for f in observations):
+            return result("not correlated", "; ".join(line for f in observations for line in f.lines))
+        return _persistence(rule, case, onset, within)
+    signals = [s for f in observations for s in f.signals]
+    if rule.checks == ("history",):  # what was changed afterwards did not begin it
+        signals = [s for s in signals if s.at <= onset + MINUTE] or signals
+    near = [(d, s) for s in signals if (d := _distance(s, onset)) <= within]
+    if near:
+        distance, signal = min(near, key=lambda pair: (pair[0], pair[1].at))
+        if rule.checks == ("history",) and signal.at > onset + MINUTE:
+            return result("not correlated", f"{signal.message} only {_offset(signal, onset, distance)}")
+        return result("correlated", f"{signal.message}, {_offset(signal, onset, distance)}")
+    if signals:
+        distance, signal = min(((_distance(s, onset), s) for s in signals), key=lambda pair: pair[0])
+        return result("not correlated", f"the nearest, {signal.message}, is {_offset(signal, onset, distance)}")
+    incomplete = [f.message for f in observations if not f.known]
+    if incomplete:
+        return result("no evidence", "; ".join(dict.fromkeys(w for w in incomplete if w)) or "the data was not read")
+    if case.now - onset > EVENT_TTL and any("event" in r for f in observations for r in f.read):
+        return result("no evidence", "the onset is more than an hour ago: events from that time have expired")
+    return result("not correlated", "there is no such signal")
+
+
+OUTSIDE_CAUSES = frozenset(
+    {
+        "node-lost",
+        "evicted",
+        "preempted",
+        "claim-lost",
+        "claim-terminating",
+        "provisioner-silent",
+        "controller-down",
+        "scheduler-silent",
+        "terminating-stuck",
+        "grace-period-running",
+    }
+)
+"""Causes that an update of the workload does not bring about, whenever it happened."""
+
+
+def _checked(run: RuleRun, rule: Rule, case: Case, findings: Sequence[Finding]) -> RuleRun:
+    """Return the run of a rule; as not correlated if it only coincides in time.
+
+    It does if the diagnosis found another cause, or if pods that the update did not touch have the trouble, too.
+    """
+    if (
+        run.result == "correlated"
+        and rule.checks == ("history",)
+        and "broken-rollback" not in {f.cause for f in findings}
+    ):
+        against = reason_against_update(case)
+        if against:
+            return replace(run, result="not correlated", message=f"{run.message}, but {against}")
+    problems = [f.cause for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE]
+    if run.result != "correlated" or not rule.causes or not problems or set(rule.causes) & {f.cause for f in findings}:
+        return run
+    if "history" in rule.checks and problems[0] not in OUTSIDE_CAUSES:
+        return run  # an update can bring about more than the rule lists
+    return replace(run, result="not correlated", message=f"{run.message}, but the cause is another ({problems[0]})")
+
+
+def _rule_run(rule: Rule, within: Duration, result: Correlation, message: str) -> RuleRun:
+    return RuleRun(rule.id, rule.summary, result, within, message, rule.causes, within != rule.within)
+
+
+TRANSIENT_LIMIT = 15 * MINUTE
+"""The `for` duration of the upstream alerts: a symptom that has lasted this long is not transient."""
+
+
+def _persistence(rule: Rule, case: Case, onset: Instant, within: Duration) -> RuleRun:
+    age = case.now - onset
+    if age >= min(within, TRANSIENT_LIMIT):
+        message = f"persistent: it has lasted for {human_duration(age)}, longer than an update in progress"
+        return _rule_run(rule, within, "correlated", message)
+    message = f"transient so far: it began {human_duration(age)} ago, and may be an update in progress"
+    return _rule_run(rule, within, "not correlated", message)
+
+
+def _distance(signal: Signal, onset: Instant) -> Duration:
+    """Return the time between the onset and the signal; 0 if the onset is within the signal."""
+    until = signal.until if signal.until is not None else signal.at
+    if signal.at <= onset <= until:
+        return 0
+    return min(abs(signal.at - onset), abs(until - onset))
+
+
+def _offset(signal: Signal, onset: Instant, distance: Duration) -> str:
+    if distance < 1_000_000:
+        return "at the onset"
+    return f"{human_duration(distance)} {'before' if signal.at < onset else 'after'} the onset"
+
+
+def _dismissed(book: Playbook, case: Case, findings: Sequence[Finding]) -> list[DismissedSuspect]:
+    """Return the suspects that do not apply. One whose cause was found is included only if it has a `truth`."""
+    found_causes = {f.cause for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE}
+    out = []
+    for suspect in book.suspects:
+        matching = [c for c in suspect.causes if c in found_causes]
+        if matching and not suspect.truth:
+            continue
+        if matching:
+            out.append(
+                DismissedSuspect(
+                    suspect.summary, f"{suspect.truth} ({matching[0]} is the cause here, but in another way)"
+                )
+            )
+        else:
+            out.append(DismissedSuspect(suspect.summary, suspect.truth or "no sign of it was found"))
+    return out

@@ -1,0 +1,110 @@
+"""Errors in logs that no phrase knows: the line that decides can be quoted, if not explained."""
+
+import re
+from collections.abc import Iterable, Sequence
+
+from quorate.diagnose.log_lines import LogLine, parse_lines
+from quorate.diagnose.log_messages import HARMLESS, LogMessage, end_of, message_in, phrases_for
+from quorate.diagnose.log_phrases import GENERAL, built_in_index
+from quorate.kube.lazy_regex import lazy_regex
+
+_WORDS = (
+    r"\b(?:\w*errors?|fail(?:ed|ure|s)?|fatal|panic|\w*exception|cannot|can't|could not|couldn't|unable|forbidden|denied|refused|exceeded"
+    r"|timed out|not (?:found|allowed|permitted|safe|supported)|no such|invalid|illegal|killed|unknown|missing|must (?:be|not)|aborting)\b"
+)
+COMPLAINT = lazy_regex(
+    _WORDS + r"|\"status\" ?: ?\"(?:red|yellow)\"|HEALTH_(?:ERR|WARN)|cluster_state:fail|CLUSTERDOWN", re.I
+)
+"""What stands in a line that says what went wrong, or in the answer of a server that is not well."""
+_ERROR = lazy_regex(_WORDS, re.I)
+_NONE = lazy_regex(
+    r"\b(?:no|0|without(?: any)?) (?:errors?|failures?)\b|\b(?:errors?|failed|failures?)[=:] ?(?:0|nil|none|null|false)\b",
+    re.I,
+)
+"""It says that nothing did."""
+_END = lazy_regex(
+    r"\b(?:exit(?:ed|ing)?|terminat\w+) (?:with )?(?:status|code)|shutting down|\bstopp(?:ed|ing)\b|\bentered FATAL state\b|\bcode=(?:exited|killed|dumped)\b|\bFailed with result\b|\bback-?off\b",
+    re.I,
+)
+"""What follows from an error."""
+_CAUSE = lazy_regex(r"^\s*Caused by: ")
+_WELL = lazy_regex(
+    r"\b(?:initiali[sz]ed|started|connected|completed) successfully\b|\bsuccessfully (?:initiali[sz]ed|started|connected)\b|\b[1-9]\d* Online, 0 Offline",
+    re.I,
+)
+"""After this an earlier error was part of the start."""
+WHOLE = 20
+"""So many characters of a message within a sentence are no accident."""
+_RANKS = {"fatal": 2, "error": 1, "": 0}
+
+
+def is_known(text: str) -> bool:
+    """Whether a phrase explains a line of the text."""
+    phrases = [p for p in built_in_index().phrases_in(text.lower()) if not p.routine]
+    return any(not line.is_frame and message_in(line, phrases) is not None for line in parse_lines(text.splitlines()))
+
+
+def message_within(sentence: str) -> str:
+    """Return the message of certain software that stands within a sentence, with what follows it; "" if there is none."""
+    for phrase in built_in_index().phrases_in(sentence.lower()):
+        if (
+            phrase.software == GENERAL
+            or phrase.routine
+            or phrase.vague
+            or not phrase.meaning
+            or phrase.kind == HARMLESS
+        ):
+            continue
+        found = phrase.regex.search(sentence)
+        if found is not None and len(found[0]) >= WHOLE:
+            return sentence[found.start() :]
+    return ""
+
+
+def harmless_meaning(lines: Iterable[str]) -> str:
+    """Return what the last line of a log means that sounds like an error and is none; "" if there is none."""
+    parsed = parse_lines(lines)
+    harmless = [p for p in phrases_for(parsed) if p.kind == HARMLESS and p.meaning]
+    found = (message_in(line, harmless) for line in reversed(parsed))
+    return next((message.meaning for message in found if message is not None), "")
+
+
+def deciding_error(lines: Sequence[LogLine], still: int) -> str:
+    """Return the error that decides: the last cause of an exception, else the last of the worst errors; "" if there is none.
+
+    It no longer counts if more than `still` other messages followed.
+    An error right above it belongs to it: many programs say first what failed, and then in which of their parts.
+    """
+    errors = {i: line for i, line in enumerate(lines) if _is_error(line)}
+    phrases = [p for p in phrases_for(errors.values()) if p.kind == HARMLESS or p.over] if errors else []
+    found = [
+        i
+        for i, line in errors.items()
+        if (known := message_in(line, phrases)) is None or not _is_over(known, lines[i + 1 :])
+    ]
+    if not found:
+        return ""
+    causes = [i for i in found if _CAUSE.match(lines[i].text)]
+    at = max(causes or found, key=lambda i: (_RANKS[lines[i].level], i))
+    first = at - 1 if at - 1 in found and not causes else at
+    later = [line for line in lines[at + 1 : end_of(lines)] if not line.is_frame]
+    if len(later) > still or any(_WELL.search(line.text) for line in later):
+        return ""
+    return "; ".join(dict.fromkeys(line.text.strip() for line in lines[first : at + 1]))
+
+
+def _is_over(message: LogMessage, later: Sequence[LogLine]) -> bool:
+    """Whether nothing is wrong, or no longer."""
+    ending = message.phrase.ending
+    return message.kind == HARMLESS or (ending is not None and any(ending.names_in(w.text) is not None for w in later))
+
+
+def _is_error(line: LogLine) -> bool:
+    if line.is_frame or line.level not in _RANKS or _NONE.search(line.text) or _END.search(line.text):
+        return False
+    return bool(_ERROR.search(line.text)) or line.level != ""
+
+
+def complaints(lines: Iterable[str]) -> list[str]:
+    """Return the lines that say what went wrong."""
+    return [line for line in lines if COMPLAINT.search(line)]

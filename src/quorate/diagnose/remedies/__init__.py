@@ -1,0 +1,57 @@
+"""One remedy per file. `RemedyRef.remedy` or --remedy names it. A file defines:
+
+    ID           its own name, with hyphens
+    TITLE        what it does, in a few words
+    PARAMETERS   the names that --set accepts, with descriptions; "*" accepts any name
+    NEEDS        lists to request in addition to those of the diagnosis
+    plan         (context) -> Fix; raises RemedyError
+    suggest      optional: (case, finding) -> RemedyRef | None, for findings whose cause does not name the remedy
+
+Remedies only plan: fixing/executor.py executes. `load()` finds the files; there is no other list.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import lru_cache
+from importlib import import_module, resources
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.finding import Finding, RemedyRef
+from quorate.diagnose.fixing.remedy_context import RemedyContext
+from quorate.diagnose.fixing.steps import Fix
+from quorate.diagnose.reading import ListRequest
+
+
+def _suggest_nothing(case: Case, finding: Finding) -> RemedyRef | None:
+    return None
+
+
+@dataclass(frozen=True, slots=True)
+class Remedy:
+    id: str
+    title: str
+    description: str
+    parameters: dict[str, str]
+    needs: tuple[ListRequest, ...]
+    plan: Callable[[RemedyContext], Fix]
+    suggest: Callable[[Case, Finding], RemedyRef | None]
+
+
+@lru_cache(maxsize=1)
+def load() -> dict[str, Remedy]:
+    """Return all remedies by id, sorted."""
+    folder = resources.files(__name__)
+    stems = sorted(f.name.removesuffix(".py") for f in folder.iterdir() if f.name.endswith(".py") and f.name[0] != "_")
+    out = {}
+    for stem in stems:
+        module = import_module(f"{__name__}.{stem}")
+        out[module.ID] = Remedy(
+            module.ID,
+            module.TITLE,
+            (module.__doc__ or "").strip(),
+            dict(module.PARAMETERS),
+            tuple(module.NEEDS),
+            module.plan,
+            getattr(module, "suggest", _suggest_nothing),
+        )
+    return out

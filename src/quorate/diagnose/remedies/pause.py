@@ -1,0 +1,23 @@
+"""Pauses a Deployment to stop a bad rollout. Running pods keep running."""
+
+from quorate.diagnose.fixing.remedy_context import RemedyContext
+from quorate.diagnose.fixing.steps import Fix, Patch, RemedyError, Step, ref_of
+
+ID = "pause"
+TITLE = "Pause the rollout"
+PARAMETERS: dict[str, str] = {}
+NEEDS = ()
+
+
+def plan(context: RemedyContext) -> Fix:
+    obj = context.workload("Deployment")
+    if obj["spec"].get("paused"):
+        raise RemedyError(f"{context.case.label} is paused already")
+    summary = f"pause {context.case.label}"
+    step = Step(summary, Patch(ref_of(obj, "deployments.apps"), {"spec": {"paused": True}}), obj)
+    return Fix(
+        ID,
+        summary,
+        (step,),
+        ("pods that fail are still replaced, but changes of the template are not rolled out until you resume it",),
+    )

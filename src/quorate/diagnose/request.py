@@ -1,0 +1,177 @@
+"""What a user wants diagnosed, and which cases that makes in the evidence."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.diagnosed_object import ASKED_FOR
+from quorate.diagnose.diagnosis import Diagnosis, worst
+from quorate.diagnose.engine import diagnose_case
+from quorate.diagnose.log_phrases import Phrase
+from quorate.diagnose.neighbours import complaining_callers_of, neighbours_of
+from quorate.diagnose.node_states import NodeSummary, summarize_node
+from quorate.diagnose.playbook import Playbook
+from quorate.diagnose.shared_causes import SharedCause, by_importance, shared_causes
+from quorate.diagnose.target import (
+    Target,
+    TargetError,
+    UnreadTargetError,
+    check_namespace,
+    everything,
+    hint_for,
+    identify,
+    resolve,
+)
+from quorate.diagnose.telemetry import Sign
+from quorate.diagnose.workload import ALONE, KINDS, WORKLOADS
+from quorate.model.evidence import Evidence
+
+ShowProgress = Callable[[str], None]
+"""Takes what the diagnosis does now, for the user."""
+
+
+@dataclass(frozen=True, slots=True)
+class DiagnosisRequest:
+    """What to diagnose.
+
+    targets     objects, each with its playbook or None; empty: everything
+    namespace   namespace of targets without one; None: all
+    book        playbook for targets without one
+    books       the user's own playbooks
+    phrases     the user's own phrases of logs
+    everywhere  search all namespaces of a live cluster
+    signs       what alerts and metrics say is wrong
+    healthy     also return the healthy objects that have no pods of their own, such as Services
+    """
+
+    targets: tuple[tuple[Target, Playbook | None], ...] = ()
+    namespace: str | None = None
+    book: Playbook | None = None
+    books: tuple[Playbook, ...] = ()
+    phrases: tuple[Phrase, ...] = ()
+    signs: tuple[Sign, ...] = ()
+    everywhere: bool = False
+    healthy: bool = False
+
+    def within(self, default: str) -> "DiagnosisRequest":
+        """Return the request for a live cluster, whose context has the namespace `default`."""
+        namespaces = {t.name if t.kind == "Namespace" else t.namespace for t, _ in self.targets} - {None}
+        if self.targets and all(t.kind == "Namespace" for t, _ in self.targets) and len(namespaces) == 1:
+            return replace(self, namespace=namespaces.pop())
+        concerns_cluster = self.namespace is None and any(t.is_cluster_scoped for t, _ in self.targets)
+        if self.everywhere or concerns_cluster or len(namespaces) > 1:
+            return replace(self, namespace=None)
+        return replace(self, namespace=self.namespace or next(iter(namespaces), "") or default)
+
+
+@dataclass(frozen=True, slots=True)
+class DiagnosisResult:
+    """The evidence and the diagnoses, one for each workload.
+
+    requests  number of requests to a live cluster
+    node      the state of the node, if the request is about one
+    is_blind  whether no pods were read and nothing else is wrong, which says nothing about the cluster
+    """
+
+    evidence: Evidence
+    diagnoses: tuple[Diagnosis, ...]
+    requests: int = 0
+    node: NodeSummary | None = None
+    is_blind: bool = False
+
+    @property
+    def exit_code(self) -> int:
+        """1 if something has a problem, else 2 if something is unclear, else 0."""
+        if self.is_blind:
+            return 2
+        return 1 if self.node is not None and not self.node.is_ready else worst(self.diagnoses)
+
+    @property
+    def shared(self) -> tuple[SharedCause, ...]:
+        """Causes that several workloads share. For a node that the user named, one is enough."""
+        return shared_causes(self.evidence, self.diagnoses, 2 if self.node is None else 1)
+
+
+def diagnose_evidence(
+    evidence: Evidence, request: DiagnosisRequest, requests: int = 0, tell: ShowProgress = lambda _: None
+) -> DiagnosisResult:
+    """Diagnose evidence that has been read. Raises TargetError."""
+    evidence.phrases, evidence.signs = request.phrases, request.signs
+    targets = [identify(evidence, replace(t, namespace=t.namespace or request.namespace)) for t, _ in request.targets]
+    diagnoses, cases = [], cases_of(evidence, request)
+    for number, (case, book) in enumerate(cases, 1):
+        tell(f"diagnosing {number} of {len(cases)}: {case.label}")
+        diagnoses.append(diagnose_case(case, book, request.books))
+    if request.targets and all(d.verdict == "healthy" for d in diagnoses):
+        diagnoses += _beside([case for case, _ in cases], request)
+    kinds = {d.kind for d in diagnoses}
+    if not request.healthy:
+        named = {(t.kind, t.name) for t in targets}
+        diagnoses = [d for d in diagnoses if not _is_needless(d) or (d.kind, d.name) in named]
+    diagnoses = by_importance(diagnoses)
+    is_node = len(targets) == 1 and targets[0].kind == "Node"
+    node = summarize_node(evidence, targets[0].name, len(diagnoses)) if is_node else None
+    # What a policy closes shows only at the pods.
+    is_blind = not diagnoses and kinds <= {"NetworkPolicy"} and node is None
+    is_blind = is_blind and not evidence.was_read("pods", request.namespace)
+    return DiagnosisResult(evidence, tuple(diagnoses), requests, node, is_blind)
+
+
+def _beside(cases: list[Case], request: DiagnosisRequest) -> list[Diagnosis]:
+    """Return the problems of the objects beside healthy workloads, and those of their callers that they are to blame for."""
+    others = {other.obj["metadata"]["uid"]: other for case in cases for other in neighbours_of(case)}
+    known = {case.obj["metadata"]["uid"] for case in cases}
+    found = (diagnose_case(other, None, request.books) for uid, other in others.items() if uid not in known)
+    problems = [d for d in found if d.verdict == "problem"]
+    for case in cases if not problems else ():
+        callers = (
+            diagnose_case(c, None, request.books)
+            for c in complaining_callers_of(case)
+            if c.obj["metadata"]["uid"] not in known
+        )
+        problems += [
+            d
+            for d in callers
+            if d.verdict == "problem" and d.first is not None and d.first.objects[:1] == (case.label,)
+        ]
+    return problems
+
+
+def _is_needless(diagnosis: Diagnosis) -> bool:
+    """Whether it only says that an object without pods of its own is healthy."""
+    return diagnosis.verdict == "healthy" and not diagnosis.findings and diagnosis.kind not in (*WORKLOADS, *ALONE)
+
+
+def cases_of(evidence: Evidence, request: DiagnosisRequest) -> list[tuple[Case, Playbook | None]]:
+    """Return the cases that the request concerns, each with its playbook or None. Raises TargetError."""
+    if request.targets:
+        cases: dict[str, tuple[Case, Playbook | None]] = {}
+        for target, book in request.targets:
+            for obj in resolve(evidence, replace(target, namespace=target.namespace or request.namespace)):
+                if obj["metadata"]["name"] == target.name:
+                    evidence.cache.setdefault(ASKED_FOR, set()).add(obj["metadata"]["uid"])
+                cases.setdefault(obj["metadata"]["uid"], (Case(evidence, obj), book or request.book))
+        return list(cases.values())
+    found = everything(evidence, request.namespace)
+    if not found and not _is_known_to_be_empty(evidence, request.namespace):
+        raise _nothing(evidence, request.namespace)
+    return [(Case(evidence, obj), request.book) for obj in found]
+
+
+def _is_known_to_be_empty(evidence: Evidence, namespace: str | None) -> bool:
+    """Whether everything was read and there is nothing, not even a namespace, so that nothing can be wrong."""
+    return namespace is None and all(evidence.was_read(r) for r in ("pods", "statefulsets.apps", "deployments.apps"))
+
+
+def _nothing(evidence: Evidence, namespace: str | None) -> TargetError:
+    where = f" in namespace {namespace}" if namespace else ""
+    unread = {u.resource: u.message for u in evidence.unread if u.resource in KINDS.values()}
+    if unread:
+        message = next(iter(unread.values()))
+        if message == "forbidden" and len(unread) > 1:
+            return UnreadTargetError(
+                f"{evidence.source}: you may not list workloads{where or ' in all namespaces'}{hint_for(message)}"
+            )
+        return UnreadTargetError(f"{evidence.source}: listing {', '.join(unread)}{where}: {message}{hint_for(message)}")
+    check_namespace(evidence, namespace)
+    return TargetError(f"{evidence.source}: there is nothing to diagnose{where}: no workloads, pods or claims")

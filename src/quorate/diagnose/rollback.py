@@ -1,0 +1,60 @@
+"""Advice to go back to an earlier revision."""
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.commands import changes_template, is_complete
+from quorate.diagnose.finding import Advice
+from quorate.diagnose.fixing.revisions import revision_before_trouble, rollback_remedy, unhealthy_pods
+from quorate.diagnose.pod_state import SETTLED
+from quorate.diagnose.unfinished_change import unfinished_change
+from quorate.diagnose.workload import Revision
+from quorate.kube.ages import human_duration
+
+
+def advice_with_rollback(case: Case, summary: str, *commands: str, risk: str = "") -> Advice:
+    """Return advice with this summary, and with a rollback as an alternative if the newest revision began the trouble."""
+    to = revision_before_trouble(case)
+    if to is None:
+        return Advice(summary, commands, risk)
+    change = unfinished_change(case)
+    if change is not None:
+        # It notices another template, and stops.
+        others = [c for c in commands if not changes_template(case, c)]
+        return Advice(f"{summary}. Or take back the {change.kind} that is under way", (*others, change.go_back), risk)
+    summary = f"{summary}. Or go back to revision {to.number} ({to.name})"
+    remedy = rollback_remedy(case)
+    if remedy.remedy == "fix-then-delete":
+        replaces = (
+            "under OnDelete no pod is replaced"
+            if case.strategy == "OnDelete"
+            else ("an ordered StatefulSet does not replace a pod that never became ready")
+        )
+        summary += f", and then delete the blocking pod: {replaces}"
+        risk = risk or "delete the blocking pod only after the template is correct again"
+    corrected = any(changes_template(case, c) and is_complete(c) for c in commands)
+    return Advice(summary, commands if corrected else (*commands, undo_command(case, to)), risk, (remedy,))
+
+
+def undo_command(case: Case, to: Revision) -> str:
+    """Return the kubectl command that goes back to a revision. Without its number, kubectl takes the second newest."""
+    return f"kubectl rollout undo {case.resource} -n {case.namespace} --to-revision={to.number}"
+
+
+def caused_by_update(case: Case, pods: list[str]) -> bool:
+    """Whether only pods of the newest revision are affected, an older pod is ready, and nothing speaks against the update."""
+    pods_by_name = {p.name: p for p in case.pods}
+    affected = [pods_by_name[n] for n in pods if n in pods_by_name]
+    is_new = bool(affected) and all(case.updated(p) for p in affected)
+    return is_new and any(p.stage == "ready" for p in case.outdated) and not reason_against_update(case)
+
+
+def reason_against_update(case: Case) -> str:
+    """Say why the newest revision did not begin the trouble, whenever it was made; "" if nothing speaks against it."""
+    troubled = unhealthy_pods(case)
+    old = [p for p in troubled if case.update_hash and case.hash_of(p) and not case.updated(p)]
+    if old:
+        return f"{old[0].name} is not of the newest revision, and has the trouble, too"
+    for pod in troubled:
+        if pod.was_ready and pod.since is not None and pod.since - (pod.running_since or pod.since) > SETTLED:
+            ran = human_duration(pod.since - (pod.running_since or pod.since))
+            return f"{pod.name} ran with the newest revision for {ran} before"
+    return ""

@@ -1,0 +1,232 @@
+"""Findings for pods that do not fit because the nodes meant for them lack a resource."""
+
+import re
+from fractions import Fraction
+
+from quorate.diagnose.capacity import FreeCapacity, could_hold, format_quantity, most_free_node, requested
+from quorate.diagnose.case import Case, names, plural
+from quorate.diagnose.commands import as_settings
+from quorate.diagnose.components import component_down
+from quorate.diagnose.crowding import grown_workload
+from quorate.diagnose.device_plugins import is_device, offers, plugin_of
+from quorate.diagnose.finding import Advice, Finding, RemedyRef, subject_of
+from quorate.diagnose.placement import volumes_of
+from quorate.diagnose.pod_state import PodState
+from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
+from quorate.diagnose.surge import end_old_pod_first, kept_old_pods
+from quorate.diagnose.vertical_autoscaling import vertical_autoscaler
+from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
+from quorate.kube.pod import is_finished
+from quorate.model.evidence import Obj
+
+
+def shortage(case: Case, cause: str, title: str, resource: str, reason: str = "") -> Finding | None:
+    reason = reason or f"Insufficient {resource}"
+    blocked_pods = find_unschedulable(case, reason)
+    if blocked_pods is None:
+        return None
+    assessment = assess(case, blocked_pods, reason)
+    pod = blocked_pods.pods[0]
+    request = requested(pod.pod, resource)
+    node = most_free_node(case.evidence, resource, blocked_pods.nodes)
+    # Elsewhere its data would be missing, however much room there is.
+    is_tied = bool(blocked_pods.nodes) and any(v["spec"].get("nodeAffinity") for v in volumes_of(case, pod.pod))
+    place = node_names(blocked_pods.nodes) if is_tied else ""
+    detail = ""
+    if node is None:
+        assessment.missing("the nodes were not read, so the missing amount is not known")
+    elif resource == "pods":
+        detail = ""
+    elif node.free is None:
+        assessment.missing("the pods of other namespaces were not read, so the free capacity is not known")
+        detail = f", and {node.node}, the largest node, has {format_quantity(resource, node.allocatable)} in all"
+    else:
+        which = "where its volume is" if is_tied else "the node with the most free capacity"
+        whole = format_quantity(resource, node.allocatable)
+        if request > node.free:
+            detail = f", and {node.node}, {which}, has {format_quantity(resource, max(node.free, 0 * request))} of {whole} left"
+            assessment.supports(
+                0.5,
+                f"{pod.name} requests {format_quantity(resource, request)} {resource}{detail}",
+                f"Node/{node.node} status.allocatable",
+            )
+        else:
+            detail = f", and {node.node}, {which}, has less than that left of its {whole}"
+            assessment.missing(f"not all pods on {node.node} were seen, so what they use is not known")
+    nodes_were_read = bool(case.evidence.list("nodes"))
+    nodes = place or ("every node" if blocked_pods.share >= 1 else "every node that could take it")
+    problem = (
+        f"{nodes} already runs as many pods as it may, however much CPU and memory is free"
+        if resource == "pods"
+        else f"it requests {format_quantity(resource, request)} {resource}{detail}"
+        if request
+        else f"what it requests of {resource} is more than any node has left. What other pods request counts, not what they use"
+    )
+    if not nodes_were_read and (cordoned := blocked_pods.failure.count("were unschedulable")):
+        problem += f"; {plural(cordoned, 'further node')} {'is' if cordoned == 1 else 'are'} cordoned"
+    sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {problem}"
+    objects = [p.label for p in blocked_pods.pods]
+    if node is not None and request <= node.allocatable and (other := _largest_other(case, pod, resource, node)):
+        sentence += f"; {other}"
+    if is_tied:
+        objects += [f"Node/{n['metadata']['name']}" for n in blocked_pods.nodes]
+    never_fits = bool(blocked_pods.nodes) and not any(could_hold(n, pod.pod) for n in blocked_pods.nodes)
+    advice = _advice(case, pod, resource, node, place, never_fits)
+    growth = None if never_fits else grown_workload(case, resource, blocked_pods.nodes, request)
+    if growth is not None:
+        assessment.supports(0.3, growth.text, growth.subject.label)
+        sentence, advice = f"{sentence}. {growth.text}", growth.advice
+        objects.append(growth.subject.label)
+    meant = {n["metadata"]["name"] for n in blocked_pods.nodes}
+    old = [
+        p
+        for p in kept_old_pods(case, pod)
+        if requested(p.pod, resource) >= request > 0 and (not meant or p.node in meant)
+    ]
+    if old:
+        sentence += f". {old[0].name} has that room, and the rolling update keeps it until the new pod is ready"
+        advice = end_old_pod_first(case, "add a node with room for one pod more")
+    scaler = vertical_autoscaler(case.evidence, case.obj) if resource in ("cpu", "memory") else None
+    if scaler is not None and request > requested({"spec": case.template.get("spec") or {}}, resource):
+        name = scaler["metadata"]["name"]
+        label = f"VerticalPodAutoscaler/{name}"
+        text = f"{label} has raised the request of its pods to {format_quantity(resource, request)} {resource}"
+        assessment.supports(0.6, text, f"{label} status.recommendation")
+        sentence, objects = f"{sentence}. {text}", [label, *objects]
+        advice = Advice(
+            f"Limit what {label} may request: maxAllowed in its resourcePolicy, no more than a node has. Or add larger nodes",
+            tuple(f"kubectl {verb} verticalpodautoscaler {name} -n {case.namespace}" for verb in ("describe", "edit")),
+            "a request in the pod template has no effect: the autoscaler replaces it",
+        )
+    if (defaults := _default_request(case, pod, resource)) is not None:
+        label = f"LimitRange/{defaults['metadata']['name']}"
+        text = f"{label} has given it this request, as its template has none"
+        assessment.supports(0.5, text, f"{pod.label} metadata.annotations")
+        sentence, objects = f"{sentence}. {text}", [label, *objects]
+        advice = Advice(
+            f"Give {case.label} a request and a limit of its own, or let the owner of {label} lower the default",
+            (
+                f"kubectl describe {label.lower()} -n {case.namespace}",
+                f"kubectl set resources {case.resource} -n {case.namespace} --requests={resource}=<value>",
+            ),
+        )
+    down = component_down(case.evidence, "cluster-autoscaler", "karpenter")
+    if growth is not None and growth.subject.kind == "CronJob":
+        down = growth.subject
+    known = case.evidence.list("nodes")
+    if is_device(resource) and known and not any(offers(n, resource) for n in known):
+        plugin = plugin_of(case.evidence, resource)
+        sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node offers {resource}"
+        advice = _advice_for_devices(resource, plugin)
+        down = down if plugin is None else subject_of(plugin)
+    return assessment.finding(cause, title, sentence, objects=objects, advice=advice, suspect=down)
+
+
+def _largest_other(case: Case, pod: PodState, resource: str, node: FreeCapacity) -> str:
+    """Say which pod of another workload requests most of a node; "" if none takes more than half."""
+    own = {p.pod["metadata"]["uid"] for p in case.pods}
+    for other in case.evidence.objects.indexed("pods", "node", node.node):
+        amount = requested(other, resource)
+        if other["metadata"]["uid"] in own or is_finished(other) or amount <= node.allocatable / 2:
+            continue
+        workload = subject_of(workload_of(case.evidence, other))
+        is_higher = int(other["spec"].get("priority") or 0) > int(pod.pod["spec"].get("priority") or 0)
+        return (
+            f"{workload.label} in {workload.namespace} requests {format_quantity(resource, amount)} there"
+            f"{', with a higher priority' if is_higher else ''}"
+        )
+    return ""
+
+
+def _default_request(case: Case, pod: PodState, resource: str) -> Obj | None:
+    """Return the LimitRange whose default is most of what a pod requests, if its template requests none of it."""
+    if case.kind == "Pod" or requested({"spec": case.template.get("spec") or {}}, resource):
+        return None
+    note = str((pod.pod["metadata"].get("annotations") or {}).get("kubernetes.io/limit-ranger") or "")
+    ranges = (
+        case.evidence.list("limitranges", case.namespace)
+        if re.search(rf"{re.escape(resource)}[\w, -]* request for", note)
+        else []
+    )
+    return next(
+        (r for r in ranges if any(resource in (i.get("defaultRequest") or {}) for i in r["spec"].get("limits") or ())),
+        None,
+    )
+
+
+def _advice_for_devices(resource: str, plugin: Obj | None) -> Advice:
+    if plugin is None:
+        return Advice(
+            f"Install the device plugin for {resource}, which offers the devices of the nodes. If no node has such a device, add one that has",
+            ("kubectl get daemonsets -A", "kubectl describe nodes"),
+        )
+    meta = plugin["metadata"]
+    return Advice(
+        f"If a node has such a device, find out why DaemonSet/{meta['name']} does not offer it: it has to run there, and to see the driver",
+        (
+            f"kubectl get daemonset {meta['name']} -n {meta.get('namespace', '')} -o wide",
+            f"kubectl logs daemonset/{meta['name']} -n {meta.get('namespace', '')} --tail=50",
+        ),
+    )
+
+
+def _advice(
+    case: Case, pod: PodState, resource: str, node: FreeCapacity | None, place: str, never_fits: bool
+) -> Advice:
+    request = format_quantity(resource, requested(pod.pod, resource))
+    if never_fits:
+        summary = f"Request less {resource}: even an empty node is too small. Or add larger nodes"
+        far_too_much = node is not None and requested(pod.pod, resource) >= FAR_TOO_MUCH * node.allocatable
+        if far_too_much and (slip := _slip(case, pod, resource)) is not None:
+            container, present, meant = slip
+            command = f"kubectl set resources {case.resource} -n {case.namespace} -c {container} --requests={resource}={meant}"
+            summary = f"Request {meant} of {resource}: {present} was hardly meant. If it was, no node is large enough"
+            return Advice(summary, (command,), "its pods are replaced")
+    elif place:
+        summary = f"Free {resource} on {place}: move pods whose data is not there. Or request less"
+    elif resource == "pods":
+        summary = "Add nodes, or raise what a node may run (maxPods of its kubelet; on EKS prefix delegation, or a larger instance type). Pods that ended count no more"
+    else:
+        room = f"{request} {resource}" if requested(pod.pod, resource) else f"more {resource}"
+        summary = f"Add nodes with room for {room}, request less, or scale down something else"
+    commands = [f"kubectl describe node {node.node}"] if node is not None else ["kubectl describe nodes"]
+    smaller = _smaller_request(pod, resource, node)
+    if smaller:
+        commands.append(f"kubectl set resources {case.resource} -n {case.namespace} {smaller}")
+    remedies = (RemedyRef("resources", case.label, (("resource", resource),), as_settings(smaller)),)
+    risk = "a change of requests restarts all pods; request no less than it really uses" if smaller else ""
+    return Advice(summary, tuple(commands), risk, remedies)
+
+
+MOST_OF_A_NODE = Fraction(9, 10)
+"""A pod that requests all of a node no longer fits once a DaemonSet has a pod there."""
+FAR_TOO_MUCH = 10
+"""Who requests so many times what the largest node has did not mean it. Less may be for a machine that is still to come."""
+SLIPS = {"cpu": (r"\d{3,}", "{}m"), "memory": (r"(\d{3,})Gi?", "{}Mi")}
+"""Requests that no node has because the unit is missing or is another one: 250 for 250m, 512Gi for 512Mi."""
+
+
+def _slip(case: Case, pod: PodState, resource: str) -> tuple[str, str, str] | None:
+    """Return the container whose request has the wrong unit, that request, and the one that was probably meant."""
+    form, meant = SLIPS.get(resource, ("", ""))
+    for container in pod.pod["spec"].get("containers") or () if form and case.kind in REVISION_RESOURCES else ():
+        text = str(((container.get("resources") or {}).get("requests") or {}).get(resource) or "")
+        if (match := re.fullmatch(form, text)) is not None:
+            return str(container["name"]), text, meant.format(match[match.lastindex or 0])
+    return None
+
+
+def _smaller_request(pod: PodState, resource: str, node: FreeCapacity | None) -> str:
+    """Return the options that make the largest container fit on the node; "" if it would lose more than half of its request."""
+    if resource not in ("cpu", "memory") or node is None or node.free is None or pod.pod["spec"].get("initContainers"):
+        return ""
+    largest = max(
+        pod.pod["spec"].get("containers") or ({"name": ""},),
+        key=lambda c: requested({"spec": {"containers": [c]}}, resource),
+    )
+    present = requested({"spec": {"containers": [largest]}}, resource)
+    left = present - (requested(pod.pod, resource) - min(node.free, MOST_OF_A_NODE * node.allocatable))
+    if requested(pod.pod, resource) <= node.free or not present / 2 <= left < present or "resources" in pod.pod["spec"]:
+        return ""
+    unit, size = ("m", Fraction(1, 1000)) if resource == "cpu" else ("Mi", Fraction(1024**2))
+    return f"-c {largest['name']} --requests={resource}={left // size}{unit}"

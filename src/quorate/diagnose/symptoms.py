@@ -1,0 +1,194 @@
+"""Symptoms: what is wrong, without the cause."""
+
+from dataclasses import dataclass
+
+from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.log_lines import parse_lines
+from quorate.diagnose.log_messages import messages_of
+from quorate.diagnose.pod_state import PodState
+from quorate.diagnose.quoted_errors import harmless_meaning
+from quorate.diagnose.target import workloads
+from quorate.diagnose.unseen import NO_ENDPOINTS, UNNAMED_CONTAINER, is_from_text, is_unnamed, readable, without_unseen
+from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.pod import condition, grace_period
+from quorate.model.events import PINGED, instant
+
+
+@dataclass(frozen=True, slots=True)
+class Symptom:
+    """`id` is one of unseen, unobserved, missing, unready, not-rolled-out, terminating, claim-pending, deadline, failed."""
+
+    id: str
+    message: str
+    where: str
+    since: Instant | None = None
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "message", readable(self.message))
+
+
+SYMPTOMS = (
+    "dns",
+    "unobserved",
+    "terminating",
+    "lost",
+    "crashing",
+    "failed",
+    "image",
+    "config",
+    "init",
+    "creating",
+    "unscheduled",
+    "gated",
+    "unready",
+    "deadline",
+    "not-rolled-out",
+    "missing",
+    "claim-pending",
+)
+"""Symptoms and stages of pods that a playbook can name, in the order in which they choose it: those of pods before those of counts."""
+
+STAGE_WORDS = {
+    "failed": "failed",
+    "gated": "held back by scheduling gates",
+    "unscheduled": "not scheduled",
+    "lost": "on a node that does not answer",
+    "creating": "still being created",
+    "image": "waiting for an image",
+    "config": "waiting for configuration",
+    "init": "waiting for init containers",
+    "crashing": "crashing",
+    "unready": "running but not ready",
+    "terminating": "terminating",
+}
+
+
+def symptoms_of(case: Case) -> list[Symptom]:
+    out: list[Symptom] = []
+    if case.unobserved:
+        message = f"generation is {case.generation}, observed is {case.observed}: its controller has not processed the newest spec"
+        out.append(Symptom("unobserved", message, f"{case.label} status.observedGeneration", case.spec_changed_at))
+    if case.missing_count:
+        names_ = f"{', '.join(case.missing[:3])}{' ...' if len(case.missing) > 3 else ''}" if case.missing else ""
+        message = f"{case.missing_count} of {case.desired} pods {verb(case.missing_count, 'does')} not exist" + (
+            f": {names_}" if names_ else ""
+        )
+        out.append(Symptom("missing", message, f"{case.label} spec.replicas"))
+    if not case.pods_read and case.ready < case.desired:
+        message = f"{case.ready} of {case.desired} are ready, and its pods were not read"
+        if not case.is_ready_known:
+            message = f"the state of its {'other ' if case.pods else ''}pods was not read"
+        out.append(
+            Symptom("unready" if case.is_ready_known else "unseen", message, f"{case.label} status.readyReplicas")
+        )
+    out += [*_unseen(case), *_untold(case)]
+    for stage, words in STAGE_WORDS.items():
+        pods = [p for p in case.pods if p.stage == stage]
+        if stage == "terminating":
+            pods = [p for p in pods if overdue(case, p) or case.ready < case.desired]
+        if stage == "failed":
+            pods = [p for p in pods if not case.was_replaced(p)]
+        if pods:
+            auxiliary = "" if stage == "failed" else f"{verb(pods, 'is')} "
+            since = min((p.since for p in pods if p.since is not None), default=None)
+            out.append(
+                Symptom(
+                    "terminating" if stage == "terminating" else "unready",
+                    f"{names(pods)} {auxiliary}{words}",
+                    pods[0].label,
+                    since,
+                )
+            )
+    out += [*_job(case), *_rollout(case), *_namespace(case)]
+    for claim in case.pending_claims:
+        if case.pods_using(claim) or (case.kind == "PersistentVolumeClaim" and not case.is_unused_claim):
+            out.append(
+                Symptom(
+                    "claim-pending",
+                    f"claim {claim['metadata']['name']} is not bound",
+                    f"PersistentVolumeClaim/{claim['metadata']['name']}",
+                )
+            )
+    return out
+
+
+OF_OBJECTS = ("not-applied", "immutable", "budget", "retired-version")
+"""Kinds of messages about objects, not about the program that logs them."""
+
+
+def _unseen(case: Case) -> list[Symptom]:
+    """Pods whose status was not read, unless their last event is that a container has started."""
+    pods = [p for p in case.in_stage("unseen") if [e.reason for e in case.events_of(p.pod)][-1:] != ["Started"]]
+    if not pods or case.ready >= case.desired:
+        return []
+    logged = next((m for p in pods for m in messages_of(case.evidence, p.pod, UNNAMED_CONTAINER)), None)
+    is_of_client = logged is not None and (logged.kind in OF_OBJECTS or logged.phrase.software == "kubectl")
+    if is_of_client and is_unnamed(pods[0].name):
+        return []  # A client or a controller said it: there is no pod to look at.
+    if not any(parse_lines(case.evidence.log(p.pod, UNNAMED_CONTAINER)) for p in pods):
+        read = f"the status of {names(pods)} was not read"
+    elif logged is not None:
+        read = f"only the log of {names(pods)} was read"
+    elif harmless := next(
+        (m for p in pods if (m := harmless_meaning(case.evidence.log(p.pod, UNNAMED_CONTAINER)))), ""
+    ):
+        read = f"what sounds like an error in the log of {names(pods)} is harmless: {harmless}. If something is wrong all the same"
+    else:
+        read = f"the log of {names(pods)} says nothing that is known to be wrong, and its status was not read"
+    command = without_unseen(f"kubectl get pod {pods[0].name} -n {case.namespace or 'default'} -o yaml")
+    return [Symptom("unseen", readable(f"{read}: send the output of {command}"), f"{pods[0].label} status")]
+
+
+def _untold(case: Case) -> list[Symptom]:
+    """Return what a text leaves open about a Service or Ingress: whether ready pods are behind it."""
+    if case.kind not in ("Service", "Ingress") or not is_from_text(case.obj):
+        return []
+    pods = case.evidence.list("pods", case.namespace)
+    without = case.status.get("endpoints") == NO_ENDPOINTS and case.spec.get("selector")
+    if any(p["metadata"].get("labels") for p in pods) or ((pods or workloads(case.evidence)) and not without):
+        return []
+    command = f"kubectl get pods,endpointslices -n {case.namespace or 'default'} --show-labels"
+    message = (
+        "has no endpoints, and the labels of pods were not read" if without else "is here without the pods behind it"
+    )
+    if case.events_of(case.obj, PINGED):
+        message = (
+            "answers no ping, as no address of a Service has to. If curl or nc gets no answer from its port either"
+        )
+    return [Symptom("unseen", readable(f"{case.label} {message}: send the output of {command}"), case.label)]
+
+
+def _job(case: Case) -> list[Symptom]:
+    failed = case.condition_failed
+    if failed is None:
+        return []
+    message = f"it has failed: {failed.get('reason')}: {failed.get('message') or ''}".rstrip(": ")
+    return [Symptom("failed", message, f"{case.label} condition Failed", instant(failed.get("lastTransitionTime")))]
+
+
+def _namespace(case: Case) -> list[Symptom]:
+    """What keeps a namespace from being deleted, as its controller says."""
+    since = instant(case.obj["metadata"].get("deletionTimestamp"))
+    if case.kind != "Namespace" or since is None or case.now - since < 2 * MINUTE:
+        return []
+    messages = [str(c.get("message")) for c in case.status.get("conditions") or () if c.get("status") == "True"]
+    return [
+        Symptom("terminating", f"it is being deleted: {m}", f"{case.label} status.conditions", since) for m in messages
+    ]
+
+
+def _rollout(case: Case) -> list[Symptom]:
+    out = []
+    progressing = condition(case.obj, "Progressing")
+    if case.kind == "Deployment" and progressing is not None and progressing.get("status") == "False":
+        message = f"Progressing is False: {progressing.get('reason')}: {progressing.get('message') or ''}".rstrip(": ")
+        out.append(Symptom("deadline", message, f"{case.label} condition Progressing"))
+    if case.outdated:
+        message = f"{names(case.outdated)} {verb(case.outdated, 'runs')} an older revision than the newest"
+        out.append(Symptom("not-rolled-out", message, f"{case.label} status.updatedReplicas", case.spec_changed_at))
+    return out
+
+
+def overdue(case: Case, pod: PodState) -> bool:
+    """Whether a terminating pod is past its grace period, plus 30 s for the kubelet to report its end."""
+    return pod.since is None or case.now - pod.since > grace_period(pod.pod) + 30_000_000

@@ -1,0 +1,291 @@
+"""Find the objects to diagnose for "sts/kafka", "pod kafka-0", "svc/web", a node or a custom resource."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from typing import Any
+
+from quorate.diagnose.concerned import concerned_objects, unique
+from quorate.diagnose.connections.calls import callers_of
+from quorate.diagnose.kind_names import (
+    built_in_names,
+    built_in_resource,
+    custom_resource,
+    custom_resources,
+    unknown_kind,
+)
+from quorate.diagnose.suggestions import nearest
+from quorate.diagnose.unfinished_change import change_of_set
+from quorate.diagnose.workload import ALONE, KINDS, OTHERS, WORKLOADS, claim_owner, has_succeeded_since, workload_of
+from quorate.kube import api_resources
+from quorate.model.evidence import Evidence
+
+Obj = dict[str, Any]
+
+
+class TargetError(Exception):
+    """The target cannot be found or diagnosed. The message is one line, with a suggestion if there is one."""
+
+
+class UnreadTargetError(TargetError):
+    """The target may exist, but the server did not list its kind."""
+
+
+class AmbiguousTargetError(TargetError):
+    """Several objects have the name. `choices` are targets that each name one of them."""
+
+    def __init__(self, name: str, choices: "tuple[Target, ...]") -> None:
+        options = ", ".join(f"{c.label}{f' -n {c.namespace}' if c.namespace else ''}" for c in choices)
+        super().__init__(f"several objects are named {name}: say which ({options})")
+        self.name, self.choices = name, choices
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    """An object to diagnose. `kind` "": whatever has the name. `namespace` None: any namespace.
+
+    custom  the resource of a custom kind: "kafkas.kafka.strimzi.io"; "" if the kind is built in, or as yet only a word
+    """
+
+    kind: str
+    name: str
+    namespace: str | None = None
+    custom: str = ""
+
+    @property
+    def label(self) -> str:
+        return f"{self.kind.lower()}/{self.name}" if self.kind else self.name
+
+    @property
+    def resource(self) -> str:
+        """The resource of its kind; "" if that is not known yet."""
+        return self.custom or built_in_resource(self.kind)
+
+    @property
+    def is_cluster_scoped(self) -> bool:
+        known = api_resources.by_resource(self.resource)
+        return known is not None and not known.namespaced
+
+
+def parse_target(words: Iterable[str], namespace: str | None = None) -> Target | None:
+    """Parse "statefulset/kafka", "statefulset", "kafka" or only "kafka"; None for no words. Raises TargetError."""
+    parts = [p for word in words for p in word.split("/", 1) if p]
+    if not parts:
+        return None
+    if len(parts) == 1:
+        return Target("", parts[0], namespace)
+    if len(parts) != 2:
+        raise TargetError(f"say what to diagnose as KIND/NAME, e.g. statefulset/kafka, not {' '.join(parts)!r}")
+    return Target(parse_kind(parts[0]), parts[1], namespace)
+
+
+def parse_kind(word: str) -> str:
+    """Return the kind for "sts", "statefulsets.apps" or "StatefulSet"; the word itself if only a custom resource can have it."""
+    return built_in_names().get(word.lower(), word)
+
+
+def resolve(evidence: Evidence, target: Target) -> list[Obj]:
+    """Return the objects to diagnose for a target: it or its workload, then the workloads that it concerns. Raises TargetError."""
+    target = identify(evidence, target)
+    inside = everything(evidence, target.name) if target.kind == "Namespace" else []
+    if inside and evidence.get("namespaces", "", target.name) is None:
+        return inside  # a dump of a namespace mostly lacks the namespace itself
+    obj = _find(evidence, target)
+    match target.kind:
+        case "Pod" | "ReplicaSet" | "Job":
+            return [workload_of(evidence, obj)]
+        case "PersistentVolumeClaim":
+            return [claim_owner(evidence, obj)]
+        case "Node":
+            return concerned_objects(evidence, obj)
+        case "Namespace":
+            return unique([obj, *inside])
+        case "Service":
+            # A Service can be well, and yet nobody reaches it, as they call another port.
+            ports = {None, *(p.get("port") for p in obj["spec"].get("ports") or ())}
+            astray = [
+                w
+                for w, call in callers_of(evidence, obj)
+                if call.port not in ports and obj["spec"].get("clusterIP") != "None"
+            ]
+            return unique([obj, *concerned_objects(evidence, obj), *astray])
+        case _:
+            return [obj, *concerned_objects(evidence, obj)]
+
+
+def identify(evidence: Evidence, target: Target) -> Target:
+    """Return the target with its kind. Raises AmbiguousTargetError if several workloads have the name, and TargetError if nothing has."""
+    if target.kind:
+        return target if target.resource else _of_custom_kind(evidence, target)
+    custom = [Target(evidence.list(r)[0]["kind"], "", None, r) for r in custom_resources(evidence)]
+    kinds = (*ALONE, "Node", "PodDisruptionBudget", *(k for k in OTHERS if k != "Namespace"))
+    for choices in (
+        [Target(k, "") for k in WORKLOADS],
+        [*(Target(k, "") for k in kinds), *custom],
+        [Target("Namespace", "")],
+    ):
+        found = [
+            replace(choice, name=target.name, namespace=o["metadata"].get("namespace"))
+            for choice in choices
+            for o in evidence.list(choice.resource)
+            if o["metadata"]["name"] == target.name
+            and target.namespace in (None, o["metadata"].get("namespace", target.namespace))
+        ]
+        if len(found) > 1 and found[0].kind not in WORKLOADS:
+            # A claim, a Service and a budget of one name mostly concern the same workload.
+            concerned = {_workload_uids(evidence, t) for t in found}
+            found = found[:1] if len(concerned) == 1 and concerned != {frozenset()} else found
+        if len(found) == 1:
+            return found[0]
+        if found:
+            raise AmbiguousTargetError(target.name, tuple(found))
+    raise _unknown_name(evidence, target)
+
+
+def _of_custom_kind(evidence: Evidence, target: Target) -> Target:
+    found = custom_resource(evidence, target.kind)
+    if found is None:
+        raise TargetError(unknown_kind(target.kind))
+    return replace(target, kind=found[0], custom=found[1])
+
+
+def _workload_uids(evidence: Evidence, target: Target) -> frozenset[str]:
+    return frozenset(o["metadata"]["uid"] for o in resolve(evidence, target) if o["kind"] in WORKLOADS)
+
+
+def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
+    where = f" in namespace {target.namespace}" if target.namespace is not None else ""
+    kind = built_in_names().get(target.name.lower())
+    if kind is not None:
+        names = sorted({o["metadata"]["name"] for o in evidence.list(Target(kind, "").resource, target.namespace)})
+        example = names[0] if names else "kafka"
+        return TargetError(f"say which {kind}, e.g. {target.name}/{example}")
+    known = [o for resource in KINDS.values() for o in evidence.list(resource)]
+    elsewhere = [o for o in known if o["metadata"]["name"] == target.name]
+    if elsewhere:
+        return TargetError(f"nothing is named {target.name}{where}; {_offer(elsewhere)}")
+    here = [o for o in known if target.namespace in (None, o["metadata"].get("namespace"))]
+    suggestions = nearest(target.name, (o["metadata"]["name"] for o in here), 3)
+    hint = f" (did you mean {', '.join(suggestions)}?)" if suggestions else ""
+    unread = {u.resource: u.message for u in evidence.unread if not evidence.was_read(u.resource, target.namespace)}
+    kinds = [resource for resource in WORKLOADS.values() if resource in unread]
+    if kinds:
+        reason = unread[kinds[0]]
+        message = f"{target.name} was not found{where}{hint}: listing {', '.join(kinds)} there: {reason}"
+        return UnreadTargetError(f"{message}{hint_for(reason)}")
+    check_namespace(evidence, target.namespace)
+    return TargetError(f"nothing that can be diagnosed is named {target.name}{where}{hint}")
+
+
+def check_namespace(evidence: Evidence, name: str | None) -> None:
+    """Raise TargetError if it is known that there is no such namespace."""
+    if name and evidence.was_read("namespaces") and evidence.get("namespaces", "", name) is None:
+        suggestions = nearest(name, (o["metadata"]["name"] for o in evidence.list("namespaces")), 3)
+        hint = f" (did you mean {', '.join(suggestions)}?)" if suggestions else ""
+        raise TargetError(f"there is no namespace {name}{hint}")
+
+
+def _offer(objects: Iterable[Obj]) -> str:
+    """Say where objects of the wanted name are."""
+    found = [f"{o['kind'].lower()}/{o['metadata']['name']} -n {o['metadata'].get('namespace', '')}" for o in objects]
+    return f"there is {' and '.join(found[:3])}"
+
+
+def _find(evidence: Evidence, target: Target) -> Obj:
+    resource = target.resource
+    everywhere = evidence.list(resource)
+    named = [o for o in everywhere if o["metadata"]["name"] == target.name]
+    if target.namespace is not None and not target.is_cluster_scoped:
+        here = [o for o in named if o["metadata"].get("namespace") in (None, target.namespace)]
+        if here:
+            return here[0]
+        return _missing(evidence, target, everywhere, named)
+    if len(named) == 1:
+        return named[0]
+    if len(named) > 1:
+        spaces = ", ".join(sorted(o["metadata"].get("namespace", "") for o in named))
+        raise TargetError(f"there are several {target.kind.lower()}s {target.name}: say which with -n ({spaces})")
+    return _missing(evidence, target, everywhere, named)
+
+
+def _missing(evidence: Evidence, target: Target, everywhere: Iterable[Obj], named: list[Obj]) -> Obj:
+    where = f" in namespace {target.namespace}" if target.namespace is not None and not target.is_cluster_scoped else ""
+    if not evidence.was_read(target.resource, target.namespace):
+        reason = next((u.message for u in evidence.unread if u.resource == target.resource), "")
+        message = f"{target.kind.lower()} {target.name} was not found{where}"
+        if reason:
+            raise UnreadTargetError(f"{message}: listing {target.resource} there: {reason}{hint_for(reason)}")
+        raise TargetError(f"{message}: the data that was read has no {target.resource}")
+    if named:
+        raise TargetError(f"no {target.kind.lower()} {target.name}{where}; {_offer(named)}")
+    change = change_of_set(evidence, target.namespace or "", target.name) if target.kind == "StatefulSet" else None
+    if change is not None and change.kind == "resize":
+        raise TargetError(
+            f"no {change.label}{where}: a resize of it is under way or was interrupted; to go on: {change.go_on}"
+        )
+    check_namespace(evidence, target.name if target.kind == "Namespace" else target.namespace)
+    here = [o for o in everywhere if target.namespace in (None, o["metadata"].get("namespace", target.namespace))]
+    suggestions = nearest(target.name, (o["metadata"]["name"] for o in here), 3)
+    if suggestions:
+        raise TargetError(f"no {target.kind.lower()} {target.name}{where} (did you mean {', '.join(suggestions)}?)")
+    same_name = [
+        f"{o['kind'].lower()}/{o['metadata']['name']}"
+        for o in workloads(evidence, target.namespace)
+        if o["metadata"]["name"] == target.name
+    ]
+    hint = f"; there is {same_name[0]}" if same_name else f"; there are none{where}" if not here else ""
+    raise TargetError(f"no {target.kind.lower()} {target.name}{where}{hint}")
+
+
+def hint_for(message: str) -> str:
+    """Return a hint for a read error; "" if there is none."""
+    return ' (ask for the role "view", or say another --context or -n)' if message == "forbidden" else ""
+
+
+def workloads(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
+    """Return everything to diagnose in a namespace: workloads, and pods and pending claims without a known workload."""
+    known: dict[str | None, list[Obj]] = evidence.cache.setdefault("workloads", {})
+    if namespace not in known:
+        known[namespace] = _workloads(evidence, namespace)
+    return list(known[namespace])
+
+
+def _workloads(evidence: Evidence, namespace: str | None) -> list[Obj]:
+    out: list[Obj] = []
+    for kind, resource in WORKLOADS.items():
+        for obj in evidence.list(resource, namespace):
+            if kind in ("ReplicaSet", "Job") and workload_of(evidence, obj) is not obj:
+                continue
+            if kind != "Job" or not has_succeeded_since(evidence, obj):
+                out.append(obj)
+    for pod in evidence.list(ALONE["Pod"], namespace):
+        # This includes pods whose controller was not read or is a custom resource.
+        if workload_of(evidence, pod) is pod:
+            out.append(pod)
+    for claim in evidence.list(ALONE["PersistentVolumeClaim"], namespace):
+        if (claim.get("status") or {}).get("phase") != "Bound" and claim_owner(evidence, claim) is claim:
+            out.append(claim)
+    return out
+
+
+def others(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
+    """Return the objects without pods of their own to diagnose in a namespace, and the namespace itself, or in the cluster."""
+    out: list[Obj] = []
+    for resource in (*OTHERS.values(), *custom_resources(evidence)):
+        for obj in evidence.list(resource, None if resource == "namespaces" else namespace):
+            # A bound volume is diagnosed with the workload that uses it, and there are as many as pods.
+            is_bound = resource == "persistentvolumes" and (obj.get("status") or {}).get("phase") in (
+                "Bound",
+                "Available",
+            )
+            if not is_bound and (resource != "namespaces" or namespace in (None, obj["metadata"]["name"])):
+                out.append(obj)
+    # A kind of object only concerns anybody if it cannot be deleted.
+    definitions = evidence.list("customresourcedefinitions.apiextensions.k8s.io") if namespace is None else ()
+    return out + [d for d in definitions if d["metadata"].get("deletionTimestamp")]
+
+
+def everything(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
+    """Return all objects to diagnose. Nodes and budgets are diagnosed with the workloads that they concern, unless there are none."""
+    found = [*workloads(evidence, namespace), *others(evidence, namespace)]
+    nodes = evidence.list("nodes") if namespace is None else ()
+    return found or [*nodes, *evidence.list("poddisruptionbudgets.policy", namespace)]

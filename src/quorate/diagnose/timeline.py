@@ -1,0 +1,134 @@
+"""A timeline of events, conditions, container states, spec writes, revisions and Leases."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.managed_fields import SYSTEM_MANAGERS
+from quorate.diagnose.pod_state import PodState
+from quorate.kube.clock import HOUR, Instant
+from quorate.model.events import Event, instant
+
+Obj = dict[str, Any]
+
+MAX_ENTRIES = 60
+"""Maximum number of entries."""
+
+
+@dataclass(frozen=True, slots=True)
+class TimelineEntry:
+    """Something that happened at `at`, or `count` times until `until`."""
+
+    at: Instant
+    message: str
+    regarding: str
+    source: str
+    until: Instant | None = None
+    count: int = 1
+    warning: bool = False
+
+
+def timeline_of(case: Case) -> list[TimelineEntry]:
+    """Return the timeline of a case, oldest first."""
+    entries = [*_of_events(case), *_of_object(case), *_of_revisions(case), *_of_leases(case)]
+    for pod in case.pods:
+        entries += _of_pod(pod)
+    for claim in case.claims:
+        created = instant(claim["metadata"].get("creationTimestamp"))
+        if created is not None:
+            entries.append(
+                TimelineEntry(created, "was created", f"PersistentVolumeClaim/{claim['metadata']['name']}", "metadata")
+            )
+    unique = {(m.at, m.regarding, m.message): m for m in entries}
+    return sorted(unique.values(), key=lambda m: (m.at, m.regarding, m.message))
+
+
+def shorten(entries: list[TimelineEntry], onset: Instant | None) -> list[TimelineEntry]:
+    """Return at most MAX_ENTRIES entries since an hour before the onset. Normal events are dropped first."""
+    recent = [m for m in entries if onset is None or (m.until or m.at) >= onset - HOUR]
+    if len(recent) <= MAX_ENTRIES:
+        return recent
+    important = [m for m in recent if m.warning or m.source != "event"]
+    shown = (
+        important
+        if len(important) <= MAX_ENTRIES
+        else [*important[: MAX_ENTRIES // 2], *important[-MAX_ENTRIES // 2 :]]
+    )
+    return shown
+
+
+def _of_events(case: Case) -> Iterator[TimelineEntry]:
+    events: list[Event] = list(case.events)
+    for pod in case.pods:
+        events += case.evidence.events_of(pod.pod)
+    for claim in case.claims:
+        events += case.evidence.events_of(claim)
+    for event in events:
+        until = event.last if event.last > event.first else None
+        yield TimelineEntry(
+            event.first, f"{event.reason}: {event.message}", event.regarding, "event", until, event.count, event.warning
+        )
+
+
+def _of_object(case: Case) -> Iterator[TimelineEntry]:
+    created = instant(case.obj["metadata"].get("creationTimestamp"))
+    if created is not None:
+        yield TimelineEntry(created, "was created", case.label, "metadata")
+    for write in case.spec_writes:
+        if write.at is not None and write.manager not in SYSTEM_MANAGERS:
+            yield TimelineEntry(write.at, f"{write.manager} wrote its spec ({write.what})", case.label, "managedFields")
+    yield from _of_conditions(case.label, case.status)
+
+
+def _of_conditions(label: str, status: Obj) -> Iterator[TimelineEntry]:
+    for condition in status.get("conditions") or ():
+        at = instant(condition.get("lastTransitionTime"))
+        if at is not None:
+            reason = f" ({condition['reason']})" if condition.get("reason") else ""
+            is_warning = condition.get("status") == "False" and condition.get("type") in (
+                "Ready",
+                "Progressing",
+                "Available",
+            )
+            yield TimelineEntry(
+                at,
+                f"{condition.get('type')} became {condition.get('status')}{reason}",
+                label,
+                "condition",
+                warning=is_warning,
+            )
+
+
+def _of_pod(pod: PodState) -> Iterator[TimelineEntry]:
+    meta = pod.pod["metadata"]
+    created = instant(meta.get("creationTimestamp"))
+    if created is not None:
+        yield TimelineEntry(created, "was created", pod.label, "metadata")
+    if pod.stage == "terminating" and pod.since is not None:
+        yield TimelineEntry(pod.since, "was asked to stop", pod.label, "metadata", warning=True)
+    yield from _of_conditions(pod.label, pod.pod.get("status") or {})
+    if pod.exit is not None and pod.exit.finished is not None:
+        message = f"container {pod.container} ended with code {pod.exit.code} ({pod.exit.reason or 'no reason given'})"
+        yield TimelineEntry(pod.exit.finished, message, pod.label, "container", warning=pod.exit.code != 0)
+
+
+def _of_revisions(case: Case) -> Iterator[TimelineEntry]:
+    for revision in case.revisions:
+        at = instant(revision.obj["metadata"].get("creationTimestamp"))
+        if at is not None:
+            kind = "ReplicaSet" if case.kind == "Deployment" else "ControllerRevision"
+            yield TimelineEntry(at, f"revision {revision.number} was created", f"{kind}/{revision.name}", "revision")
+
+
+def _of_leases(case: Case) -> Iterator[TimelineEntry]:
+    for name in ("kube-controller-manager", "kube-scheduler"):
+        lease = case.evidence.get("leases.coordination.k8s.io", "kube-system", name)
+        spec = (lease or {}).get("spec") or {}
+        renewed, acquired = instant(spec.get("renewTime")), instant(spec.get("acquireTime"))
+        if acquired is not None:
+            yield TimelineEntry(
+                acquired, f"{spec.get('holderIdentity') or 'an unknown holder'} acquired it", f"Lease/{name}", "lease"
+            )
+        if renewed is not None:
+            yield TimelineEntry(renewed, "was last renewed", f"Lease/{name}", "lease")

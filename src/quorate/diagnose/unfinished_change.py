@@ -1,0 +1,45 @@
+"""A change of a StatefulSet that `quorate resize` or `quorate rollout` has begun and not ended: its record stands beside the set."""
+
+from dataclasses import dataclass
+
+from quorate.diagnose.case import Case
+from quorate.kube.clock import Instant
+from quorate.kube.owners import controller_of
+from quorate.model.events import instant
+from quorate.model.evidence import Evidence
+
+LABEL = "quorate.dev/change"
+"""On the record, a ConfigMap: the kind of the change."""
+
+
+@dataclass(frozen=True, slots=True)
+class UnfinishedChange:
+    """`kind` is "resize" or "rollout", `label` the set; `go_on` and `go_back` are the commands that end it."""
+
+    kind: str
+    label: str
+    record: str
+    since: Instant | None
+    go_on: str
+    go_back: str
+
+
+def unfinished_change(case: Case) -> UnfinishedChange | None:
+    """Return the change of a StatefulSet, or of the one that a pod has lost: a resize deletes the set for a moment, without its pods."""
+    if case.kind == "Pod" and controller_of(case.obj) is None:
+        return change_of_set(case.evidence, case.namespace, case.name.rpartition("-")[0])
+    return change_of_set(case.evidence, case.namespace, case.name) if case.kind == "StatefulSet" else None
+
+
+def change_of_set(evidence: Evidence, namespace: str, name: str) -> UnfinishedChange | None:
+    record = evidence.get("configmaps", namespace, f"quorate-change-{name}")
+    meta = record["metadata"] if record is not None else {}
+    kind, target = (meta.get("labels") or {}).get(LABEL), f"statefulset/{name} -n {namespace}"
+    commands = {
+        "resize": (f"quorate resize {target}", f"quorate resize {target} --abort"),
+        "rollout": (f"quorate rollout promote {target}", f"quorate rollout abort {target}"),
+    }
+    if kind not in commands:
+        return None
+    since = instant(meta.get("creationTimestamp"))
+    return UnfinishedChange(kind, f"StatefulSet/{name}", f"ConfigMap/{meta['name']}", since, *commands[kind])

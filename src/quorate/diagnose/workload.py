@@ -1,0 +1,229 @@
+"""Workloads with their pods and revisions."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import is_finished, is_terminating
+from quorate.kube.selectors import selector
+from quorate.model.evidence import Evidence
+
+Obj = dict[str, Any]
+
+ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
+"""The kinds that replace their pods when their template changes."""
+
+WORKLOADS = {
+    "StatefulSet": "statefulsets.apps",
+    "Deployment": "deployments.apps",
+    "DaemonSet": "daemonsets.apps",
+    "ReplicaSet": "replicasets.apps",
+    "Job": "jobs.batch",
+    "ReplicationController": "replicationcontrollers",
+}
+ALONE = {"Pod": "pods", "PersistentVolumeClaim": "persistentvolumeclaims"}
+CERTIFICATE_REQUESTS = "certificatesigningrequests.certificates.k8s.io"
+OTHERS = {
+    "Service": "services",
+    "Ingress": "ingresses.networking.k8s.io",
+    "NetworkPolicy": "networkpolicies.networking.k8s.io",
+    "CronJob": "cronjobs.batch",
+    "HorizontalPodAutoscaler": "horizontalpodautoscalers.autoscaling",
+    "ResourceQuota": "resourcequotas",
+    "Namespace": "namespaces",
+    "PersistentVolume": "persistentvolumes",
+    "APIService": "apiservices.apiregistration.k8s.io",
+    "CertificateSigningRequest": CERTIFICATE_REQUESTS,
+    "ValidatingWebhookConfiguration": "validatingwebhookconfigurations.admissionregistration.k8s.io",
+    "MutatingWebhookConfiguration": "mutatingwebhookconfigurations.admissionregistration.k8s.io",
+}
+"""Kinds without pods of their own. A diagnosis of everything shows them, and custom resources, only if they have a problem."""
+KINDS = WORKLOADS | ALONE | OTHERS
+"""Kinds that a diagnosis of everything covers, and their resources. Objects of other kinds can be diagnosed by name."""
+
+
+@dataclass(frozen=True, slots=True)
+class Revision:
+    """A revision of the pod template: a ControllerRevision or a ReplicaSet.
+
+    `hash` is the value of the revision label on its pods; `number` is its place in the history.
+    """
+
+    obj: Obj
+    hash: str
+    number: int
+
+    @property
+    def name(self) -> str:
+        return str(self.obj["metadata"]["name"])
+
+
+REVISION_RESOURCES = {
+    "StatefulSet": "controllerrevisions.apps",
+    "DaemonSet": "controllerrevisions.apps",
+    "Deployment": "replicasets.apps",
+}
+"""Where the controller of a workload stores its revisions. A quota limits them as "count/RESOURCE"."""
+
+
+def hash_label(kind: str) -> str:
+    return "pod-template-hash" if kind in ("Deployment", "ReplicaSet") else "controller-revision-hash"
+
+
+def revisions_of(evidence: Evidence, obj: Obj) -> list[Revision]:
+    """Return the revisions of a workload, oldest first."""
+    kind = obj["kind"]
+    if kind == "Deployment":
+        return sorted(
+            (
+                Revision(rs, _label(rs, "pod-template-hash"), _annotated(rs))
+                for rs in evidence.owned("replicasets.apps", obj)
+            ),
+            key=lambda r: r.number,
+        )
+    if kind in ("StatefulSet", "DaemonSet"):
+        found = evidence.owned("controllerrevisions.apps", obj)
+        out = [Revision(cr, _hash(cr, kind), int(cr.get("revision") or 0)) for cr in found]
+        return sorted(out, key=lambda r: r.number)
+    return []
+
+
+def _hash(revision: Obj, kind: str) -> str:
+    # Pods of a StatefulSet carry the revision's name, those of a DaemonSet its hash.
+    return str(revision["metadata"]["name"]) if kind == "StatefulSet" else _label(revision, "controller-revision-hash")
+
+
+def _label(obj: Obj, name: str) -> str:
+    return str((obj["metadata"].get("labels") or {}).get(name) or "")
+
+
+def _annotated(replica_set: Obj) -> int:
+    text = str((replica_set["metadata"].get("annotations") or {}).get("deployment.kubernetes.io/revision") or "0")
+    return int(text) if text.isdecimal() else 0
+
+
+def pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
+    """Return the pods that the workload controls, by name."""
+    if obj["kind"] == "Pod":
+        return [obj]
+    known: dict[str, list[Obj]] = evidence.cache.setdefault("pods of workloads", {})
+    uid = obj["metadata"]["uid"]
+    if uid not in known:
+        known[uid] = _pods_of(evidence, obj)
+    return list(known[uid])
+
+
+def _pods_of(evidence: Evidence, obj: Obj) -> list[Obj]:
+    if obj["kind"] not in KINDS or obj["kind"] in OTHERS:
+        return []
+    if obj["kind"] == "PersistentVolumeClaim":
+        meta = obj["metadata"]
+        return list(evidence.objects.indexed("pods", "claim", f"{meta.get('namespace', '')}/{meta['name']}"))
+    owners: Sequence[Obj] = [obj]
+    if obj["kind"] == "Deployment":
+        owners = evidence.owned("replicasets.apps", obj)
+        if not owners and not evidence.was_read("replicasets.apps", obj["metadata"].get("namespace", "")):
+            return sorted(_by_name(evidence, obj), key=lambda p: str(p["metadata"]["name"]))
+    found = [pod for owner in owners for pod in evidence.owned("pods", owner)]
+    return sorted(found, key=lambda p: str(p["metadata"]["name"]))
+
+
+def _by_name(evidence: Evidence, deployment: Obj) -> list[Obj]:
+    """Return a Deployment's pods if its ReplicaSets were not read: these are named after it and the hash label of the pods."""
+    meta, out = deployment["metadata"], []
+    # A table shows no selector.
+    picks = selector(deployment["spec"].get("selector") or {})
+    for pod in evidence.list("pods", meta.get("namespace", "")):
+        ref, labels = controller_of(pod), pod["metadata"].get("labels") or {}
+        named = f"{meta['name']}-{labels.get('pod-template-hash')}"
+        if ref is not None and ref.get("kind") == "ReplicaSet" and ref.get("name") == named and picks.matches(labels):
+            out.append(pod)
+    return out
+
+
+def made_from(pod: Obj, template: Obj) -> bool:
+    """Whether a pod matches this template in the fields that admission does not usually change."""
+    meta, template_meta = pod["metadata"], template.get("metadata") or {}
+    for field in ("labels", "annotations"):
+        present = meta.get(field) or {}
+        if any(present.get(k) != v for k, v in (template_meta.get(field) or {}).items()):
+            return False
+    running = {c.get("name"): c for c in pod["spec"].get("containers") or ()}
+    for container in (template.get("spec") or {}).get("containers") or ():
+        running_container = running.get(container.get("name")) or {}
+        if any(running_container.get(field) != container.get(field) for field in ("image", "command", "args")):
+            return False
+    return True
+
+
+def desired_pods(obj: Obj) -> int:
+    """Return the desired number of pods; 0 for an object that has none of its own."""
+    spec, status = obj.get("spec") or {}, obj.get("status") or {}
+    match obj["kind"]:
+        case "DaemonSet":
+            return int(status.get("desiredNumberScheduled") or 0)
+        case "Job":
+            return 0 if spec.get("suspend") or _over(status) else int(spec.get("parallelism", 1))
+        case "Pod":
+            return 0 if is_finished(obj) or is_terminating(obj) else 1
+        case "StatefulSet" | "Deployment" | "ReplicaSet" | "ReplicationController":
+            replicas = spec.get("replicas")
+            return 1 if replicas is None else int(replicas)
+        case _:
+            return 0
+
+
+def _over(status: Obj) -> bool:
+    """Whether a Job has completed or failed."""
+    ends = ("Complete", "Failed")
+    return any(c.get("type") in ends and c.get("status") == "True" for c in status.get("conditions") or ())
+
+
+def has_succeeded_since(evidence: Evidence, job: Obj) -> bool:
+    """Whether the Job is a failed run of a CronJob, and a later run has succeeded: then its failure no longer matters."""
+    ref, created = controller_of(job), str(job["metadata"].get("creationTimestamp") or "")
+    if ref is None or ref.get("kind") != "CronJob":
+        return False
+    runs = evidence.objects.indexed("jobs.batch", "owner", str(ref.get("uid")))
+    later = [r for r in runs if str(r["metadata"].get("creationTimestamp") or "") > created]
+    return any((r.get("status") or {}).get("completionTime") for r in later)
+
+
+def workload_of(evidence: Evidence, obj: Obj) -> Obj:
+    """Return the top-level workload that controls an object; the object itself if there is none."""
+    for _ in range(4):
+        ref = controller_of(obj)
+        if ref is None or ref.get("kind") not in WORKLOADS:
+            return obj
+        owner = evidence.get(WORKLOADS[ref["kind"]], obj["metadata"].get("namespace", ""), ref.get("name") or "")
+        if owner is None and ref["kind"] == "ReplicaSet":
+            return _deployment_by_name(evidence, obj, str(ref.get("name") or "")) or obj
+        if owner is None or (ref.get("uid") and owner["metadata"]["uid"] != ref["uid"]):
+            return obj
+        obj = owner
+    return obj
+
+
+def _deployment_by_name(evidence: Evidence, pod: Obj, replica_set: str) -> Obj | None:
+    """Return the Deployment of a ReplicaSet that was not read, by the name of the ReplicaSet."""
+    hashed = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    if not hashed or not replica_set.endswith(f"-{hashed}"):
+        return None
+    space = pod["metadata"].get("namespace", "")
+    if evidence.was_read("replicasets.apps", space):
+        return None
+    return evidence.get("deployments.apps", space, replica_set.removesuffix(f"-{hashed}"))
+
+
+def claim_owner(evidence: Evidence, claim: Obj) -> Obj:
+    """Return the workload of a pod that mounts the claim, or the StatefulSet whose template created it; else the claim."""
+    meta = claim["metadata"]
+    for pod in evidence.objects.indexed("pods", "claim", f"{meta.get('namespace', '')}/{meta['name']}"):
+        return workload_of(evidence, pod)
+    for stateful_set in evidence.list("statefulsets.apps", meta.get("namespace", "")):
+        for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
+            prefix = f"{template['metadata']['name']}-{stateful_set['metadata']['name']}-"
+            if meta["name"].startswith(prefix) and meta["name"][len(prefix) :].isdecimal():
+                return stateful_set
+    return claim

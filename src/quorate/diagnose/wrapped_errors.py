@@ -1,0 +1,21 @@
+"""Errors that programs write around each other, as in "no subnets found: no credentials": the last one caused the others."""
+
+from collections.abc import Iterable
+
+from quorate.diagnose.log_phrases import Phrase
+from quorate.kube.lazy_regex import lazy_regex
+
+Found = tuple[Phrase, dict[str, str]]
+"""A phrase that a line says, with what the line names."""
+_BETWEEN = lazy_regex(r"[^:.,;]{0,40}: ")
+
+
+def innermost(text: str, best: Found, others: Iterable[Found]) -> Found:
+    """Return what a line says within the error that fits it best; that itself if there is nothing."""
+    found = best[0].regex.search(text)
+    end = found.end() if found is not None else len(text)
+    for phrase, names in others:
+        inner = phrase.regex.search(text, end) if not phrase.is_own and phrase is not best[0] else None
+        if inner is not None and _BETWEEN.match(text[end : inner.start()]):
+            return phrase, names
+    return best

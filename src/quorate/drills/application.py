@@ -1,0 +1,376 @@
+"""The simulated application: decides which members take part, and sets the readiness of their pods.
+
+A model of the software decides who leads and whether writes are accepted. The readiness probes of the pods report what such a
+probe can tell. The application updates when one of its pods, nodes or volumes changes, when a member has started, and when the
+model has an event due.
+"""
+
+from collections.abc import Iterable
+from typing import Any
+
+from quorate.drills import unavailability
+from quorate.drills.application_spec import ApplicationSpec, Member
+from quorate.drills.conditions import has_power, is_disk_full, is_hung, network_of
+from quorate.drills.members import BAD, Members, revision_hash, revision_of
+from quorate.drills.models.copies import MemberState
+from quorate.drills.models.intervals import Intervals
+from quorate.drills.models.sharded import create_group
+from quorate.drills.ports import World
+from quorate.drills.timeline import MemberSituation, TimelineRecorder
+from quorate.drills.unavailability import Unavailability, UnavailableMember
+from quorate.drills.workload import Workload
+from quorate.kube.clock import Duration, Instant
+from quorate.kube.errors import StatusError
+from quorate.kube.node_labels import ZONE
+from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.simulator.loop import TimerHandle
+from quorate.simulator.runtime.plan import Obj
+
+READY = "sim.quorate.dev/ready"
+
+
+class Application(Members):
+    """The members of one application. After `start` it updates through the world's simulation loop.
+
+    workload            its first StatefulSet or Deployment, which has the data
+    serving_intervals   when all members existed, were ready and took part
+    unavailabilities    the unavailable members at each change during an outage
+    shared_data         when several servers wrote to one volume, without noticing each other
+    recorder            records the timeline; None: nobody asked for one
+    stores              the applications on which it depends
+    dependents          the applications that depend on it
+    """
+
+    def __init__(self, world: World, spec: ApplicationSpec) -> None:
+        super().__init__(world, spec)
+        self._numbers = {m.name: i for i, m in enumerate(spec.members)}
+        rng = world.rng.stream(f"group/{self.workload.namespace}/{self.workload.name}")
+        self.model = create_group(len(spec.members), rng, spec.rules, start=world.now)
+        self.serving_intervals = Intervals()
+        self.unavailabilities: list[Unavailability] = []
+        self.shared_data = Intervals()
+        self.recorder: TimelineRecorder | None = None
+        self.stores: list[Application] = []
+        self.dependents: list[Application] = []
+        self._client = world.client("system:serviceaccount:default:application", "application")
+        self._reported_ready: dict[str, bool] = {}
+        self._failing_since: dict[str, Instant] = {}
+        """uid of a pod -> since when its readiness probe fails, while it still counts as ready."""
+        self._deletion_causes: dict[str, str] = {}
+        self._holds_data = spec.holds_data
+        self._states: dict[str, tuple[Obj, Obj | None, int, MemberState]] = {}
+        """Member -> (pod, node, power cuts, the state that follows from them), until a claim changes."""
+        self._update_pending = False
+        self._timer: TimerHandle | None = None
+
+    def depend_on(self, stores: list["Application"]) -> None:
+        self.stores = stores
+        for store in stores:
+            store.dependents.append(self)
+
+    def start(self) -> None:
+        self.world.subscribe(self.on_change)
+        self._update()
+
+    # -- members
+
+    @property
+    def leader(self) -> str | None:
+        """The leader's pod."""
+        return None if self.model.leader is None else self.spec.members[self.model.leader].name
+
+    def serves(self, name: str) -> bool:
+        """Whether the member takes part: it is in touch with the others and has the data."""
+        return name in self._numbers and self.model.has_joined(self._numbers[name])
+
+    def _leads(self, name: str) -> bool:
+        return name in self._numbers and self.model.leads(self._numbers[name])
+
+    def all_serving(self) -> bool:
+        """Whether the application accepts writes and every member exists, is ready and takes part."""
+        if not self.model.available:
+            return False
+        pods = self.member_pods()
+        if len(pods) != len(self.members):
+            return False
+        return all(self.serves(name) and is_ready(p) and not is_terminating(p) for name, p in pods.items())
+
+    @property
+    def members_isolated(self) -> bool:
+        """Whether running members cannot find each other: their Service publishes only ready ones, and none is ready."""
+        pods = self.member_pods()
+        return not self._are_resolvable(pods) and any(self.is_running(p) for p in pods.values())
+
+    def waiting_for_person(self) -> list[str]:
+        """The running members that do not take part until a person has done something."""
+        running = {name: p for name, p in self.member_pods().items() if self.is_running(p)}
+        if self.model.needs_bootstrap:
+            return list(running)
+        return [name for name, pod in running.items() if self._waits_for_person(pod) or self._is_not_admitted(name)]
+
+    @property
+    def manual_step(self) -> str:
+        """What the members need for which `waiting_for_person` waits."""
+        if self.model.needs_bootstrap:
+            return self.spec.manual_step("full stop", "lost majority")
+        return self.spec.manual_step("restart") or self.spec.manual_step("lost disk")
+
+    def _is_not_admitted(self, name: str) -> bool:
+        return name in self._numbers and self.model.waits_for_person(self._numbers[name])
+
+    # -- results
+
+    def measure_from(self, start: Instant, with_timeline: bool = False) -> None:
+        """Forget what happened before `start`: reports cover the time after it."""
+        self.model.measure_from(start)
+        self.unavailabilities.clear()
+        if self.spec.restart_needs_a_person:
+            self._started_by_hand = {self._process(p) for p in self.member_pods().values()}
+        if with_timeline:
+            self.recorder = TimelineRecorder(start)
+            self.recorder.record(start, self._situations(self.member_pods()))
+
+    def recovery_time(self, start: Instant, end: Instant) -> Duration | None:
+        """Time from `start` until all members took part for good: 0 if all did throughout, None if some do not at `end`."""
+        if not self.serving_intervals.open:
+            return None
+        gaps = self.serving_intervals.gaps(start, end)
+        return gaps[-1][1] - start if gaps else 0
+
+    # -- updates
+
+    def on_change(self, change: Any) -> None:
+        """Schedule one update for all relevant changes of this instant."""
+        resource, new, old = change.resource, change.new, change.old
+        if resource == "pods":
+            workload = self.workload_of_pod(new)
+            if workload is None:
+                return
+            name = self.member_of(new)
+            if name is None:
+                pass  # an update has not made it a member yet
+            elif is_terminating(new) and (old is None or not is_terminating(old)):
+                self._deletion_causes[name] = unavailability.deletion_cause(new, self._workload_object(workload))
+            elif change.type == "DELETED" and not is_terminating(new):
+                self._deletion_causes[name] = unavailability.DELETED
+            if change.type == "DELETED":
+                self._reported_ready.pop(new["metadata"]["uid"], None)
+                self._failing_since.pop(new["metadata"]["uid"], None)
+        elif resource == "nodes":
+            if old is not None and old["metadata"].get("annotations") == new["metadata"].get("annotations"):
+                return
+        elif resource == "persistentvolumeclaims":
+            self._states.clear()
+        elif resource != "services":
+            return
+        self._schedule_update()
+
+    def _schedule_update(self) -> None:
+        if not self._update_pending:
+            self._update_pending = True
+            self.world.loop.call_soon(self._update)
+
+    def _update(self) -> None:
+        self._update_pending = False
+        now = self.world.now
+        self._assign_pods()
+        pods = self.member_pods()
+        resolvable = self._are_resolvable(pods)
+        states = {n: self._member_state(name, pods.get(name), resolvable) for name, n in self._numbers.items()}
+        was_available = self.model.available
+        self.model.observe(now, states, store_available=all(s.model.available for s in self.stores))
+        self.model.advance(now)
+        if self.model.available != was_available:
+            for dependent in self.dependents:
+                dependent._schedule_update()
+        deadlines = [
+            self._report_readiness(self.members[name], pod) for name, pod in pods.items() if name in self.members
+        ]
+        further = self.further_pods()
+        for workload, pod in further:
+            self._report_ready(workload, pod, self._is_further_ready(workload, pod))
+        all_pods = [*pods.values(), *[pod for _, pod in further]]
+        self.shared_data.set(now, bool(self._deployments) and any(map(self._shares_data, all_pods)))
+        self.serving_intervals.set(now, self.all_serving())
+        self._record_unavailability(now, pods)
+        if self.recorder is not None:
+            self.recorder.record(now, self._situations(pods))
+        self._set_timer(now, all_pods, [at for at in deadlines if at is not None])
+
+    def _report_readiness(self, member: Member, pod: Obj) -> Instant | None:
+        """Set the readiness of the pod. Return when a probe that has begun to fail makes it unready."""
+        if member.workload.probe_tells is None:
+            return None
+        uid = pod["metadata"]["uid"]
+        if self._probe_passes(member, pod):
+            self._failing_since.pop(uid, None)
+            self._report_ready(member.workload, pod, True)
+            return None
+        if self._reported_ready.get(uid) and self._answers(pod):
+            # The process runs, so the kubelet waits for several failures.
+            unready_at = self._failing_since.setdefault(uid, self.world.now) + member.workload.probe_tolerance
+            if self.world.now < unready_at:
+                return unready_at
+        self._report_ready(member.workload, pod, False)
+        return None
+
+    def _is_further_ready(self, workload: Workload, pod: Obj) -> bool:
+        """Whether a pod is ready that is no member yet: beside the others it is a new server."""
+        is_admitted = self.model.admits_empty or workload.probe_tells == "process"
+        return self._answers(pod) and is_admitted and not self._waits_for_person(pod)
+
+    def _shares_data(self, pod: Obj) -> bool:
+        """Whether its server writes to the data of another one that still runs."""
+        return self.spec.software.second_server == "writes" and self.data_in_use_by(pod) != ""
+
+    def _probe_passes(self, member: Member, pod: Obj) -> bool:
+        """Whether the member's readiness probe passes.
+
+        Under OrderedReady a probe cannot require the other members, as the second pod is created only when the first is ready.
+        So a running member is ready while the group accepts no writes.
+        """
+        if not self._answers(pod):
+            return False
+        if self._waits_for_person(pod):
+            return member.workload.probe_tells == "process"
+        match member.workload.probe_tells:
+            case "leader":
+                return self._leads(member.name)
+            case "joined":
+                has_joined = self._reported_ready.get(pod["metadata"]["uid"], False) or not self.model.formed
+                return has_joined or member.workload.ordered or not self.members_isolated
+            case "group" if not member.workload.ordered:
+                return self.serves(member.name) and self.model.available
+            case "group" | "member":
+                return self.serves(member.name) or (member.workload.ordered and not self.model.available)
+        return True
+
+    def _set_timer(self, now: Instant, pods: Iterable[Obj], deadlines: list[Instant]) -> None:
+        """Schedule the next update for when the model has an event due, a member has started or a pod becomes unready."""
+        if self._timer is not None:
+            self._timer.cancel()
+        instants = [at for pod in pods if (at := self._started_at(pod)) is not None and at > now] + deadlines
+        if (at := self.model.next_change()) is not None:
+            instants.append(at)
+        self._timer = self.world.loop.call_at(min(instants), self._update) if instants else None
+
+    def _record_unavailability(self, now: Instant, pods: dict[str, Obj]) -> None:
+        for name in tuple(self._deletion_causes):
+            if self.serves(name) and not (name in pods and is_terminating(pods[name])):
+                self._deletion_causes.pop(name, None)
+        if self.model.available:
+            return
+        members = [
+            self._unavailable_member(m, pods.get(m)) for m, n in self._numbers.items() if not self.model.counts(n)
+        ]
+        stores = tuple(s.spec.title for s in self.stores if not s.model.available)
+        self.unavailabilities.append(Unavailability(now, tuple(members), stores))
+
+    def _situations(self, pods: dict[str, Obj]) -> dict[str, MemberSituation]:
+        """The situation of every member, for the timeline."""
+        return {name: self._situation(name, pods.get(name)) for name in self.members}
+
+    def _situation(self, name: str, pod: Obj | None) -> MemberSituation:
+        if pod is None:
+            return MemberSituation("down", reason=self._unavailable_member(name, None).cause)
+        serves, runs = self.serves(name), self.is_running(pod)
+        return MemberSituation(
+            "serving" if serves else "running" if runs else "down",
+            self._leads(name),
+            is_ready(pod),
+            pod["spec"].get("nodeName") or "",
+            revision_hash(pod),
+            "" if serves else self._unavailable_member(name, pod).cause,
+        )
+
+    # -- states of a member
+
+    def _member_state(self, name: str, pod: Obj | None, resolvable: bool) -> MemberState:
+        if pod is not None and self._takes_part(pod) and (resolvable or not self.model.formed):
+            if name not in self._losses and pod["metadata"]["uid"] != self._last_pods.get(name, pod["metadata"]["uid"]):
+                self._schedule_update()  # one pod has stopped, and another one takes its place at the same instant
+                self._losses[name] = self._loss(name, pod)
+                return MemberState(False, loss=self._losses[name])
+            self._losses.pop(name, None)
+            self._last_pods[name] = pod["metadata"]["uid"]
+            return self._running_state(name, pod)
+        if name not in self._losses:
+            self._losses[name] = self._loss(name, pod)
+        return MemberState(False, loss=self._losses[name])
+
+    def _running_state(self, name: str, pod: Obj) -> MemberState:
+        node, power_cuts = self._node(pod), self._power_cuts.get(pod["metadata"]["name"], 0)
+        last = self._states.get(name)
+        if last is not None and last[0] is pod and last[1] is node and last[2] == power_cuts:
+            return last[3]
+        state = MemberState(
+            True,
+            self._volume(pod) if self._holds_data else None,
+            self._process(pod),
+            address=pod["metadata"]["uid"],
+            segment=network_of(node) if node is not None else "",
+            zone=_zone(node),
+        )
+        self._states[name] = pod, node, power_cuts, state
+        return state
+
+    def _takes_part(self, pod: Obj) -> bool:
+        """Whether its process can work with the others."""
+        return self._answers(pod) and not is_disk_full(pod) and not self._waits_for_person(pod)
+
+    def _are_resolvable(self, pods: dict[str, Obj]) -> bool:
+        """Whether running members can find each other through DNS.
+
+        A headless Service publishes only ready members unless it has publishNotReadyAddresses. One published member is
+        enough, as the others connect to it. If the manifests do not contain the Service, it is assumed to be right.
+        """
+        workload = self.workload
+        if not workload.needs_peers:
+            return True  # each member is ready by itself
+        service = self.world.reader.get("services", workload.namespace, workload.service) if workload.service else None
+        if service is None or service["spec"].get("publishNotReadyAddresses"):
+            return True
+        return any(is_ready(p) and not is_terminating(p) and self._has_power(p) for p in pods.values())
+
+    def _unavailable_member(self, name: str, pod: Obj | None) -> UnavailableMember:
+        if pod is None:
+            return UnavailableMember(name, self._deletion_causes.get(name, unavailability.STARTING))
+        node = self._node(pod)
+        if node is not None and not has_power(node):
+            return UnavailableMember(name, "power", node["metadata"]["name"], _zone(node))
+        return UnavailableMember(name, self._cause(name, pod, node))
+
+    def _cause(self, name: str, pod: Obj, node: Obj | None) -> str:
+        """Why a member is unavailable that has a pod, on a node with power or on none."""
+        if revision_of(pod) == BAD:
+            return unavailability.BROKEN_REVISION
+        if is_hung(pod):
+            return unavailability.HUNG
+        if is_disk_full(pod):
+            return unavailability.DISK_FULL
+        if node is not None and network_of(node):
+            return unavailability.CUT_OFF
+        scheduled = condition(pod, "PodScheduled")
+        if scheduled is not None and scheduled["status"] == "False":
+            return unavailability.AWAITS_NODE if self.awaits_node(pod) else unavailability.UNSCHEDULABLE
+        if not self.is_running(pod):
+            return self._deletion_causes.get(name, unavailability.STARTING)
+        if name in self.waiting_for_person():
+            return unavailability.WAITS_FOR_PERSON
+        return unavailability.ISOLATED if self.members_isolated else unavailability.CATCHING_UP
+
+    def _report_ready(self, workload: Workload, pod: Obj, ready: bool) -> None:
+        """Set the annotation from which the simulated kubelet takes the result of the readiness probe."""
+        name, uid = pod["metadata"]["name"], pod["metadata"]["uid"]
+        if self._reported_ready.get(uid) == ready or workload.probe_tells is None:
+            return
+        try:
+            body = {"metadata": {"uid": uid, "annotations": {READY: "true" if ready else "false"}}}
+            self._client.patch("pods", workload.namespace, name, body)
+            self._reported_ready[uid] = ready
+        except StatusError:
+            return  # the pod has been deleted
+
+
+def _zone(node: Obj | None) -> str:
+    return str(((node or {}).get("metadata", {}).get("labels") or {}).get(ZONE, ""))

@@ -1,0 +1,228 @@
+"""Deploys manifests in a new world, with the worst placement that they allow.
+
+The scheduler may ignore preferences in a full cluster. So all nodes start cordoned. They are opened one at a time, zone by zone,
+each when no pending pod fits on the nodes before. Only the manifests' own rules then keep members apart.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+
+from quorate.drills.application import ZONE, Application
+from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement
+from quorate.drills.applications import application_specs
+from quorate.drills.durations import short_duration
+from quorate.drills.judged_as import judged_as
+from quorate.drills.manifests import (
+    AUTOSCALERS,
+    Manifest,
+    check_fields,
+    in_creation_order,
+    is_helm_test,
+    name_of,
+    not_served_warning,
+    placeholder_hint,
+)
+from quorate.drills.not_ready_reason import not_ready_reason
+from quorate.drills.ports import RehearsalError, World
+from quorate.drills.stores import stores_of
+from quorate.drills.workload import AnnotationError, is_rehearsed, namespace_of, workload_of
+from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.errors import StatusError
+from quorate.kube.pod import condition, is_ready
+from quorate.kube.ports import Writer
+from quorate.rehearse.cautions import cautions
+from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
+from quorate.simulator.checkpoint import Checkpoint
+from quorate.simulator.runtime.plan import Obj
+from quorate.software.recognition import SettingError
+
+READY_TIMEOUT: Duration = 30 * MINUTE
+"""How long a rehearsal waits for the next member. Under OrderedReady many slow members take hours in all."""
+DEFAULT_DELAYS = {"sim.quorate.dev/start-after": "5s", "sim.quorate.dev/stop-after": "3s"}
+"""How long containers take to start and stop, unless the pod template has these annotations."""
+WITHOUT_EFFECT = frozenset({"Ingress", "NetworkPolicy"})
+"""Kinds that change nothing for a StatefulSet here. Many repositories keep them with placeholders, such as the host HOSTNAME."""
+
+Deployed = Checkpoint[tuple[World, list[Application]]]
+
+
+@dataclass(frozen=True, slots=True)
+class DeployedWorld:
+    """A world in which all workloads serve. Each drill loads its own copy of the checkpoint."""
+
+    checkpoint: Deployed
+    workloads: tuple[ApplicationSpec, ...]
+    warnings: tuple[str, ...]
+
+
+def deploy(
+    world: World, manifests: tuple[Manifest, ...], judgement: Judgement = NO_JUDGEMENT, *, is_placed: bool = False
+) -> DeployedWorld:
+    """Create all objects and wait until the members of every application serve. Raises RehearsalError if they do not.
+
+    `is_placed`: the caller ties the pods to their nodes, so no node is cordoned.
+    """
+    warnings: list[str] = []
+    created: list[Manifest] = []
+    nodes = [] if is_placed else _cordon_nodes(world)
+    for manifest in in_creation_order(manifests):
+        try:
+            warning = create_manifest(world, manifest)
+        except RehearsalError as error:
+            raise RehearsalError(f"{error}{placeholder_hint(manifest.obj)}") from None
+        if warning:
+            warnings.append(warning)
+        else:
+            created.append(manifest)
+    specs = _application_specs(created, judgement)
+    if not specs:
+        skipped = next((w for w in warnings if ": StatefulSet " in w), "")
+        raise RehearsalError(skipped) if skipped else NothingToRehearseError(nothing_to_rehearse(manifests))
+    warnings += cautions(created, [w for s in specs for w in s.workloads])
+    applications = [Application(world, s) for s in specs]
+    by_title = {a.spec.title: a for a in applications}
+    for application in applications:
+        application.depend_on([by_title[title] for title in application.spec.stores])
+    for application in applications:
+        application.start()
+    _wait_until_serving(world, applications, nodes)
+    return DeployedWorld(checkpoint_of(world, applications), tuple(specs), tuple(warnings))
+
+
+def checkpoint_of(world: World, applications: list[Application]) -> Deployed:
+    unchanging = [
+        part
+        for a in applications
+        for part in (a.spec, a.spec.rules, *a.spec.workloads, *a.spec.members, *a.unavailabilities)
+    ]
+    return world.checkpoint((world, applications), *unchanging)
+
+
+def _application_specs(created: list[Manifest], judgement: Judgement) -> list[ApplicationSpec]:
+    """The applications, in the order of the manifests. The API server has already validated the StatefulSets."""
+    objects = [m.obj for m in created]
+    stateful_sets = [m for m in created if is_rehearsed(m.obj)]
+    for manifest in stateful_sets:
+        try:
+            workload_of(manifest.obj, judgement.quorum)
+        except AnnotationError as error:
+            raise RehearsalError(f"{manifest.source}: {error}") from None
+    try:
+        specs = application_specs([m.obj for m in stateful_sets], objects, judgement)
+    except SettingError as error:
+        raise RehearsalError(str(error)) from None
+    specs = [replace(s, stores=stores_of(s, specs, objects)) for s in specs]
+    return [replace(s, judged_as=judged_as(s)) for s in specs]
+
+
+def _cordon_nodes(world: World) -> list[str]:
+    """Cordon every node and return the names, zone by zone."""
+    client = world.client("system:admin", "rehearsal")
+    names = [n["metadata"]["name"] for n in sorted(world.reader.list("nodes"), key=_zone_then_name)]
+    _cordon(client, names, True)
+    return names
+
+
+def _zone_then_name(node: Obj) -> tuple[str, int, str]:
+    meta = node["metadata"]
+    return (meta.get("labels") or {}).get(ZONE, ""), len(meta["name"]), meta["name"]
+
+
+def create_manifest(world: World, manifest: Manifest) -> str:
+    """Create the object as `kubectl apply` would. Return a warning if it is skipped, else "".
+
+    A StorageClass of the manifests replaces the one that the world already has.
+    """
+    obj = with_default_delays(manifest.obj) if is_rehearsed(manifest.obj) else manifest.obj
+    if is_helm_test(manifest):
+        return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped: it belongs to the tests of a Helm chart"
+    if obj["kind"] in AUTOSCALERS:
+        return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped: drills use a fixed number of members"
+    resource = world.resource_of(obj)
+    if resource is None:
+        return not_served_warning(manifest)
+    check_fields(manifest)
+    if obj["kind"] == "StatefulSet" and not obj["metadata"].get("name"):
+        raise RehearsalError(f"{manifest.source}: a StatefulSet with generateName cannot be rehearsed: give it a name")
+    client = world.client("system:admin", "kubectl-client-side-apply")
+    try:
+        if world.is_namespaced(resource):
+            namespace = namespace_of(obj)
+            obj = {**obj, "metadata": {**obj["metadata"], "namespace": namespace}}
+            if world.reader.get("namespaces", "", namespace) is None:
+                client.create("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
+        if obj["kind"] == "StorageClass" and world.reader.get(resource, "", name_of(obj)) is not None:
+            client.delete(resource, "", name_of(obj))
+        client.create(resource, obj)
+    except StatusError as error:
+        if error.reason == "Invalid" and obj["kind"] in WITHOUT_EFFECT:
+            return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped, as no drill needs it: {error.message}"
+        # Every cluster has some objects of its own, such as the Service "kubernetes". They come along in exports.
+        if error.reason != "AlreadyExists":
+            raise RehearsalError(f"{manifest.source}: {error.message}") from None
+    if obj["kind"] == "CustomResourceDefinition":
+        world.run_for(SECOND)
+    return ""
+
+
+def with_default_delays(stateful_set: Obj) -> Obj:
+    """Add DEFAULT_DELAYS to the pod template. Annotations that it already has keep their values."""
+    try:
+        template = stateful_set["spec"]["template"]
+        meta = template.get("metadata") or {}
+        annotations = {**DEFAULT_DELAYS, **(meta.get("annotations") or {})}
+        template = {**template, "metadata": {**meta, "annotations": annotations}}
+        return {**stateful_set, "spec": {**stateful_set["spec"], "template": template}}
+    except (KeyError, TypeError, AttributeError):
+        return stateful_set  # the API server reports the malformed field
+
+
+def _wait_until_serving(world: World, applications: list[Application], nodes: list[str]) -> None:
+    """Advance the world until all members serve. Open the next node whenever a pod is unschedulable, at the end all.
+
+    With several StatefulSets only one node at a time is open, and the first one again when all pods have a node: else a rule that
+    spreads one of them would spread the others, too.
+    """
+    client = world.client("system:admin", "rehearsal")
+    has_several = sum(len(a.spec.workloads) for a in applications) > 1
+    deadline, most_ready = world.now + READY_TIMEOUT, 0
+    world.run_for(SECOND)
+    last = -1
+    while not all(a.all_serving() for a in applications):
+        ready = sum(map(_ready_members, applications))
+        if ready > most_ready:
+            deadline, most_ready = world.now + READY_TIMEOUT, ready
+        if world.now >= deadline:
+            raise RehearsalError(_never_ready_message(applications))
+        is_waiting = any(_is_unschedulable(p) for a in applications for p in a.member_pods().values())
+        following = last + 1 if is_waiting else 0 if has_several and last > 0 else last
+        if last < len(nodes) and following != last:
+            if has_several and last >= 0:
+                _cordon(client, nodes[last : last + 1], True)
+            _cordon(client, nodes[following : following + 1] or nodes, None)
+            last = following
+        # Before the next pods are created, those that wait have a node.
+        world.run_for(SECOND // 10 if has_several and is_waiting else SECOND)
+    _cordon(client, nodes, None)
+    world.run_for(SECOND)
+
+
+def _cordon(client: Writer, nodes: Iterable[str], unschedulable: bool | None) -> None:
+    for name in nodes:
+        client.patch("nodes", "", name, {"spec": {"unschedulable": unschedulable}})
+
+
+def _is_unschedulable(pod: Obj) -> bool:
+    scheduled = condition(pod, "PodScheduled")
+    return scheduled is not None and scheduled["status"] == "False"
+
+
+def _ready_members(application: Application) -> int:
+    return sum(is_ready(p) for p in application.member_pods().values())
+
+
+def _never_ready_message(applications: list[Application]) -> str:
+    application = next(a for a in applications if not a.all_serving())
+    ready = _ready_members(application)
+    progress = f"{ready} of {len(application.members)} after {short_duration(READY_TIMEOUT)}"
+    return f"{application.workload.kind} {application.spec.title} never became ready ({progress}): {not_ready_reason(application)}"

@@ -1,0 +1,77 @@
+"""Drills as data: a description and a list of steps. Each drill is a YAML file in `drills/`, named like the drill."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """A step with its arguments, by the names of the function's parameters."""
+
+    name: str
+    run: Callable[..., None]
+    arguments: Mapping[str, Any]
+
+    @property
+    def text(self) -> str:
+        """The step as a person reads it, e.g. "drain leader, follower"."""
+        values = [v for k, v in self.arguments.items() if k not in ("within", "maintenance")]
+        words = [str(w) for v in values for w in (v if isinstance(v, list) else [v]) if not isinstance(w, tuple)]
+        return f"{self.name.replace('-', ' ')} {', '.join(words)}".rstrip()
+
+
+@dataclass(frozen=True, slots=True)
+class Drill:
+    """One drill.
+
+    planned     whether it is planned work, which should not interrupt the quorum for long, rather than an accident
+    default     whether it runs without being named
+    rank        position among the others
+    workloads   titles of the workloads against which it runs; None: all
+    """
+
+    name: str
+    about: str
+    planned: bool
+    steps: tuple[Step, ...]
+    default: bool = True
+    rank: int = 100
+    workloads: frozenset[str] | None = None
+
+    @property
+    def restarts_all(self) -> bool:
+        """Whether it restarts all members at once, which no software survives without an outage."""
+        return any(s.name in ("delete-pod", "kill") and s.arguments.get("of") in ("all", "100%") for s in self.steps)
+
+    def concerns(self, workload: str) -> bool:
+        return self.workloads is None or workload in self.workloads
+
+
+@lru_cache(maxsize=1)
+def drills() -> tuple[Drill, ...]:
+    """Return all drills that come with Quorate, sorted by `rank`."""
+    from quorate.drills.drill_file import parse_drill
+
+    folder = Path(__file__).with_name("drills")
+    files = [f for f in folder.iterdir() if f.name.endswith(".yaml")]
+    return in_order(parse_drill(f.read_text("utf-8"), f.name, f.name.removesuffix(".yaml")) for f in files)
+
+
+def default_drills() -> tuple[Drill, ...]:
+    """Return the drills that run without being named."""
+    return tuple(d for d in drills() if d.default)
+
+
+def in_order(drills: Iterable[Drill]) -> tuple[Drill, ...]:
+    return tuple(sorted(drills, key=_rank))
+
+
+def _rank(drill: Drill) -> tuple[int, str]:
+    return drill.rank, drill.name
+
+
+def drill_named(name: str) -> Drill | None:
+    return next((d for d in drills() if d.name == name), None)

@@ -1,0 +1,299 @@
+"""Runs the steps of one drill in one world, with what steps share: the members by role, and waits with time limits."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from quorate.drills.application import Application
+from quorate.drills.conditions import HUNG
+from quorate.drills.drill import Drill, Step
+from quorate.drills.members import REVISION, revision_hash
+from quorate.drills.not_ready_reason import not_ready_reason
+from quorate.drills.ports import World
+from quorate.drills.steps.errors import NotApplicableError, StepError
+from quorate.drills.steps.nodes import zone_of
+from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.pod import is_ready, is_terminating
+from quorate.kube.times import parse_duration
+from quorate.simulator.runtime.plan import Obj
+
+
+@dataclass(slots=True)
+class DrillLog:
+    """Messages for the verdict, in the order in which they occurred.
+
+    timeouts           waits that reached their time limit
+    manual_steps       interventions that the drill itself does not include
+    refused_evictions  evictions that were refused at first
+    notes              other facts for the report
+    skipped            why the drill does not apply to this workload; "" if it ran
+    """
+
+    timeouts: list[str] = field(default_factory=list)
+    manual_steps: list[str] = field(default_factory=list)
+    refused_evictions: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    skipped: str = ""
+
+
+class DrillRunner:
+    """Runs drills against the members of one application.
+
+    drained_nodes, crashed_nodes   until they are uncordoned, or have power again
+    broken_pods                    uids of the pods that stay broken until they are replaced
+    old_template                   the pod template before the last update
+    updates                        how many there were
+    last_node                      highest number of a node that was added
+    startup                        how long a member that starts answers nobody (slow-start)
+    """
+
+    def __init__(self, world: World, application: Application) -> None:
+        self.world, self.application = world, application
+        self.workload = application.workload
+        self.client = world.client("drill", "rehearsal")
+        self.rng = world.rng.stream("drill")
+        self.log = DrillLog()
+        self.drained_nodes: list[str] = []
+        self.crashed_nodes: list[str] = []
+        self.broken_pods: set[str] = set()
+        self.old_template: Obj | None = None
+        self.revision: str | None = None
+        """The revision of the last update, until it is reverted."""
+        self.updates = self.last_node = 0
+        self.startup: Duration = 0
+        self._watches_restarts = False
+
+    def run(self, drill: Drill) -> DrillLog:
+        try:
+            self.play(drill.steps)
+        except StepError as error:
+            self.log.timeouts.append(str(error))
+        except NotApplicableError as error:
+            self.log.skipped = str(error)
+        return self.log
+
+    def play(self, steps: Sequence[Step]) -> None:
+        """Run the steps. Raises StepError and NotApplicableError."""
+        for step in steps:
+            if self.application.recorder is not None:
+                self.application.recorder.add_step(self.world.now, step.text)
+            step.run(self, **step.arguments)
+
+    # -- members and nodes by role
+
+    def member_pods(self) -> dict[str, Obj]:
+        """The pods of the members by name."""
+        return self.application.member_pods()
+
+    def select(self, members: Any) -> list[str]:
+        """Return the names of the members that an argument of the kind "members" means, the leader first.
+
+        The first follower is one that is ready, if possible on another node than the leader; of these the lowest one.
+        """
+        pods = self.member_pods()
+        if not pods:
+            raise StepError(f"{self.workload.name} has no pods")
+        leader = self.application.leader
+        first = leader if leader in pods else next(iter(pods))
+        assert first is not None
+        leader_node = pods[first]["spec"].get("nodeName")
+        followers = [n for n in pods if n != first]
+        followers.sort(key=lambda n: (not is_ready(pods[n]), pods[n]["spec"].get("nodeName") == leader_node))
+        ranked = [first, *followers]
+        named = members if isinstance(members, list) else [members]
+        return list(dict.fromkeys(name for member in named for name in self._chosen(member, ranked)))
+
+    def _chosen(self, member: str | int, ranked: list[str]) -> list[str]:
+        if isinstance(member, int):
+            return ranked[:member]
+        if member.endswith("%"):
+            return ranked[: max(1, len(ranked) * int(member[:-1]) // 100)]
+        if member == "follower":
+            return ranked[1:2] or ranked
+        if member == "broken":
+            pods = self.member_pods()
+            return [name for name in ranked if pods[name]["metadata"]["uid"] in self.broken_pods]
+        if member == "random":
+            return [self.rng.choice(ranked)]
+        return ranked if member == "all" else [member] if member in ranked else ranked[:1]
+
+    def nodes_of(self, members: Any) -> list[str]:
+        """Return the names of the members' nodes, each once."""
+        pods, names = self.member_pods(), []
+        for name in self.select(members):
+            node = pods[name]["spec"].get("nodeName")
+            if not node:
+                raise StepError(f"{name} is not scheduled")
+            names.append(str(node))
+        return list(dict.fromkeys(names))
+
+    def nodes_in_zones_of(self, members: Any) -> list[str]:
+        zones = {self.zone(name) for name in self.nodes_of(members)}
+        if members == "leader":
+            zones = {self._worst_zone(*zones)}
+        return [n["metadata"]["name"] for n in self.world.reader.list("nodes") if zone_of(n) in zones]
+
+    def _worst_zone(self, of_leader: str) -> str:
+        """The leader's zone, unless only the loss of another one leaves too few members."""
+        members: dict[str, list[str]] = {of_leader: []}
+        for name, pod in self.member_pods().items():
+            members.setdefault(self.zone(pod["spec"].get("nodeName") or ""), []).append(name)
+        are_enough_without = self.application.spec.are_enough_without
+        return next((zone for zone, away in members.items() if not are_enough_without(away)), of_leader)
+
+    def zone(self, node: str) -> str:
+        found = self.world.reader.get("nodes", "", node)
+        return zone_of(found) if found is not None else ""
+
+    def annotate(self, resource: str, name: str, annotation: str, value: str | None, namespace: str = "") -> None:
+        self.client.patch(resource, namespace, name, {"metadata": {"annotations": {annotation: value}}})
+
+    def annotate_pod(self, member: str, annotation: str, value: str | None) -> None:
+        self.annotate("pods", self._pod_name(member), annotation, value, self.workload.namespace)
+
+    def delete_pod(self, member: str) -> None:
+        self.client.delete("pods", self.workload.namespace, self._pod_name(member))
+
+    def _pod_name(self, member: str) -> str:
+        pod = self.member_pods().get(member)
+        return str(pod["metadata"]["name"]) if pod is not None else member
+
+    # -- members that hang
+
+    def watch_restarts(self) -> None:
+        """A process that starts does not hang any more, or does so for `startup`."""
+        if not self._watches_restarts:
+            self._watches_restarts = True
+            self.world.subscribe(self._on_change)
+
+    def _on_change(self, change: Any) -> None:
+        new, old = change.new, change.old
+        if change.resource != "pods" or change.type == "DELETED" or self.application.workload_of_pod(new) is None:
+            return
+        started = _started(new)
+        if started and (old is None or _started(old) != started):
+            self.world.loop.call_soon(self._set_hung, new, "true" if self.startup else None)
+            if self.startup:
+                self.world.loop.call_later(self.startup, self._set_hung, new, None)
+
+    def _set_hung(self, pod: Obj, value: str | None) -> None:
+        """Do nothing if the pod's containers have restarted meanwhile."""
+        meta = pod["metadata"]
+        now = self.world.reader.get("pods", meta["namespace"], meta["name"])
+        is_same = now is not None and now["metadata"]["uid"] == meta["uid"] and _started(now) == _started(pod)
+        if is_same and meta["uid"] not in self.broken_pods:
+            self.annotate("pods", meta["name"], HUNG, value, meta["namespace"])
+
+    # -- the StatefulSet or Deployment
+
+    def workload_object(self) -> Obj:
+        workload = self.workload
+        obj = self.world.reader.get(workload.resource, workload.namespace, workload.name)
+        if obj is None:
+            raise StepError(f"{workload.kind} {workload.name} does not exist any more")
+        return obj
+
+    def patch_workload(self, body: Obj) -> None:
+        self.client.patch(self.workload.resource, self.workload.namespace, self.workload.name, body)
+
+    def patch_revision(self, revision: str | None) -> None:
+        self.patch_workload({"spec": {"template": {"metadata": {"annotations": {REVISION: revision}}}}})
+
+    def blocking_ordinal(self) -> int | None:
+        """Return the lowest member of a StatefulSet that is neither ready nor of the newest revision."""
+        if self.workload.kind == "Deployment":
+            return None  # it replaces such pods by itself
+        revision = (self.workload_object().get("status") or {}).get("updateRevision")
+        pods = self.application.pods(self.workload)
+        return next(
+            (o for o, p in pods.items() if revision_hash(p) != revision and not is_ready(p) and not is_terminating(p)),
+            None,
+        )
+
+    def delete_outdated_pods(self, within: str) -> None:
+        """Update an OnDelete set as an operator does: delete the highest ordinal first, the next when all pods are ready."""
+        self.wait(self._is_observed, within)
+        for ordinal in sorted(self.workload.updated_ordinals, reverse=True):
+            revision = (self.workload_object().get("status") or {}).get("updateRevision")
+            pod = self.application.pods(self.workload).get(ordinal)
+            if pod is None or revision_hash(pod) == revision:
+                continue
+            self.delete_pod(self.workload.pod_name(ordinal))
+            note = "each pod was deleted manually (OnDelete)"
+            if note not in self.log.notes:
+                self.log.notes.append(note)
+            if not self.wait(self._are_all_ready, within):
+                reason = not_ready_reason(self.application)
+                raise StepError(f"{self.workload.pod_name(ordinal)} is not ready {within} after its update: {reason}")
+
+    def is_scaled(self) -> bool:
+        return len(self.application.all_pods(self.workload)) == self.workload_object()["spec"]["replicas"]
+
+    def _is_observed(self) -> bool:
+        obj = self.workload_object()
+        observed = (obj.get("status") or {}).get("observedGeneration")
+        return bool(observed == obj["metadata"]["generation"])
+
+    def _are_all_ready(self) -> bool:
+        pods = self.application.all_pods(self.workload)
+        replicas = self.workload_object()["spec"]["replicas"]
+        return len(pods) == replicas and all(is_ready(p) and not is_terminating(p) for p in pods)
+
+    def is_rolled_out(self) -> bool:
+        """Whether all pods are ready, and all that the partition does not hold back have the newest revision."""
+        if not self._is_observed() or not self._are_all_ready():
+            return False
+        stateful_set = self.workload_object()
+        if self.workload.kind == "Deployment":
+            return bool(stateful_set["status"].get("updatedReplicas", 0) == stateful_set["spec"]["replicas"])
+        revision = stateful_set["status"].get("updateRevision")
+        partition = ((stateful_set["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}).get(
+            "partition"
+        ) or 0
+        updated = self.workload.ordinals[partition:]
+        return all(
+            revision_hash(p) == revision for o, p in self.application.pods(self.workload).items() if o in updated
+        )
+
+    # -- waits
+
+    def wait_until_healthy(self, within: str) -> None:
+        """Go on after this time if only members are missing whose volumes are on drained or crashed nodes. Raises StepError."""
+        if not self.wait(self.application.all_serving, within) and not self._only_await_nodes():
+            reason = not_ready_reason(self.application)
+            raise StepError(f"{self.workload.name} has not recovered after {within}: {reason}")
+
+    def _only_await_nodes(self) -> bool:
+        """Whether all members that do not serve wait for nodes that are drained or have no power, and will return."""
+        away = {self._host(name) for name in (*self.drained_nodes, *self.crashed_nodes)}
+        pods = self.member_pods()
+        missing = [name for name in self.application.members if not self.application.serves(name)]
+        return bool(missing) and all(
+            name in pods and self.application.awaits_node(pods[name]) in away for name in missing
+        )
+
+    def _host(self, node: str) -> str:
+        found = self.world.reader.get("nodes", "", node)
+        return str(found["metadata"]["labels"][HOSTNAME]) if found is not None else node
+
+    def wait(self, condition: Callable[[], bool], within: str) -> bool:
+        """Advance the world until the condition holds, checked every second. False if it does not hold `within` that time.
+
+        The condition must not read the clock: seconds in which nothing happens are skipped.
+        """
+        deadline: Instant = self.world.now + parse_duration(within)
+        while not condition():
+            now, due = self.world.now, self.world.loop.next_due()
+            if now >= deadline:
+                return False
+            until = deadline if due is None else min(due, deadline)
+            self.world.run_for(max(1, -((now - until) // SECOND)) * SECOND)
+        return True
+
+
+def _started(pod: Obj) -> list[str]:
+    """When the containers of the pod have started; [] if some do not run."""
+    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    times = [((s.get("state") or {}).get("running") or {}).get("startedAt") or "" for s in statuses]
+    return times if all(times) else []

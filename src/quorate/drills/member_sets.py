@@ -1,0 +1,70 @@
+"""What several fixes ask about the members of an application: their common labels, and the container of the server."""
+
+from collections.abc import Sequence
+
+from quorate.drills.application_spec import ApplicationSpec
+from quorate.drills.workload import is_rehearsed, namespace_of, title_of
+from quorate.kube.selectors import matches
+from quorate.simulator.runtime.plan import Obj
+
+
+def selector_of_members(objects: Sequence[Obj], spec: ApplicationSpec, stateful_set: Obj) -> Obj | None:
+    """Return a selector of all the application's pods and no others; None if their labels allow none.
+
+    A rule must concern all of them: two budgets would let two members be evicted at the same time.
+    """
+    own = sets_of_members(objects, spec, stateful_set)
+    titles = {title_of(o) for o in own}
+    namespace = namespace_of(stateful_set)
+    strangers = [
+        t for o in objects if title_of(o) not in titles and (t := pod_labels(o)) and namespace_of(o) == namespace
+    ]
+    if len(own) == 1:
+        selector = own[0]["spec"]["selector"]
+        return _without(strangers, dict(selector), pod_labels(own[0])) or dict(selector)
+    # The labels of selectors never change; others may contain a version, and pods of two revisions would not see each other.
+    constant = set.intersection(*(set(o["spec"]["selector"].get("matchLabels") or {}) for o in own))
+    labels = {k: v for o in own for k, v in pod_labels(o).items()}
+    common = {k: v for k, v in labels.items() if k in constant and all(pod_labels(o).get(k) == v for o in own)}
+    return _without(strangers, {"matchLabels": common}, labels) if common else None
+
+
+def _without(strangers: Sequence[dict[str, str]], selector: Obj, labels: dict[str, str]) -> Obj | None:
+    """Exclude the pods of other workloads by a label that only they have; None if there is none.
+
+    `labels`: all labels of the members. Many charts select a database by labels that its user interface has, too.
+    """
+    expressions = list(selector.get("matchExpressions") or ())
+    while selected := [t for t in strangers if matches({**selector, "matchExpressions": expressions}, t)]:
+        keys = [k for k in selected[0] if k not in labels]
+        if not keys:
+            return None
+        expressions.append({"key": keys[-1], "operator": "DoesNotExist"})
+    return {**selector, "matchExpressions": expressions} if expressions else selector
+
+
+def sets_of_members(objects: Sequence[Obj], spec: ApplicationSpec, stateful_set: Obj) -> list[Obj]:
+    """Return the StatefulSets that one rule must concern: those of the application whose members this set's can stand in for."""
+    if spec.software.watchers:
+        return [stateful_set]
+    titles = {w.title for w in spec.workloads}
+    tasks = {m.workload.title: (i in spec.rules.arbiters, i in spec.rules.no_vote) for i, m in enumerate(spec.members)}
+    if (False, False) not in tasks.values():  # nobody both has data and votes
+        titles = {title for title, task in tasks.items() if task == tasks.get(title_of(stateful_set))}
+    return [o for o in objects if is_rehearsed(o) and title_of(o) in titles]
+
+
+def main_container(stateful_set: Obj) -> Obj:
+    """Return the container that mounts the data, else the first one; not that of a Sentinel beside a server."""
+    spec = stateful_set["spec"]
+    claims = [t["metadata"]["name"] for t in spec.get("volumeClaimTemplates") or ()]
+    containers: list[Obj] = spec["template"]["spec"]["containers"]
+    servers = [c for c in containers if "sentinel" not in c["name"]] or containers
+    has_data = (c for c in servers if any(m.get("name") in claims for m in c.get("volumeMounts") or ()))
+    return next(has_data, servers[0])
+
+
+def pod_labels(obj: Obj) -> dict[str, str]:
+    """Return the labels of the pods that a controller makes."""
+    template = (obj.get("spec") or {}).get("template")
+    return ((template.get("metadata") or {}).get("labels") or {}) if isinstance(template, dict) else {}

@@ -1,0 +1,244 @@
+"""The members of an application: their pods, processes and volumes."""
+
+from collections.abc import Sequence
+
+from quorate.drills.application_spec import ApplicationSpec
+from quorate.drills.conditions import has_power, is_hung
+from quorate.drills.pod_data import claims_of, data_identity, hosts_of_volume
+from quorate.drills.ports import World
+from quorate.drills.workload import Workload
+from quorate.kube.clock import Instant
+from quorate.kube.identity_cache import by_identity
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import condition, is_terminating, phase
+from quorate.kube.times import parse_time
+from quorate.simulator.runtime.plan import Obj
+from quorate.software.entry import Loss
+
+REVISION = "rehearsal.quorate.dev/revision"
+"""Pod template annotation that a drill changes to create a revision. The application of revision "bad" never serves."""
+BAD = "bad"
+
+
+class Members:
+    """The members of one application in a world.
+
+    workload   its first StatefulSet or Deployment, which has the data
+    members    pod name -> member
+    all_names  name of a Deployment's pod -> the member that it is, or was
+    """
+
+    def __init__(self, world: World, spec: ApplicationSpec) -> None:
+        self.world, self.spec, self.workload = world, spec, spec.workloads[0]
+        self.members = {m.name: m for m in spec.members}
+        self._losses: dict[str, Loss] = {}
+        self._last_pods: dict[str, str] = {}
+        """Member -> uid of the pod with which it last took part."""
+        self._power_cuts: dict[str, int] = {}
+        self.all_names: dict[str, str] = {}
+        self._pod_names: dict[str, str] = {}
+        """Member of a Deployment -> the name of its present pod."""
+        self._started_by_hand: set[str] | None = None
+        """The processes that a person has started completely, if the software requires that. None: all have been."""
+        self._deployments = [w for w in spec.workloads if w.kind == "Deployment"]
+        self._member_pods: tuple[int, dict[str, Obj]] | None = None
+        """(revision of the world, the result of `member_pods` at it)."""
+
+    def pods(self, workload: Workload | None = None) -> dict[int, Obj]:
+        """The members' pods of one workload, by default the first one, by ordinal."""
+        workload = workload or self.workload
+        if workload.kind == "Deployment":
+            names = {o: self._pod_names.get(workload.pod_name(o), "") for o in workload.ordinals}
+            found = {o: self.world.reader.get("pods", workload.namespace, name) for o, name in names.items()}
+            return {o: pod for o, pod in found.items() if pod is not None}
+        out: dict[int, Obj] = {}
+        for pod in self.all_pods(workload):
+            base, _, ordinal = pod["metadata"]["name"].rpartition("-")
+            if base == workload.name and ordinal.isdecimal():
+                out[int(ordinal)] = pod
+        return dict(sorted(out.items()))
+
+    def member_pods(self) -> dict[str, Obj]:
+        """The pods of all workloads by the name of the member. Do not change the result."""
+        revision = self.world.revision
+        if self._member_pods is None or self._member_pods[0] != revision:
+            pods = {w.pod_name(ordinal): pod for w in self.spec.workloads for ordinal, pod in self.pods(w).items()}
+            self._member_pods = revision, pods
+        return self._member_pods[1]
+
+    def all_pods(self, workload: Workload) -> Sequence[Obj]:
+        """The pods of a workload. An update of a Deployment creates some before others are deleted."""
+        reader, obj = self.world.reader, self._workload_object(workload)
+        if obj is None:
+            return []
+        uid = obj["metadata"]["uid"]
+        if workload.kind == "StatefulSet":
+            return reader.indexed("pods", "owner", uid)
+        replica_sets = reader.indexed("replicasets.apps", "owner", uid)
+        pods = (p for r in replica_sets for p in reader.indexed("pods", "owner", r["metadata"]["uid"]))
+        return sorted(pods, key=_age)
+
+    def further_pods(self) -> list[tuple[Workload, Obj]]:
+        """The pods of Deployments that are no members yet, since an older one still runs."""
+        if not self._deployments:
+            return []
+        members = set(self._pod_names.values())
+        return [(w, p) for w in self._deployments for p in self.all_pods(w) if p["metadata"]["name"] not in members]
+
+    def _assign_pods(self) -> None:
+        """Let each member of a Deployment keep its pod while that runs; then another pod takes its place."""
+        for workload in self._deployments:
+            own = self.pods(workload)
+            others = [p for w, p in self.further_pods() if w is workload]
+            others.sort(key=self.is_running, reverse=True)
+            for ordinal in workload.ordinals:
+                pod = own.get(ordinal)
+                if others and (pod is None or (not self.is_running(pod) and self.is_running(others[0]))):
+                    member, name = workload.pod_name(ordinal), others.pop(0)["metadata"]["name"]
+                    self._pod_names[member], self.all_names[name] = name, member
+                    self._member_pods = None
+
+    def member_of(self, pod: Obj) -> str | None:
+        """The name of the member that the pod is, or was; None for any other pod."""
+        workload, name = self.workload_of_pod(pod), pod["metadata"]["name"]
+        if workload is None or workload.kind == "StatefulSet":
+            return name if workload is not None else None
+        return next((member for member, own in self._pod_names.items() if own == name), None)
+
+    def _workload_object(self, workload: Workload) -> Obj | None:
+        return self.world.reader.get(workload.resource, workload.namespace, workload.name)
+
+    def workload_of_pod(self, pod: Obj) -> Workload | None:
+        """The workload to which the pod belongs by its names; None for a pod of another application."""
+        meta = pod["metadata"]
+        base, _, ordinal = meta["name"].rpartition("-")
+        for workload in self.spec.workloads:
+            is_deployed = workload.kind == "Deployment" and _is_deployed_by(pod, workload)
+            is_in_set = workload.kind == "StatefulSet" and base == workload.name and ordinal.isdecimal()
+            if workload.namespace == meta.get("namespace") and (is_deployed or is_in_set):
+                return workload
+        return None
+
+    def is_running(self, pod: Obj) -> bool:
+        """Whether the member's process has started, in a working revision and on a node with power."""
+        started = self._started_at(pod)
+        return started is not None and started <= self.world.now
+
+    def _started_at(self, pod: Obj) -> Instant | None:
+        """When the member's process has started, perhaps in the future; None if it does not start in this state."""
+        started = _last_container_start(pod)
+        if started is None or not self._has_power(pod) or (self._deployments and self.locked_out_by(pod)):
+            return None
+        return started + self.spec.start
+
+    def _containers_started_at(self, pod: Obj) -> Instant | None:
+        started = _last_container_start(pod)
+        return started if started is not None and self._has_power(pod) else None
+
+    def locked_out_by(self, pod: Obj) -> str:
+        """The name of the pod whose server has locked the data of this one; "" if there is none."""
+        return self.data_in_use_by(pod) if self.spec.software.second_server == "refuses" else ""
+
+    def data_in_use_by(self, pod: Obj) -> str:
+        """The name of the pod whose server had the data of this one before, and still runs; "" if there is none."""
+        if not self._deployments:
+            return ""
+        workload, started = self.workload_of_pod(pod), self._containers_started_at(pod)
+        if workload is None or workload.kind != "Deployment" or not workload.shared_claim or started is None:
+            return ""  # pods of a StatefulSet have names, after which they can name their directories
+        key = (started, pod["metadata"]["name"])
+        running = [p for p in self.all_pods(workload) if not self._has_ended(p)]
+        others = ((at, p["metadata"]["name"]) for p in running if (at := self._containers_started_at(p)) is not None)
+        return min((other for other in others if other < key), default=(0, ""))[1]
+
+    def _has_ended(self, pod: Obj) -> bool:
+        """Whether the time is over that it had to stop: its node was lost, and has not reported yet that nothing runs."""
+        return is_terminating(pod) and parse_time(pod["metadata"]["deletionTimestamp"]) <= self.world.now
+
+    def _answers(self, pod: Obj) -> bool:
+        started = self._started_at(pod)
+        return started is not None and started <= self.world.now and not is_hung(pod)
+
+    def _waits_for_person(self, pod: Obj) -> bool:
+        return self._started_by_hand is not None and self._process(pod) not in self._started_by_hand
+
+    def _process(self, pod: Obj) -> str:
+        """The identity of the member's process: another one after each restart of its containers or its machine."""
+        return f"{pod['metadata']['uid']} {_container_starts(pod)} {self._power_cuts.get(pod['metadata']['name'], 0)}"
+
+    def _volume(self, pod: Obj) -> str:
+        """The identity of the member's data."""
+        namespace = pod["metadata"]["namespace"]
+
+        def volume_of_claim(name: str) -> str:
+            claim = self.world.reader.get("persistentvolumeclaims", namespace, name)
+            return str((claim or {}).get("spec", {}).get("volumeName") or "")
+
+        volume = data_identity(pod, volume_of_claim)
+        return f"{volume}/{pod['metadata']['name']}" if self.spec.loses_host_name else volume
+
+    def awaits_node(self, pod: Obj) -> str:
+        """The host name of the node that alone has the volumes of an unschedulable pod; "" if there is no such node."""
+        scheduled = condition(pod, "PodScheduled")
+        if scheduled is None or scheduled["status"] != "False":
+            return ""
+        for name in claims_of(pod):
+            claim = self.world.reader.get("persistentvolumeclaims", pod["metadata"]["namespace"], name) or {}
+            volume = self.world.reader.get("persistentvolumes", "", claim.get("spec", {}).get("volumeName") or "")
+            if volume is not None and len(hosts := hosts_of_volume(volume)) == 1:
+                return hosts[0]
+        return ""
+
+    def _node(self, pod: Obj) -> Obj | None:
+        return self.world.reader.get("nodes", "", pod["spec"].get("nodeName", ""))
+
+    def _has_power(self, pod: Obj) -> bool:
+        node = self.world.reader.get("nodes", "", pod["spec"].get("nodeName", ""))
+        return node is not None and has_power(node)
+
+    def _loss(self, name: str, pod: Obj | None) -> Loss:
+        """How a member was lost that has just stopped to take part."""
+        node = self._node(pod) if pod is not None else None
+        if pod is None or node is None:
+            return "stopped"  # it was deleted, and perhaps created again
+        if not has_power(node):
+            self._power_cuts[name] = self._power_cuts.get(name, 0) + 1
+            return "hung"
+        if is_hung(pod):
+            return "hung"
+        is_new = pod["metadata"]["uid"] != self._last_pods.get(name)
+        return "stopped" if is_terminating(pod) or is_new else "killed"
+
+
+def _is_deployed_by(pod: Obj, deployment: Workload) -> bool:
+    template = (pod["metadata"].get("labels") or {}).get("pod-template-hash")
+    return (controller_of(pod) or {}).get("name") == f"{deployment.name}-{template}"
+
+
+def _age(pod: Obj) -> tuple[str, str]:
+    return pod["metadata"]["creationTimestamp"], pod["metadata"]["name"]
+
+
+@by_identity
+def _last_container_start(pod: Obj) -> Instant | None:
+    """When the last container has started; None unless all run, in a working revision."""
+    if phase(pod) != "Running" or revision_of(pod) == BAD:
+        return None
+    started = _container_starts(pod)
+    return max(map(parse_time, started)) if started and all(started) else None
+
+
+def _container_starts(pod: Obj) -> list[str]:
+    """When each container has started; "" for one that does not run."""
+    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    return [((s.get("state") or {}).get("running") or {}).get("startedAt") or "" for s in statuses]
+
+
+def revision_of(pod: Obj) -> str:
+    return str((pod["metadata"].get("annotations") or {}).get(REVISION, ""))
+
+
+def revision_hash(pod: Obj) -> str:
+    """The label that tells the revisions of a StatefulSet or Deployment apart."""
+    labels = pod["metadata"].get("labels") or {}
+    return str(labels.get("controller-revision-hash") or labels.get("pod-template-hash") or "")

@@ -1,0 +1,353 @@
+"""A model of a group of members: who leads, whether it accepts writes, and which members have them.
+
+The model is a pure simulation. `observe` sets the states of the members, `advance` moves the time. States do not change between
+two observations. GroupRules says how the software works: a consensus group, a primary with copies whose takeover is decided by
+others, or members that each lead a part of the data.
+
+What always holds: only a member that is connected and has data leads. With synchronous copies no acknowledged write is lost while
+a quorum of disks survives. A member that was disconnected catches up; one that has lost its disk receives all data first.
+"""
+
+from collections.abc import Mapping
+
+from quorate.drills.models.copies import Copies, MemberState, Peer, RandomSource
+from quorate.drills.models.history import GroupReport
+from quorate.drills.models.rules import GroupRules
+from quorate.kube.clock import SECOND, Instant
+from quorate.software.entry import Loss
+
+__all__ = ["Group", "MemberState"]
+
+
+class Group(Copies):
+    """A group of members with the ordinals 0 to `members` - 1. States of other ordinals are ignored.
+
+    formed        whether it has ever accepted writes
+    leads_first   the member that becomes the first leader: the others wait for it; None: any
+    """
+
+    def __init__(
+        self, members: int, rng: RandomSource, rules: GroupRules, start: Instant = 0, leads_first: int | None = None
+    ) -> None:
+        super().__init__(members, rng, rules, start)
+        self.formed = False
+        self._report_start = start
+        self._leads_first = leads_first
+        self._former: int | None = leads_first
+        """The last leader, while there is no new one."""
+        self._due: Instant = start
+        """When the next leader accepts writes, or when the interruption of a shared group ends."""
+        self._able_since: Instant | None = None
+        """Since when enough members are there for a takeover."""
+        self._lost_at: Instant | None = None
+        self._store_available = True
+        self._undecided_since: Instant | None = None
+        """Since when nobody can decide on a takeover."""
+        self._is_partly_led = False
+        """Whether a member of a shared group was lost, and nobody has taken over its part yet."""
+        self._view = set(self._peers)
+        """The members of the last group whose quorum counts, if the group shrinks."""
+        self._refuses = False
+
+    # -- interface
+
+    def observe(self, now: Instant, members: Mapping[int, MemberState], *, store_available: bool = True) -> None:
+        """Set the states of the members from now on. Missing members are down and keep their disk.
+
+        store_available   whether the application that decides on takeovers accepts writes, if it is another one
+        """
+        self.advance(now)
+        self._store_available = store_available
+        for ordinal, peer in self._peers.items():
+            state = members.get(ordinal, _DOWN)
+            connected = state.up and not state.segment
+            peer.zone = state.zone or peer.zone
+            if peer.connected and not connected:
+                self._disconnect(ordinal, peer, "hung" if state.up else state.loss)
+                peer.isolated_since = now if state.up else None
+            if state.up and state.volume is not None and state.volume != peer.volume:
+                self._mount(ordinal, peer, state.volume)
+                if ordinal == self.leader and peer.data == "empty":
+                    self._lose_leader("killed")
+            if connected and not peer.connected:
+                self._connect(ordinal, peer, state)
+        self._update()
+
+    def advance(self, now: Instant) -> None:
+        """Simulate the group until `now`."""
+        while (due := self._next_event()) is not None and due <= now:
+            self._replicate_until(due)
+            self._update()
+        self._replicate_until(now)
+
+    def measure_from(self, start: Instant) -> None:
+        """Let reports cover only the time from `start` on."""
+        self._report_start = start
+
+    def report(self, end: Instant) -> GroupReport:
+        """Report on the time since `measure_from`, by default since the start."""
+        self.advance(end)
+        return self._history.report(min(self._report_start, end), end)
+
+    @property
+    def needs_bootstrap(self) -> bool:
+        """Whether the group waits for a person who starts it again."""
+        return self.rules.needs_bootstrap and self.rules.shrinks and not self._view
+
+    @property
+    def last_leader(self) -> int | None:
+        """The leader, or the last one while there is none."""
+        return self._former if self.leader is None else self.leader
+
+    @property
+    def is_at_risk(self) -> bool:
+        """Whether the loss of one more volume would lose writes."""
+        return self._history.at_risk.open
+
+    def leads(self, ordinal: int) -> bool:
+        return ordinal == self.leader
+
+    def has_joined(self, ordinal: int) -> bool:
+        """Whether the member is connected and has all writes. Until the group has formed, every connected member has."""
+        peer = self._peers.get(ordinal)
+        return peer is not None and peer.connected and (not self.formed or peer.arbiter or peer.data == "synced")
+
+    def counts(self, ordinal: int) -> bool:
+        """Whether the member is connected and counts towards a quorum."""
+        peer = self._peers.get(ordinal)
+        return peer is not None and peer.connected and (peer.arbiter or peer.has_data)
+
+    def waits_for_person(self, ordinal: int) -> bool:
+        """Whether the member has lost its disk, and the others do not admit it."""
+        peer = self._peers[ordinal]
+        return peer.connected and peer.data == "empty" and not self.admits_empty
+
+    def next_change(self) -> Instant | None:
+        """When the state changes next without a new observation; None if it does not."""
+        return self._next_event()
+
+    # -- time
+
+    def _next_event(self) -> Instant | None:
+        """When the next leader takes over, the interruption ends, or the next member has caught up."""
+        behind = self._catching_up()
+        instants = [self._at + peer.sync_in for peer in behind] if behind else []
+        if self._due > self._at and self._able_since is not None:
+            instants.append(self._due)
+        if (stop := self._stops_at()) is not None and stop > self._at:
+            instants.append(stop)
+        return min(instants) if instants else None
+
+    # -- members
+
+    def _disconnect(self, ordinal: int, peer: Peer, loss: Loss) -> None:
+        peer.connected, peer.loss = False, loss
+        if loss == "stopped":
+            self._view.discard(ordinal)
+            for other in self._synced():  # before it ends, it sends them what they lack
+                other.index = max(other.index, peer.index)
+        if ordinal == self.leader:
+            self._lose_leader(loss)
+        elif not self.rules.has_leader and not peer.arbiter:
+            self._is_partly_led = True
+            self._due = max(self._due, self._at + self._draw(self.rules.takeover.get(loss, (0, 0))))
+
+    def _connect(self, ordinal: int, peer: Peer, state: MemberState) -> None:
+        peer.connected, peer.restarted, peer.moved = True, state.process != peer.process, state.address != peer.address
+        if peer.restarted and peer.loss != "stopped" and self.rules.unsaved and peer.index:
+            peer.index = max(0, peer.index - self.rules.unsaved * self.rules.write_rate // SECOND)
+            peer.lost_memory = True
+        elif not peer.restarted and ordinal == self._former and self.leader not in (None, ordinal):
+            self._history.add_loss(self._at, self._writes_beside_the_leader(peer), "two leaders")
+            self._former = None
+        peer.process, peer.address, peer.isolated_since = state.process, state.address, None
+        self._start_sync(ordinal, peer)
+        if self.rules.resumes and not self.rules.has_leader and all(p.connected for p in self._peers.values()):
+            self._due = min(self._due, self._at)  # nobody needs to take over any more
+
+    def _writes_beside_the_leader(self, peer: Peer) -> int:
+        """How many writes the old leader accepted while there was a new one, or after it hung. They are lost."""
+        if peer.isolated_since is None:
+            accepting = self._draw(self.rules.stale_leader)
+        else:
+            isolated, stop = self._at - peer.isolated_since, self.rules.stops_without_votes
+            accepting = 0 if self.rules.fences else isolated if stop is None else min(isolated, stop)
+        return accepting * self.rules.write_rate // SECOND
+
+    # -- who must be there
+
+    def _voters(self) -> int:
+        voters = 0
+        for peer in self._peers.values():
+            if peer.connected and peer.has_vote and (peer.data != "empty" or peer.arbiter or self.rules.watched):
+                voters += 1
+        return voters
+
+    def _can_decide(self) -> bool:
+        """Whether those are there who decide on a takeover."""
+        return self._store_available and self._voters() >= self.rules.votes
+
+    def _stops_at(self) -> Instant | None:
+        """When writes stop because nobody can decide on a takeover."""
+        if self._undecided_since is None or self.rules.stops_without_votes is None:
+            return None
+        return self._undecided_since + self.rules.stops_without_votes
+
+    def _has_stopped(self) -> bool:
+        stop = self._stops_at()
+        return stop is not None and stop <= self._at
+
+    def _are_enough(self, connected: int) -> bool:
+        """Whether so many members with data are enough for writes, or all that are missing are in one zone."""
+        if connected >= self.rules.quorum:
+            return True
+        missing = {p.zone for p in self._peers.values() if not p.connected or p.data == "empty"}
+        return self.rules.by_zone and len(missing) == 1 and "" not in missing
+
+    def _candidates(self) -> list[int]:
+        """The members that could become leader now."""
+        connected = [o for o, p in self._peers.items() if p.connected and not p.arbiter]
+        first = 0 if self.rules.leadership == "fixed" else None if self.formed else self._leads_first
+        if first is not None:
+            connected = [o for o in connected if o == first]
+        if self.rules.leadership == "fixed":
+            return connected
+        if not self._store_available:
+            return []
+        if self._quorum_lost_data():
+            if sum(p.connected for p in self._peers.values()) < max(1, self.rules.votes):
+                return []
+            return self._most_complete(connected)
+        if self._voters() < self.rules.votes and not self.rules.shrinks:
+            return []
+        with_data = [o for o in connected if self._peers[o].has_data]
+        if not self.rules.synchronous:
+            return self._most_complete(with_data)
+        return [o for o in with_data if self._peers[o].index >= self.commit]
+
+    # -- leaders
+
+    def _lose_leader(self, loss: Loss) -> None:
+        self._former, self.leader = self.leader, None
+        self._lost_at, self._able_since = self._at, None
+        self._due = self._at + self._draw(self.rules.takeover.get(loss, (0, 0)))
+
+    def _update(self) -> None:
+        """Update the leader, the pending takeover and the history after a change."""
+        if self._can_decide():
+            self._undecided_since = None
+        elif self._undecided_since is None:
+            self._undecided_since = self._at
+        available = self._update_leader() if self.rules.has_leader else self._update_shared()
+        self.formed = self.formed or available
+        self._history.available.set(self._at, available)
+        is_decided = self.rules.leadership != "elected" or self._can_decide()
+        self._history.undecided.set(self._at, available and not is_decided)
+        if available and not self._history.has_leader.open:
+            self._history.takeovers.append(self._at)
+        self._history.has_leader.set(self._at, available)
+        complete = {o for o, peer in self._peers.items() if self._is_complete(peer)}
+        self._history.set_complete_members(self._at, complete, self.rules.risk_level, any_writes=self.commit > 0)
+
+    def _update_leader(self) -> bool:
+        """Let a member take over if it is time. Return whether the group accepts writes."""
+        if self.rules.shrinks:
+            lacks_votes = not self._update_view({o for o, p in self._peers.items() if p.connected and p.has_data})
+        else:
+            lacks_votes = self.rules.synchronous and self._voters() < self.rules.votes
+        if self.leader is not None and (lacks_votes or self._has_stopped()):
+            self._lose_leader("stopped")
+        if self.leader is None:
+            candidates = [] if self.rules.shrinks and lacks_votes else self._candidates()
+            if not candidates:
+                self._able_since = None
+            elif self._resumes(candidates):
+                self._take_over(candidates[0] if len(self._peers) == 1 else self._former or 0)
+            else:
+                if self._able_since is None:
+                    self._able_since = self._at
+                    if self._lost_at != self._at:  # they were too few until now
+                        self._due = max(self._due, self._at + self._draw(self.rules.form))
+                if self._due <= self._at:
+                    self._take_over(candidates[self._rng.randint(0, len(candidates) - 1)])
+        needed = self.rules.quorum if self.rules.synchronous and not self.rules.shrinks else 1
+        return self.leader is not None and len(self._synced()) >= needed
+
+    def _resumes(self, candidates: list[int]) -> bool:
+        """Whether the last leader, or the only member, leads again without a takeover."""
+        if len(self._peers) == 1 or self.rules.leadership == "fixed":
+            return True
+        former = self._peers[self._former] if self._former is not None else None
+        if former is None or not former.connected or not former.has_data:
+            return False
+        return (
+            not self.formed
+            or not former.restarted
+            or (self.rules.resumes and not (self.rules.by_address and former.moved))
+        )
+
+    def _take_over(self, winner: int) -> None:
+        """Make a member the leader. Acknowledged writes that it does not have are lost."""
+        peer = self._peers[winner]
+        if self._quorum_lost_data() or peer.data == "empty":
+            self._form_new_group(winner)
+        elif peer.index < self.commit:
+            self._history.add_loss(self._at, self.commit - peer.index, "unsaved" if peer.lost_memory else "lag")
+            self.commit = peer.index
+        self.leader, self._able_since = winner, None
+        if self._former == winner:
+            self._former = None
+        peer.data, peer.sync_in, peer.lost_memory = "synced", 0, False
+        for ordinal, other in self._peers.items():
+            other.index = min(other.index, self.commit)
+            if other.connected:
+                self._start_sync(ordinal, other)
+
+    # -- groups in which every member leads a part
+
+    def _update_shared(self) -> bool:
+        """Return whether all parts of the data accept writes."""
+        if self._quorum_lost_data() and all(p.connected for p in self._peers.values()):
+            self._form_new_group(self._most_complete([o for o, p in self._peers.items() if not p.arbiter])[0])
+            for ordinal, peer in self._peers.items():
+                self._start_sync(ordinal, peer)
+        connected = {o for o, p in self._peers.items() if p.connected and p.has_data}
+        if not self.rules.synchronous and len(connected) >= self.rules.quorum and not self._has_source():
+            self._go_on_from(self._most_complete(sorted(connected))[0])
+        if self.rules.shrinks:
+            enough = self._update_view(connected)
+        else:
+            enough = self._are_enough(len(connected)) and self._are_all_parts_led()
+        if not enough:
+            self._able_since = None
+            return False
+        if self._able_since is None:
+            self._able_since = self._at
+            self._due = max(self._due, self._at + self._draw(self.rules.form))
+        return self._due <= self._at
+
+    def _are_all_parts_led(self) -> bool:
+        """Whether each part has a leader, or gets one as soon as the takeover is due."""
+        if self._can_decide():
+            self._is_partly_led = self._is_partly_led and self._due > self._at
+            return True
+        return self.formed and not self._is_partly_led and not self._has_stopped()
+
+    def _update_view(self, connected: set[int]) -> bool:
+        """Count the quorum among the members of the last group. Without one it refuses until all of them are back."""
+        if not self._view:
+            if self.rules.needs_bootstrap:
+                return False
+            self._view = set(self._peers)
+        present = self._view & connected
+        if self._refuses or not self.formed:
+            self._refuses = present != self._view
+        elif 2 * len(present) <= len(self._view):
+            self._refuses = True
+            self._view = set() if self.rules.stays_blocked else self._view
+        else:
+            self._view = {o for o in connected if o in self._view or self._peers[o].data == "synced"}
+        return not self._refuses
+
+
+_DOWN = MemberState(up=False)

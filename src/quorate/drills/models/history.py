@@ -1,0 +1,91 @@
+"""The history of a group and the report on it: availability, data at risk and lost writes."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from typing import Literal
+
+from quorate.drills.models.intervals import Interval, Intervals
+from quorate.kube.clock import Duration, Instant
+
+LossCause = Literal["disk", "lag", "unsaved", "two leaders", "empty primary"]
+"""How acknowledged writes are lost. disk: with a volume. lag: a new leader did not have them yet. unsaved: they were only in the
+memory of a process that died. two leaders: the old leader accepted them beside the new one. empty primary: the primary is back
+without its data, which a copy still has."""
+
+
+@dataclass(frozen=True, slots=True)
+class GroupReport:
+    """Figures for a period of time.
+
+    availability     share of the time in which the group accepted writes, 0 to 1
+    outages          when it did not, or some of the data took none
+    takeovers        how often it began to accept writes again
+    lost_writes      number of acknowledged writes that were lost with disks
+    lost_newest      number of the newest writes that were lost in other ways
+    newest_lost_by   how most of these were lost
+    at_risk          time in which so few members had all acknowledged writes that one more lost disk could lose some
+    risky_ordinals   members that lacked some of them during that time
+    total_outage     time in which it accepted no writes; of a group in shards that of the worst shard
+    shards_away      how many shards the longest outage concerned, if the group is in shards
+    undecided        longest time in which it accepted writes, but nobody could have taken over from a lost leader
+    """
+
+    availability: float
+    outages: tuple[Interval, ...]
+    longest_outage: Duration
+    takeovers: int
+    lost_writes: int
+    at_risk: Duration
+    risky_ordinals: tuple[int, ...]
+    lost_newest: int = 0
+    newest_lost_by: LossCause = "lag"
+    total_outage: Duration = 0
+    shards_away: int = 0
+    undecided: Duration = 0
+
+
+def length(interval: Interval) -> Duration:
+    return interval[1] - interval[0]
+
+
+class GroupHistory:
+    """Events and intervals of a group, recorded by the model."""
+
+    def __init__(self, members: int) -> None:
+        self.available, self.has_leader, self.at_risk = Intervals(), Intervals(), Intervals()
+        self.undecided = Intervals()
+        self.takeovers: list[Instant] = []
+        self._losses: list[tuple[Instant, int, LossCause]] = []
+        self._lacks_writes = {ordinal: Intervals() for ordinal in range(members)}
+
+    def add_loss(self, at: Instant, writes: int, cause: LossCause) -> None:
+        if writes > 0:
+            self._losses.append((at, writes, cause))
+
+    def set_complete_members(self, at: Instant, complete: Collection[int], risk_level: int, any_writes: bool) -> None:
+        """Record which members have all acknowledged writes from `at` on. `any_writes`: whether there are any."""
+        self.at_risk.set(at, any_writes and len(complete) <= risk_level)
+        for ordinal, lacks in self._lacks_writes.items():
+            lacks.set(at, any_writes and ordinal not in complete)
+
+    def report(self, start: Instant, end: Instant) -> GroupReport:
+        outages = self.available.gaps(start, end)
+        risks = self.at_risk.within(start, end)
+        duration = end - start
+        losses = {cause: 0 for _, _, cause in self._losses}
+        for at, count, cause in self._losses:
+            losses[cause] += count if start <= at <= end else 0
+        disk_losses = losses.pop("disk", 0)
+        return GroupReport(
+            self.available.total(start, end) / duration if duration else float(self.available.open),
+            tuple(outages),
+            max(map(length, outages), default=0),
+            sum(start <= at <= end for at in self.takeovers),
+            disk_losses,
+            sum(b - a for a, b in risks),
+            tuple(o for o, lacks in self._lacks_writes.items() if any(lacks.within(a, b) for a, b in risks)),
+            sum(losses.values()),
+            max(losses, key=lambda cause: losses[cause], default="lag"),
+            sum(map(length, outages)),
+            undecided=max(map(length, self.undecided.within(start, end)), default=0),
+        )

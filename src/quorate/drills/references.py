@@ -1,0 +1,90 @@
+"""The objects that a manifest refers to by name, each with the minimal contents that the manifest needs."""
+
+from collections.abc import Iterator
+
+from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
+from quorate.drills.workload import is_rehearsed, namespace_of
+from quorate.kube.claims import storage_class_name
+from quorate.kube.config_references import config_references
+from quorate.simulator.runtime.plan import Obj
+
+DRIVER = "csi.sim.quorate.dev"
+BUILT_IN_CLASSES = frozenset({"standard", "topology-aware", "retained"})
+"""Storage classes that every world has."""
+CLUSTER_SCOPED = frozenset({"StorageClass", "PriorityClass", "Namespace", "PersistentVolume", "RuntimeClass"})
+EXISTS = "it is assumed to exist"
+
+
+def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
+    """Yield (object, what is assumed about it). Raises AttributeError, KeyError or TypeError if the manifest is malformed."""
+    namespace = namespace_of(obj)
+    yield from _storage_classes(obj)
+    spec = obj.get("spec") if obj.get("kind") == "Pod" else obj.get("spec", {}).get("template", {}).get("spec")
+    if not spec:
+        return
+    account = spec.get("serviceAccountName") or spec.get("serviceAccount")
+    if account and account != "default":
+        yield _object("v1", "ServiceAccount", namespace, account), EXISTS
+    priority = spec.get("priorityClassName")
+    if priority and not priority.startswith("system-"):
+        yield {**_object("scheduling.k8s.io/v1", "PriorityClass", "", priority), "value": 1000}, EXISTS
+    if spec.get("runtimeClassName"):
+        yield {**_object("node.k8s.io/v1", "RuntimeClass", "", spec["runtimeClassName"]), "handler": "assumed"}, EXISTS
+    templates = {t["metadata"]["name"] for t in obj["spec"].get("volumeClaimTemplates") or ()}
+    for volume in spec.get("volumes") or ():
+        # The StatefulSet controller replaces volumes that have the name of a claim template.
+        if volume.get("persistentVolumeClaim") and volume["name"] not in templates:
+            claim = _object("v1", "PersistentVolumeClaim", namespace, volume["persistentVolumeClaim"]["claimName"])
+            is_database = obj["kind"] == "Deployment" and is_rehearsed(obj)
+            claim_spec = {
+                "accessModes": ["ReadWriteOnce" if is_database else "ReadWriteMany"],
+                "resources": {"requests": {"storage": "1Gi"}},
+                "storageClassName": "standard",
+            }
+            where = "on one node at a time (ReadWriteOnce)" if is_database else "available in every zone"
+            yield {**claim, "spec": claim_spec}, f"its volume is assumed to be {where}"
+    for kind, name, keys in _config_references(spec):
+        field = "data" if kind == "ConfigMap" else "stringData"
+        yield {**_object("v1", kind, namespace, name), field: dict.fromkeys(keys, "assumed")}, EXISTS
+
+
+def merge_keys(obj: Obj, other: Obj) -> Obj:
+    """Return a ConfigMap or Secret with the keys of both."""
+    return {**obj, **{field: {**obj[field], **other[field]} for field in ("data", "stringData") if field in obj}}
+
+
+def identity_namespace(obj: Obj) -> str:
+    """Return the object's namespace; "" if its kind is cluster-scoped."""
+    return "" if obj.get("kind") in CLUSTER_SCOPED else namespace_of(obj)
+
+
+def _storage_classes(obj: Obj) -> Iterator[tuple[Obj, str]]:
+    if obj.get("kind") == "PersistentVolumeClaim":
+        claims = [obj]
+    else:
+        claims = list(obj.get("spec", {}).get("volumeClaimTemplates") or ())
+    for claim in claims:
+        name = storage_class_name(claim)
+        if name and name not in BUILT_IN_CLASSES:
+            storage_class = _object("storage.k8s.io/v1", "StorageClass", "", name)
+            if is_on_nodes(name):
+                local = {"provisioner": NO_PROVISIONER, "volumeBindingMode": "WaitForFirstConsumer"}
+                yield {**storage_class, **local}, "its volumes are assumed to be on the disks of the nodes"
+                continue
+            fields = {"provisioner": DRIVER, "volumeBindingMode": "WaitForFirstConsumer", "allowVolumeExpansion": True}
+            yield {**storage_class, **fields}, "it is assumed to create zonal volumes on first use"
+
+
+def _object(api_version: str, kind: str, namespace: str, name: str) -> Obj:
+    meta = {"name": name, **({"namespace": namespace} if namespace else {})}
+    return {"apiVersion": api_version, "kind": kind, "metadata": meta}
+
+
+def _config_references(spec: Obj) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield (kind, name, keys) for the ConfigMaps and Secrets without which the pods cannot start."""
+    required: dict[tuple[str, str], dict[str, None]] = {}
+    for kind, name, keys, is_required in config_references(spec):
+        if is_required:
+            required.setdefault((kind, name), {}).update(dict.fromkeys(keys))
+    for (kind, name), all_keys in required.items():
+        yield kind, name, list(all_keys)

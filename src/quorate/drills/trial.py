@@ -1,0 +1,118 @@
+"""Runs drills, each in its own copy of the deployed world."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from quorate.drills.application_spec import Judgement
+from quorate.drills.deploy import Deployed, DeployedWorld, deploy
+from quorate.drills.drill import Drill
+from quorate.drills.drill_runner import DrillRunner
+from quorate.drills.manifests import Manifest
+from quorate.drills.ports import CreateWorld, RehearsalError
+from quorate.drills.stores import effects_on_dependents
+from quorate.drills.timeline import Timeline
+from quorate.drills.verdict import Outcome, judge
+from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.rehearse.trace import Trace
+
+if TYPE_CHECKING:
+    from quorate.rehearse.alerts.sampling import Samples, Scrape
+
+
+@dataclass(frozen=True, slots=True)
+class Recording:
+    """What to record of a drill beside its outcome. `scrape`: the metrics to sample; None: none."""
+
+    trace: bool = False
+    timeline: bool = False
+    scrape: "Scrape | None" = None
+
+
+NO_RECORDING = Recording()
+AFTERMATH: Duration = 5 * MINUTE
+UNRECOVERED_AFTERMATH: Duration = HOUR
+"""How long metrics are sampled after a drill. If the workload has not recovered, alerts may still wait for their "for"."""
+
+DrillTask = tuple[Deployed, int, Drill, Recording]
+"""(the deployed world, index of the workload, drill, what to record). Plain data, as another process may run it."""
+
+
+@dataclass(frozen=True, slots=True)
+class DrillResult:
+    """The outcome of a drill, and what was recorded of it."""
+
+    outcome: Outcome
+    trace: tuple[dict[str, Any], ...] = ()
+    timeline: Timeline | None = None
+    samples: "Samples | None" = None
+
+
+def drill_tasks(
+    deployed: DeployedWorld, drills: Sequence[Drill], recording: Recording = NO_RECORDING
+) -> list[DrillTask]:
+    """Return a task for every drill against every workload that it concerns."""
+    return [
+        (deployed.checkpoint, i, drill, recording)
+        for i, workload in enumerate(deployed.workloads)
+        for drill in drills
+        if drill.concerns(workload.title)
+    ]
+
+
+def drill_task(deployed: DeployedWorld, workload: str, drill: Drill) -> DrillTask:
+    """Return the task for one drill against the workload with this title."""
+    return deployed.checkpoint, [w.title for w in deployed.workloads].index(workload), drill, NO_RECORDING
+
+
+def run_drill(task: DrillTask) -> DrillResult:
+    checkpoint, index, drill, recording = task
+    world, applications = checkpoint.load()
+    application = applications[index]
+    trace = Trace(world) if recording.trace else None
+    sampler = None
+    if recording.scrape is not None:
+        from quorate.rehearse.alerts.sampling import Sampler
+
+        sampler = Sampler(world, recording.scrape)
+    start = world.now
+    application.measure_from(start, recording.timeline or recording.trace)
+    for dependent in application.dependents:
+        dependent.measure_from(start)
+    log = DrillRunner(world, application).run(drill)
+    end = world.now
+    report = application.model.report(end)
+    outcome = judge(
+        application.spec,
+        drill,
+        log,
+        report,
+        application.recovery_time(start, end),
+        application.unavailabilities,
+        shared_data=application.shared_data.total(start, end),
+    )
+    outcome = replace(outcome, why="; ".join((outcome.why, *effects_on_dependents(application, end))))
+    timeline = application.recorder.timeline(end, report.outages) if application.recorder is not None else None
+    if trace is not None and timeline is not None:
+        trace.add_result(outcome, timeline, application.workload.namespace, application.all_names)
+    labels = {"workload": application.spec.title, "drill": drill.name}
+    lines = tuple({**labels, **line} for line in trace.lines) if trace is not None else ()
+    if sampler is None or log.skipped:
+        return DrillResult(outcome, lines, timeline if recording.timeline else None)
+    world.run_for(AFTERMATH if outcome.recovery is not None else UNRECOVERED_AFTERMATH)
+    return DrillResult(outcome, lines, timeline if recording.timeline else None, sampler.samples())
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """Deploys manifests in a new world. Fixes are evaluated with it."""
+
+    make_world: CreateWorld
+    judgement: Judgement
+
+    def __call__(self, manifests: tuple[Manifest, ...]) -> DeployedWorld | None:
+        """Return None if the manifests cannot be deployed."""
+        try:
+            return deploy(self.make_world(manifests), manifests, self.judgement)
+        except RehearsalError:
+            return None

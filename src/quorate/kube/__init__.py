@@ -1,0 +1,1 @@
+"""The language of the Kubernetes API: pure data and functions."""

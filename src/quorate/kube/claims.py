@@ -1,0 +1,149 @@
+"""PersistentVolumeClaims, PersistentVolumes and StorageClasses (Kubernetes: component-helpers/storage/volume)."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from quorate.kube.quantity import compare
+from quorate.kube.selectors import selector
+
+Obj = dict[str, Any]
+
+BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
+"""On a claim that has been bound. If its volume is missing after that, the claim is Lost."""
+BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller"
+"""On a claim or volume: the controller chose the binding, so the controller may undo it."""
+PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
+STORAGE_PROVISIONER = "volume.kubernetes.io/storage-provisioner"
+BETA_STORAGE_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner"
+SELECTED_NODE = "volume.kubernetes.io/selected-node"
+"""On a claim of a WaitForFirstConsumer class: the node that the scheduler chose. Provisioning starts then."""
+BETA_CLASS = "volume.beta.kubernetes.io/storage-class"
+DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
+BETA_DEFAULT_CLASS = "storageclass.beta.kubernetes.io/is-default-class"
+
+CLAIM_PROTECTION = "kubernetes.io/pvc-protection"
+VOLUME_PROTECTION = "kubernetes.io/pv-protection"
+
+
+def annotation(obj: Obj, name: str) -> str | None:
+    annotations = obj["metadata"].get("annotations")
+    if not annotations or name not in annotations:
+        return None
+    found = annotations[name]
+    return None if found is None else str(found)
+
+
+def storage_class_name(obj: Obj) -> str:
+    """The storage class of a claim or a volume; "" for none. The beta annotation takes precedence over the field."""
+    beta = (obj["metadata"].get("annotations") or {}).get(BETA_CLASS)
+    return str(beta) if beta is not None else obj["spec"].get("storageClassName") or ""
+
+
+def has_class(claim: Obj) -> bool:
+    """Whether the claim names a class, including "" for no class. Only other claims get the default class."""
+    return annotation(claim, BETA_CLASS) is not None or claim["spec"].get("storageClassName") is not None
+
+
+def is_default(storage_class: Obj) -> bool:
+    return "true" in (annotation(storage_class, DEFAULT_CLASS), annotation(storage_class, BETA_DEFAULT_CLASS))
+
+
+def default_class(classes: Iterable[Obj]) -> Obj | None:
+    """The default class. Of several, the newest; of several of the same age, the first by name."""
+    default: Obj | None = None
+    for storage_class in sorted((c for c in classes if is_default(c)), key=lambda c: c["metadata"]["name"]):
+        if default is None or _created(storage_class) > _created(default):
+            default = storage_class
+    return default
+
+
+def _created(obj: Obj) -> str:
+    return obj["metadata"].get("creationTimestamp") or ""
+
+
+def waits_for_consumer(storage_class: Obj | None) -> bool:
+    """Whether claims of the class are bound only after a pod that uses them has been scheduled."""
+    return storage_class is not None and storage_class.get("volumeBindingMode") == "WaitForFirstConsumer"
+
+
+def is_volume_bound_to(volume: Obj, claim: Obj) -> bool:
+    """Whether the volume's claimRef names this claim. A claimRef without uid matches any claim of that name."""
+    ref, meta = volume["spec"].get("claimRef"), claim["metadata"]
+    if not ref or ref.get("name") != meta["name"] or ref.get("namespace") != meta["namespace"]:
+        return False
+    return not ref.get("uid") or ref["uid"] == meta["uid"]
+
+
+def requested_storage(claim: Obj) -> str:
+    """The storage that the claim requests, as a quantity."""
+    return str(((claim["spec"].get("resources") or {}).get("requests") or {}).get("storage") or "0")
+
+
+def capacity(volume: Obj) -> str:
+    return str((volume["spec"].get("capacity") or {}).get("storage") or "0")
+
+
+def access_modes_match(claim: Obj, volume: Obj) -> bool:
+    """Whether the volume has all access modes that the claim requests."""
+    wanted, offered = claim["spec"].get("accessModes") or (), volume["spec"].get("accessModes") or ()
+    return wanted == offered or set(wanted) <= set(offered)
+
+
+def volume_mode(obj: Obj) -> str:
+    return obj["spec"].get("volumeMode") or "Filesystem"
+
+
+def attributes_class(obj: Obj) -> str:
+    return obj["spec"].get("volumeAttributesClassName") or ""
+
+
+def satisfies_claim(volume: Obj, claim: Obj) -> bool:
+    """Whether the volume meets the requirements that apply even if it is reserved for the claim."""
+    if volume["spec"].get("claimRef") and not is_volume_bound_to(volume, claim):
+        return False
+    offered, requested = capacity(volume), requested_storage(claim)
+    return (
+        not volume["metadata"].get("deletionTimestamp")
+        and (offered == requested or compare(offered, requested) >= 0)
+        and volume_mode(volume) == volume_mode(claim)
+        and attributes_class(volume) == attributes_class(claim)
+    )
+
+
+def is_available_for(volume: Obj, claim: Obj) -> bool:
+    """Whether a volume that is not reserved for the claim may be chosen for it: phase, class and labels."""
+    label_selector = claim["spec"].get("selector")
+    return (
+        (volume.get("status") or {}).get("phase") == "Available"
+        and storage_class_name(volume) == storage_class_name(claim)
+        and (label_selector is None or selector(label_selector).matches(volume["metadata"].get("labels")))
+    )
+
+
+def is_fully_bound(claim: Obj) -> bool:
+    return bool(claim["spec"].get("volumeName")) and annotation(claim, BIND_COMPLETED) is not None
+
+
+def with_annotations(obj: Obj, new: dict[str, str]) -> Obj:
+    meta = obj["metadata"]
+    return {**obj, "metadata": {**meta, "annotations": {**(meta.get("annotations") or {}), **new}}}
+
+
+def with_claim_ref(volume: Obj, claim: Obj) -> Obj:
+    """Return the volume bound to the claim: the same object if it is already (GetBindVolumeToClaim)."""
+    meta, ref = claim["metadata"], volume["spec"].get("claimRef")
+    is_reserved = is_volume_bound_to(volume, claim)
+    updated = volume
+    if not is_reserved or not ref or ref.get("uid") != meta["uid"]:
+        claim_ref = {
+            "kind": "PersistentVolumeClaim",
+            "namespace": meta["namespace"],
+            "name": meta["name"],
+            "uid": meta["uid"],
+            "apiVersion": "v1",
+            "resourceVersion": meta["resourceVersion"],
+        }
+        updated = {**volume, "spec": {**volume["spec"], "claimRef": claim_ref}}
+    if not is_reserved and annotation(volume, BOUND_BY_CONTROLLER) is None:
+        updated = with_annotations(updated, {BOUND_BY_CONTROLLER: "yes"})
+    return updated

@@ -1,0 +1,123 @@
+"""The rules for names, labels and keys, with the messages of apimachinery/pkg/util/validation.
+
+Each function returns the errors, and () for a valid text.
+"""
+
+from functools import lru_cache
+
+from quorate.kube.lazy_regex import lazy_regex
+
+# These accept what the expressions in the messages accept, without backtracking.
+_NAME = lazy_regex(r"[A-Za-z0-9][-A-Za-z0-9_.]*+(?<![-_.])")
+_DNS1123_LABEL = lazy_regex(r"[a-z0-9][-a-z0-9]*+(?<!-)")
+_DNS1123_SUBDOMAIN = lazy_regex(r"[a-z0-9][-a-z0-9]*+(?<!-)(?:\.[a-z0-9][-a-z0-9]*+(?<!-))*")
+_DNS1035_LABEL = lazy_regex(r"[a-z][-a-z0-9]*+(?<!-)")
+_WHOLE = lazy_regex(r"[+-]?[0-9]+")
+
+_NAME_MESSAGE = (
+    "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character "
+    "(e.g. 'MyName',  or 'my.name',  or '123-abc', "
+    "regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
+)
+_LABEL_VALUE_MESSAGE = (
+    "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and "
+    "end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', "
+    "regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"
+)
+_DNS1123_LABEL_MESSAGE = (
+    "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with "
+    "an alphanumeric character (e.g. 'my-name',  or '123-abc', "
+    "regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
+)
+_DNS1123_SUBDOMAIN_MESSAGE = (
+    "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and "
+    "end with an alphanumeric character (e.g. 'example.com', regex used for validation is "
+    "'[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
+)
+_DNS1035_LABEL_MESSAGE = (
+    "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, "
+    "and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', "
+    "regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')"
+)
+
+
+def _max_length_error(limit: int) -> str:
+    return f"must be no more than {limit} characters"
+
+
+def _is_within(text: str, limit: int) -> bool:
+    return len(text) <= limit and len(text.encode()) <= limit
+
+
+@lru_cache(maxsize=2048)
+def qualified_name_errors(text: str) -> tuple[str, ...]:
+    """A label or annotation key: NAME or PREFIX/NAME."""
+    prefix, slash, name = text.rpartition("/")
+    errors: list[str] = []
+    if slash and "/" in prefix:
+        return (
+            "a valid label key " + _NAME_MESSAGE + " with an optional DNS subdomain prefix and '/' "
+            "(e.g. 'example.com/MyName')",
+        )
+    if slash:
+        if not prefix:
+            errors.append("prefix part must be non-empty")
+        else:
+            errors.extend("prefix part " + error for error in dns1123_subdomain_errors(prefix))
+    if not name:
+        errors.append("name part must be non-empty")
+    elif not _is_within(name, 63):
+        errors.append("name part " + _max_length_error(63))
+    if not _NAME.fullmatch(name):
+        errors.append("name part " + _NAME_MESSAGE)
+    return tuple(errors)
+
+
+@lru_cache(maxsize=2048)
+def label_value_errors(text: str) -> tuple[str, ...]:
+    if len(text) <= 63 and _NAME.fullmatch(text):
+        return ()
+    errors = [] if _is_within(text, 63) else [_max_length_error(63)]
+    if text and not _NAME.fullmatch(text):
+        errors.append(_LABEL_VALUE_MESSAGE)
+    return tuple(errors)
+
+
+@lru_cache(maxsize=2048)
+def dns1123_label_errors(text: str) -> tuple[str, ...]:
+    if len(text) <= 63 and _DNS1123_LABEL.fullmatch(text):
+        return ()
+    errors = [] if _is_within(text, 63) else [_max_length_error(63)]
+    if not _DNS1123_LABEL.fullmatch(text):
+        # Only the dots are wrong if the text is a valid subdomain, and the API's message says so.
+        if _DNS1123_SUBDOMAIN.fullmatch(text):
+            errors.append("must not contain dots")
+        else:
+            errors.append(_DNS1123_LABEL_MESSAGE)
+    return tuple(errors)
+
+
+@lru_cache(maxsize=2048)
+def dns1123_subdomain_errors(text: str) -> tuple[str, ...]:
+    if len(text) <= 253 and _DNS1123_SUBDOMAIN.fullmatch(text):
+        return ()
+    errors = [] if _is_within(text, 253) else [_max_length_error(253)]
+    if not _DNS1123_SUBDOMAIN.fullmatch(text):
+        errors.append(_DNS1123_SUBDOMAIN_MESSAGE)
+    return tuple(errors)
+
+
+@lru_cache(maxsize=2048)
+def dns1035_label_errors(text: str) -> tuple[str, ...]:
+    errors = [] if _is_within(text, 63) else [_max_length_error(63)]
+    if not _DNS1035_LABEL.fullmatch(text):
+        errors.append(_DNS1035_LABEL_MESSAGE)
+    return tuple(errors)
+
+
+def whole_number(text: str) -> int | None:
+    """A signed 64-bit integer as Go's strconv reads it; None for anything else."""
+    if not _WHOLE.fullmatch(text):
+        return None
+    number = int(text)
+    return number if -(1 << 63) <= number < 1 << 63 else None

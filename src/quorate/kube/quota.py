@@ -1,0 +1,228 @@
+"""The quota usage of objects, and which quotas count them (Kubernetes: pkg/quota/v1/evaluator).
+
+Usage is a mapping from quota resource ("requests.cpu", "count/jobs.batch") to a quantity.
+"""
+
+from collections.abc import Iterable
+from typing import Any
+
+from quorate.kube.claims import storage_class_name
+from quorate.kube.clock import SECOND, Instant
+from quorate.kube.pod import is_finished
+from quorate.kube.pod_resources import ResourceList, totals
+from quorate.kube.quantity import compare, from_value
+from quorate.kube.selectors import Requirement
+from quorate.kube.times import parse_time
+
+Obj = dict[str, Any]
+Scope = tuple[str, str, tuple[str, ...]]
+"""(scope name, operator, values); a plain scope has the operator "Exists"."""
+
+COUNTED_BY_NAME = frozenset(
+    {"configmaps", "secrets", "services", "replicationcontrollers", "resourcequotas", "persistentvolumeclaims", "pods"}
+)
+"""Resources that are also counted under their own name, not only under "count/..."."""
+NEVER_COUNTED = frozenset({"events", "namespaces", "bindings"})
+"""Resources that no quota counts."""
+MUST_SPECIFY = frozenset({"cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"})
+"""Resources that every container must specify if a quota limits them."""
+_POD_RESOURCES = frozenset(
+    {
+        "pods",
+        "count/pods",
+        "cpu",
+        "memory",
+        "ephemeral-storage",
+        "requests.cpu",
+        "requests.memory",
+        "requests.ephemeral-storage",
+        "limits.cpu",
+        "limits.memory",
+        "limits.ephemeral-storage",
+    }
+)
+_PLAIN = ("cpu", "memory", "ephemeral-storage")
+_CLASS_INFIX = ".storageclass.storage.k8s.io/"
+_SERVICE_RESOURCES = frozenset({"services", "count/services", "services.nodeports", "services.loadbalancers"})
+
+
+def matching_resources(resource: str, names: Iterable[str]) -> list[str]:
+    """The quota resources in `names` that objects of `resource` use, in the same order."""
+    match resource:
+        case "pods":
+            return [n for n in names if n in _POD_RESOURCES or _is_extended_resource(n)]
+        case "persistentvolumeclaims":
+            own = ("persistentvolumeclaims", "count/persistentvolumeclaims", "requests.storage")
+            return [n for n in names if n in own or (_CLASS_INFIX in n and n.partition(_CLASS_INFIX)[2] in own)]
+        case "services":
+            return [n for n in names if n in _SERVICE_RESOURCES]
+    return [n for n in names if n == f"count/{resource}" or (n == resource and n in COUNTED_BY_NAME)]
+
+
+def _is_extended_resource(name: str) -> bool:
+    """Whether these are huge pages, or resources of other domains, which quotas can count only as requests."""
+    if name.startswith(("hugepages-", "requests.hugepages-")):
+        return True
+    return name.startswith("requests.") and "/" in name and "kubernetes.io/" not in name
+
+
+def scopes_of(quota: Obj) -> tuple[Scope, ...]:
+    """All scopes of a quota. It counts only objects that are in every one."""
+    spec = quota.get("spec") or {}
+    plain = [(scope, "Exists", ()) for scope in spec.get("scopes") or ()]
+    expressions = (spec.get("scopeSelector") or {}).get("matchExpressions") or ()
+    return (*plain, *((c["scopeName"], c["operator"], tuple(c.get("values") or ())) for c in expressions))
+
+
+def matches_scopes(resource: str, obj: Obj, scopes: tuple[Scope, ...]) -> bool:
+    """Whether an object is in all these scopes. Only pods and, for one scope, claims can be."""
+    return all(_in_scope(resource, obj, scope) for scope in scopes)
+
+
+def _in_scope(resource: str, obj: Obj, scope: Scope) -> bool:
+    name, operator, values = scope
+    if resource == "persistentvolumeclaims":
+        value = obj["spec"].get("volumeAttributesClassName") or ""
+        return name == "VolumeAttributesClass" and _matches_values(name, operator, values, value)
+    if resource != "pods":
+        return False
+    spec = obj["spec"]
+    match name:
+        case "Terminating":
+            return spec.get("activeDeadlineSeconds") is not None
+        case "NotTerminating":
+            return spec.get("activeDeadlineSeconds") is None
+        case "BestEffort":
+            return is_best_effort(obj)
+        case "NotBestEffort":
+            return not is_best_effort(obj)
+        case "PriorityClass":
+            return _matches_values(name, operator, values, spec.get("priorityClassName") or "")
+        case "CrossNamespacePodAffinity":
+            return _has_cross_namespace_affinity(spec.get("affinity") or {})
+    return False
+
+
+_OPERATORS = {"In": "in", "NotIn": "notin", "Exists": "exists", "DoesNotExist": "!"}
+
+
+def _matches_values(name: str, operator: str, values: tuple[str, ...], value: str) -> bool:
+    if operator not in _OPERATORS:
+        return False
+    return Requirement(name, _OPERATORS[operator], values).matches({name: value} if value else {})
+
+
+def is_best_effort(pod: Obj) -> bool:
+    """Whether no container has a request or limit of cpu or memory."""
+    spec = pod["spec"]
+    # The pod's own spec can have resources, too.
+    specs = [*(spec.get("containers") or ()), *(spec.get("initContainers") or ()), spec]
+    for container in specs:
+        resources = container.get("resources")
+        if not resources:
+            continue
+        for field in ("requests", "limits"):
+            amounts = resources.get(field) or {}
+            if any(name in amounts and compare(amounts[name], "0") for name in ("cpu", "memory")):
+                return False
+    return True
+
+
+def _has_cross_namespace_affinity(affinity: Obj) -> bool:
+    terms: list[Obj] = []
+    for kind in ("podAffinity", "podAntiAffinity"):
+        found = affinity.get(kind) or {}
+        terms += found.get("requiredDuringSchedulingIgnoredDuringExecution") or ()
+        preferred = found.get("preferredDuringSchedulingIgnoredDuringExecution") or ()
+        terms += [p.get("podAffinityTerm") or {} for p in preferred]
+    return any(t.get("namespaces") or t.get("namespaceSelector") is not None for t in terms)
+
+
+def uncounted_from(pod: Obj) -> Instant | None:
+    """When a terminating pod stops counting: one grace period after its deletion deadline. None if it is not terminating."""
+    meta = pod["metadata"]
+    if not meta.get("deletionTimestamp") or meta.get("deletionGracePeriodSeconds") is None:
+        return None
+    return parse_time(meta["deletionTimestamp"]) + int(meta["deletionGracePeriodSeconds"]) * SECOND
+
+
+def usage(resource: str, obj: Obj) -> ResourceList:
+    """The quota usage of one object. A finished pod counts only as an object."""
+    match resource:
+        case "pods":
+            return {"count/pods": "1"} if is_finished(obj) else _pod_usage(obj)
+        case "persistentvolumeclaims":
+            return _claim_usage(obj)
+        case "services":
+            return _service_usage(obj.get("spec") or {})
+    found = {f"count/{resource}": "1"}
+    if resource in COUNTED_BY_NAME:
+        found[resource] = "1"
+    return found
+
+
+def _pod_usage(pod: Obj) -> ResourceList:
+    out = compute_usage(totals(pod["spec"], "requests"), totals(pod["spec"], "limits"))
+    out["count/pods"] = out["pods"] = "1"
+    return out
+
+
+def compute_usage(requests: ResourceList, limits: ResourceList) -> ResourceList:
+    """Requests and limits by their names in quotas."""
+    out: ResourceList = {}
+    for name, amount in requests.items():
+        if name in _PLAIN or name.startswith("hugepages-"):
+            out[name] = out[f"requests.{name}"] = amount
+        elif "/" in name and "kubernetes.io/" not in name:
+            out[f"requests.{name}"] = amount
+    for name in _PLAIN:
+        if name in limits:
+            out[f"limits.{name}"] = limits[name]
+    return out
+
+
+def _claim_usage(claim: Obj) -> ResourceList:
+    out: ResourceList = {"persistentvolumeclaims": "1", "count/persistentvolumeclaims": "1"}
+    of_class = storage_class_name(claim)
+    if of_class:
+        out[f"{of_class}{_CLASS_INFIX}persistentvolumeclaims"] = "1"
+    requested = ((claim["spec"].get("resources") or {}).get("requests") or {}).get("storage")
+    allocated = ((claim.get("status") or {}).get("allocatedResources") or {}).get("storage")
+    if requested is not None:
+        if allocated is not None and compare(allocated, requested) > 0:
+            requested = allocated  # a failed expansion counts until its storage is released
+        out["requests.storage"] = requested
+        if of_class:
+            out[f"{of_class}{_CLASS_INFIX}requests.storage"] = requested
+    return out
+
+
+def _service_usage(spec: Obj) -> ResourceList:
+    ports: list[Obj] = spec.get("ports") or []
+    kind, node_ports = spec.get("type"), 0
+    if kind == "NodePort":
+        node_ports = len(ports)
+    elif kind == "LoadBalancer":
+        explicit = spec.get("allocateLoadBalancerNodePorts") is False
+        node_ports = sum(1 for port in ports if port.get("nodePort")) if explicit else len(ports)
+    return {
+        "services": "1",
+        "count/services": "1",
+        "services.nodeports": from_value(node_ports),
+        "services.loadbalancers": "1" if kind == "LoadBalancer" else "0",
+    }
+
+
+def unspecified_resources(pod: Obj, names: Iterable[str]) -> str:
+    """Resources that a quota requires but containers do not specify: "limits.cpu for: c,d; requests.cpu for: c"."""
+    required = MUST_SPECIFY.intersection(names)
+    if not required:
+        return ""
+    missing: dict[str, set[str]] = {}
+    spec = pod["spec"]
+    for container in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())):
+        resources = container.get("resources") or {}
+        specified = compute_usage(resources.get("requests") or {}, resources.get("limits") or {})
+        for name in required - specified.keys():
+            missing.setdefault(name, set()).add(container.get("name") or "")
+    return "; ".join(f"{name} for: {','.join(sorted(missing[name]))}" for name in sorted(missing))

@@ -1,0 +1,1 @@
+"""What all commands share: evidence, applications, findings and fixes."""

@@ -1,0 +1,78 @@
+"""The dashboards for Grafana. Their JSON is made by `python -m tools.dashboards`; nothing here needs Grafana's SDK."""
+
+import json
+from collections.abc import Iterator, Mapping
+from importlib import resources
+
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.simulator.runtime.plan import Obj
+
+NAMES = ("executive", "on-call", "debug")
+SCHEMAS = ("classic", "v2")
+LAG, LEADER = "Replication lag", "Leader"
+"""Titles of the panels that take a query of the user."""
+SIDECAR_LABELS = {"grafana_dashboard": "1"}
+"""By which the sidecar of Grafana's chart, as kube-prometheus-stack configures it, finds ConfigMaps."""
+
+_MEMBERS = 'kube_pod_info{cluster="$cluster", namespace="$namespace", pod=~"${statefulset}-[0-9]+"}'
+_VARIABLE = lazy_regex(r"\$\{?(namespace|statefulset)\b")
+
+
+def dashboard(name: str, schema: str = "classic", queries: Mapping[str, str] | None = None) -> Obj:
+    """Return a dashboard. `queries`: the title of a panel -> the user's query; see `member_query`."""
+    document: Obj = json.loads(resources.files(__name__).joinpath(f"{name}.{schema}.json").read_bytes())
+    for panel, query, defaults in _panels(document):
+        if expr := (queries or {}).get(panel["title"]):
+            query["expr"] = member_query(expr)
+            query["legendFormat"] = "__auto" if _VARIABLE.search(expr) else "{{pod}}"
+            panel["description"] = (
+                f"{panel['description'].partition('. ')[0]}. The query was given to quorate watch dashboards."
+            )
+            defaults["noValue"] = "The query has no result for this set: is the application's exporter scraped?"
+    return document
+
+
+def member_query(expr: str) -> str:
+    """Restrict a query to the members of the chosen set, by its labels namespace and pod, unless it uses the variables itself."""
+    if _VARIABLE.search(expr):
+        return expr
+    return f"max by (pod) ((\n{expr}\n) and on (cluster, namespace, pod) {_MEMBERS})"
+
+
+def _panels(document: Obj) -> Iterator[tuple[Obj, Obj, Obj]]:
+    """Yield each panel that has a query, with its first query and the defaults of its fields."""
+    for panel in document.get("panels", ()):
+        if "targets" in panel:
+            yield panel, panel["targets"][0], panel["fieldConfig"]["defaults"]
+    for element in document.get("spec", {}).get("elements", {}).values():
+        spec = element["spec"]
+        if queries := spec["data"]["spec"]["queries"]:
+            yield spec, queries[0]["spec"]["query"]["spec"], spec["vizConfig"]["spec"]["fieldConfig"]["defaults"]
+
+
+def to_json(document: Obj) -> str:
+    return json.dumps(document, indent=2) + "\n"
+
+
+def file_name(name: str) -> str:
+    return f"quorate-{name}.json"
+
+
+def config_map(name: str, document: Obj, namespace: str = "", labels: Mapping[str, str] = SIDECAR_LABELS) -> Obj:
+    """Return a ConfigMap for the sidecar. Each dashboard has its own: `kubectl apply` copies it into an annotation of 256 KiB."""
+    meta = {
+        "name": f"quorate-dashboard-{name}",
+        **({"namespace": namespace} if namespace else {}),
+        "labels": dict(labels),
+    }
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {file_name(name): to_json(document)}}
+
+
+def provider(path: str) -> Obj:
+    """Return the provisioning file with which Grafana reads the dashboards of the folder `path`."""
+    # Grafana expands variables of its environment in these files.
+    options = {"path": path.replace("$", "$$")}
+    return {
+        "apiVersion": 1,
+        "providers": [{"name": "quorate", "type": "file", "folder": "Quorate", "options": options}],
+    }

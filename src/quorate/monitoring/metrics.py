@@ -1,0 +1,98 @@
+"""Renders all metrics of a world in Prometheus' text format (version 0.0.4)."""
+
+from collections.abc import Iterable
+from functools import lru_cache
+from importlib import import_module, resources
+
+from quorate.kube.clock import SECOND, Instant
+from quorate.kube.indexer import key_of
+from quorate.kube.ports import Reader
+from quorate.monitoring.family import Labels, ResourceMetrics, Sample
+from quorate.monitoring.joined import JOINED
+from quorate.simulator.runtime.plan import Key, Obj
+
+CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
+FOLDER = "quorate.monitoring.kinds"
+
+Row = tuple[bytes, ...]
+"""The lines of one object, for each family of its kind."""
+
+
+@lru_cache(maxsize=1)
+def all_metrics() -> tuple[ResourceMetrics, ...]:
+    """Return the metrics of all kinds, sorted by the file names in `kinds/`."""
+    files = [f.name for f in resources.files(FOLDER).iterdir() if f.name.endswith(".py") and f.name[0] != "_"]
+    return tuple(import_module(f"{FOLDER}.{name.removesuffix('.py')}").METRICS for name in sorted(files))
+
+
+class Exposition:
+    """Renders the metrics for repeated scrapes. It caches the lines of each object until the object changes.
+
+    Committed objects are never changed in place, so the same object always has the same lines. They take 7 KB for a pod with one
+    container.
+    """
+
+    def __init__(self) -> None:
+        self._cache: dict[str, dict[Key, tuple[Obj, Row]]] = {}
+
+    def render(self, reader: Reader, now: Instant) -> bytes:
+        """Return the metrics of all objects. `now` is the world's time."""
+        out = [
+            b"# HELP quorate_world_time_seconds The time in the world, in seconds since 1970.\n"
+            b"# TYPE quorate_world_time_seconds gauge\n"
+            b"quorate_world_time_seconds %.3f\n" % (now / SECOND)
+        ]
+        for metrics in all_metrics():
+            rows = self._rows(metrics, reader)
+            for i, header in enumerate(_headers(metrics)):
+                out.append(header)
+                out += [row[i] for row in rows]
+        out += [family_text(family.name, family.about, family.samples(reader)) for family in JOINED]
+        return b"".join(out)
+
+    def _rows(self, metrics: ResourceMetrics, reader: Reader) -> list[Row]:
+        old, new = self._cache.get(metrics.resource, {}), {}
+        for obj in reader.list(metrics.resource):
+            key = key_of(obj)
+            cached = old.get(key)
+            new[key] = cached if cached is not None and cached[0] is obj else (obj, _row(metrics, obj))
+        self._cache[metrics.resource] = new
+        return [row for _, row in new.values()]
+
+
+def render(reader: Reader, now: Instant) -> bytes:
+    """Render the metrics once, without a cache."""
+    return Exposition().render(reader, now)
+
+
+@lru_cache(maxsize=64)
+def _headers(metrics: ResourceMetrics) -> tuple[bytes, ...]:
+    return tuple(family_text(family.name, family.about, ()) for family in metrics.families)
+
+
+def family_text(name: str, about: str, samples: Iterable[Sample]) -> bytes:
+    """Return the lines of a family. It is a counter if its name ends in _total, else a gauge."""
+    lines = "".join(f"{name}{{{format_labels(labels)}}} {value}\n" for labels, value in samples)
+    return f"# HELP {name} {about}\n# TYPE {name} {'counter' if name.endswith('_total') else 'gauge'}\n{lines}".encode()
+
+
+def _row(metrics: ResourceMetrics, obj: Obj) -> Row:
+    identity = format_labels(metrics.identity(obj))
+    row = []
+    for family in metrics.families:
+        lines = ""
+        for labels, value in family.samples(obj):
+            more = f",{format_labels(labels)}" if labels else ""
+            lines += f"{family.name}{{{identity}{more}}} {value}\n"
+        row.append(lines.encode())
+    return tuple(row)
+
+
+def format_labels(labels: Labels) -> str:
+    return ",".join([f'{name}="{_escaped(text)}"' for name, text in labels])
+
+
+def _escaped(text: str) -> str:
+    if "\\" in text or '"' in text or "\n" in text:
+        return text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n")
+    return text

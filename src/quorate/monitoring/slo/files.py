@@ -1,0 +1,69 @@
+"""Read the objectives of some files, in any of the formats."""
+
+from collections.abc import Iterable, Iterator
+
+from quorate.kube.clock import Duration
+from quorate.kube.go_yaml import YamlError
+from quorate.kube.yaml_documents import documents
+from quorate.monitoring.slo.fields import Field
+from quorate.monitoring.slo.limits import period_problem
+from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective, ObjectiveError
+from quorate.monitoring.slo.openslo import read_openslo
+from quorate.monitoring.slo.sloth import read_sloth
+
+
+def objectives_in(files: Iterable[tuple[str, str]], period: Duration | None = None) -> tuple[Objective, ...]:
+    """Return the objectives of these (name, text). `period` is for those whose file has none. Raises ObjectiveError."""
+    period = DEFAULT_PERIOD if period is None else period
+    if problem := period_problem(period):
+        raise ObjectiveError(problem)
+    every = [document for name, text in files for document in _documents(name, text)]
+    places: dict[str, Field] = {}
+    out = []
+    for document in every:
+        for place, objective in _read(document, every, period):
+            if first := places.get(objective.name):
+                raise place.error(f"{first.file} also has an objective {objective.name}: rename one of them")
+            _check_labels(place, objective)
+            places[objective.name] = place
+            out.append(objective)
+    if every and not out:
+        raise ObjectiveError(f"{every[0].file}: there is no document of kind SLO: also give the file that has it")
+    return tuple(out)
+
+
+def _documents(name: str, text: str) -> Iterator[Field]:
+    try:
+        read = list(documents(text))
+    except YamlError as error:
+        raise ObjectiveError(f"{name}{f':{error.line}' if error.line else ''}: not YAML: {error}") from None
+    if not read:
+        raise ObjectiveError(f"{name}: it is empty; `quorate watch init` writes a file of objectives")
+    for document in read:
+        for line, key in document.duplicates:
+            raise ObjectiveError(f"{name}:{line}: {key} is written twice: remove one")
+        field = Field(document.value, f"{name}:{document.line}" if len(read) > 1 else name)
+        if isinstance(field.value, dict) and field.value.get("kind") == "List":
+            yield from field["items"].items()
+        else:
+            yield from field.items() if isinstance(field.value, list) else [field]
+
+
+def _read(document: Field, every: list[Field], period: Duration) -> Iterator[tuple[Field, Objective]]:
+    keys = document.value if isinstance(document.value, dict) else {}
+    api_version = str(keys.get("apiVersion", ""))
+    if api_version.startswith("sloth.") or (not api_version and ("slos" in keys or "service" in keys)):
+        return read_sloth(document, period)
+    if api_version.startswith("openslo"):
+        return read_openslo(document, every, period)
+    raise document.error("is neither Sloth's prometheus/v1 nor OpenSLO; `quorate watch init` writes such a file")
+
+
+def _check_labels(place: Field, objective: Objective) -> None:
+    """Refuse labels that would make the series of this objective look like those of another."""
+    own = {"slo": objective.name}
+    if availability := objective.availability:
+        own |= {"namespace": availability.namespace, "statefulset": availability.statefulset}
+    for key, value in (*objective.labels, *objective.page.labels, *objective.ticket.labels):
+        if own.get(key, value) != value:
+            raise place.error(f"its rules set the label {key} to {own[key]}, not {value}: give your label another name")

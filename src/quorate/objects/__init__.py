@@ -1,1 +1,0 @@
-"""The API language: pure data and functions."""

@@ -1,0 +1,1 @@
+"""`quorate rehearse`: simulate failures against manifests, and test fixes."""

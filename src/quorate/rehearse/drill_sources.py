@@ -1,0 +1,84 @@
+"""The drills that a rehearsal can run: Quorate's, people's own, and experiments of other tools."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from quorate.drills.deployments import with_rehearsed_deployments
+from quorate.drills.drill import Drill, drills, in_order
+from quorate.drills.drill_file import DrillFileError, parse_drill
+from quorate.drills.manifests import Manifest as GivenManifest
+from quorate.drills.workload import is_rehearsed
+from quorate.kube import yaml_documents
+from quorate.kube.go_yaml import YamlError
+from quorate.rehearse.experiments import Document, drills_of, is_experiment
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import Manifest
+from quorate.system.text_files import TextFileError, read_texts
+
+
+class DrillsError(Exception):
+    """Drills cannot be read. The message gives the file, the line and the problem."""
+
+
+@dataclass(frozen=True, slots=True)
+class KnownDrills:
+    """The drills, and the manifests without the experiments among them. `warnings`: what no drill can play."""
+
+    drills: tuple[Drill, ...]
+    manifests: tuple[Manifest, ...] = ()
+    warnings: tuple[str, ...] = ()
+
+
+def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = ()) -> KnownDrills:
+    """Return Quorate's drills, and those and the experiments of the folders and the manifests. Raises DrillsError.
+
+    One with the name of another replaces it.
+    """
+    own: list[Drill] = []
+    errors: list[DrillFileError] = []
+    documents = [Document(m.source, "", m.obj) for m in manifests if is_experiment(m.obj)]
+    try:
+        for file, text in (entry for folder in folders for entry in read_texts(folder)):
+            found = _experiments(file, text)
+            documents += found
+            if not found:
+                try:
+                    own.append(parse_drill(text, str(file), file.stem))
+                except DrillFileError as error:
+                    errors.append(error)
+        if errors:
+            raise DrillsError("\n".join(map(str, errors)))
+        played, warnings = drills_of(documents, _workloads(manifests) if documents else ())
+    except (TextFileError, DrillFileError) as error:
+        raise DrillsError(str(error)) from None
+    by_name = {d.name: d for d in (*drills(), *own)}
+    rest = tuple(m for m in manifests if not is_experiment(m.obj))
+    return KnownDrills(in_order((*by_name.values(), *_with_own_names(played, by_name))), rest, warnings)
+
+
+def _workloads(manifests: Sequence[Manifest]) -> list[Obj]:
+    """Return the StatefulSets and Deployments that are rehearsed."""
+    objects = [GivenManifest(m.source, m.obj) for m in manifests if not m.skipped and not is_experiment(m.obj)]
+    return [m.obj for m in with_rehearsed_deployments(objects) if is_rehearsed(m.obj)]
+
+
+def _experiments(file: Path, text: str) -> list[Document]:
+    """Return the experiments in a file, none if it is a drill or not YAML."""
+    try:
+        found = [Document(f"{file}:{d.line}", file.stem, d.value) for d in yaml_documents.documents(text)]
+    except YamlError:
+        return []  # the reader of drills reports it
+    return [d for d in found if is_experiment(d.value)]
+
+
+def _with_own_names(experiments: Sequence[Drill], taken: dict[str, Drill]) -> list[Drill]:
+    """Number the experiments whose name another drill has."""
+    counts = Counter(taken)
+    out = []
+    for drill in experiments:
+        counts[drill.name] += 1
+        number = counts[drill.name]
+        out.append(drill if number == 1 else replace(drill, name=f"{drill.name}-{number}"))
+    return out

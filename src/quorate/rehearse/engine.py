@@ -1,0 +1,93 @@
+"""Runs a rehearsal: deploys the manifests once, runs each drill in a copy of that world, and evaluates fixes."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement
+from quorate.drills.deploy import deploy
+from quorate.drills.drill import Drill
+from quorate.drills.manifests import Manifest
+from quorate.drills.ports import CreateWorld, Mapper
+from quorate.drills.timeline import Timeline
+from quorate.drills.trial import NO_RECORDING, DrillResult, Recording, Trial, drill_tasks, run_drill
+from quorate.drills.verdict import Outcome
+from quorate.drills.workload import is_rehearsed, title_of
+from quorate.rehearse.fix_evaluation import FixEvaluation, evaluate_fixes
+
+if TYPE_CHECKING:
+    from quorate.rehearse.alerts.report import AlertReport, DrillKey
+    from quorate.rehearse.alerts.sampling import Samples
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The result of a rehearsal.
+
+    sources          the place of each manifest, e.g. "etcd.yaml:29"
+    fix_evaluation   fixes that improve a verdict; None if none were evaluated
+    trace            lines of the trace, if one was requested
+    timelines        one for each outcome, if they were requested
+    places           title of a StatefulSet or Deployment -> its place
+    samples          metrics of the drills that ran, if they were requested
+    alerts           the alerts that would fire; None if no rules were given
+    """
+
+    seed: int
+    workloads: tuple[ApplicationSpec, ...]
+    warnings: tuple[str, ...]
+    outcomes: tuple[Outcome, ...]
+    sources: tuple[str, ...]
+    fix_evaluation: FixEvaluation | None = None
+    trace: tuple[dict[str, Any], ...] = ()
+    timelines: tuple[Timeline, ...] = ()
+    places: Mapping[str, str] = field(default_factory=dict)
+    samples: "Mapping[DrillKey, Samples]" = field(default_factory=dict)
+    alerts: "AlertReport | None" = None
+
+    def place_of(self, workload: str) -> str:
+        """Return the place of a workload's StatefulSet; of the first manifest if it has none of its own."""
+        return self.places.get(workload, self.sources[0])
+
+
+def _ignore_progress(message: str) -> None:
+    pass
+
+
+def rehearse(
+    make_world: CreateWorld,
+    manifests: tuple[Manifest, ...],
+    drills: Sequence[Drill],
+    *,
+    seed: int,
+    judgement: Judgement = NO_JUDGEMENT,
+    mapper: Mapper = map,
+    recording: Recording = NO_RECORDING,
+    with_fixes: bool = True,
+    on_progress: Callable[[str], None] = _ignore_progress,
+) -> Report:
+    """Rehearse the manifests. `on_progress` receives a message for each step.
+
+    Raises RehearsalError if the manifests cannot be deployed.
+    """
+    on_progress("deploying the workload")
+    deployed = deploy(make_world(manifests), manifests, judgement)
+    tasks = drill_tasks(deployed, drills, recording)
+    results: list[DrillResult] = []
+    on_progress(f"0 of {len(tasks)} drills done")
+    for result in mapper(run_drill, tasks):
+        results.append(result)
+        on_progress(f"{len(results)} of {len(tasks)} drills done")
+    outcomes = tuple(r.outcome for r in results)
+    evaluation = None
+    if with_fixes:
+        trial = Trial(make_world, judgement)
+        evaluation = evaluate_fixes(trial, deployed, manifests, drills, outcomes, mapper, on_progress)
+    trace = tuple(line for r in results for line in r.trace)
+    sources = tuple(m.source for m in manifests)
+    timelines = tuple(r.timeline for r in results if r.timeline is not None)
+    places = {title_of(m.obj): m.source for m in manifests if is_rehearsed(m.obj)}
+    samples = {(r.outcome.workload, r.outcome.drill): r.samples for r in results if r.samples is not None}
+    return Report(
+        seed, deployed.workloads, deployed.warnings, outcomes, sources, evaluation, trace, timelines, places, samples
+    )

@@ -1,0 +1,114 @@
+"""What to do if manifests contain nothing to rehearse: one line, with a command for the kind that was found."""
+
+from collections.abc import Sequence
+from shlex import quote
+from typing import Any
+
+from quorate.drills.applications import JUDGED_AS
+from quorate.drills.manifests import Manifest, is_custom, name_of
+from quorate.drills.ports import RehearsalError
+from quorate.drills.workload import namespace_of, title_of
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.simulator.runtime.plan import Obj
+
+RUNS_PODS = ("Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob")
+WITHOUT_PODS = lazy_regex(
+    r"^(?:cert-manager|[\w.-]*\.(?:cert-manager|istio|traefik|cilium)|external-secrets|kyverno|traefik|projectcalico)\.\w+/"
+    r"|/\w*(?:Monitor|Rule|Probe|Topic|User|Backup|Restore|Schedule|Secret|SecretStore|Policy|Class|Route|Repository|AppProject)$"
+)
+"""Custom resources for which no operator makes members: "group/kind"."""
+FILE = lazy_regex(r"(?P<path>.+\.(?:ya?ml|json)):\d+")
+TEMPLATE = lazy_regex(r"(?P<path>.+?)/(?:templates|charts|crds)/.*")
+KUSTOMIZATION = lazy_regex(r"(?P<path>.+) \(kustomize\):\d+")
+
+
+class NothingToRehearseError(RehearsalError):
+    """The manifests contain no StatefulSet with replicas, nor a Deployment that holds data."""
+
+
+def nothing_to_rehearse(manifests: Sequence[Manifest], skipped: str = "") -> str:
+    """Return the message for manifests, as they were given. `skipped`: the place of a document that is no object, or ""."""
+    empty = [m for m in manifests if m.obj["kind"] == "StatefulSet" or _replicas(m.obj) == 0]
+    # The pods of a KafkaNodePool are those of its Kafka.
+    custom = sorted(filter(_makes_pods, manifests), key=lambda m: m.obj["kind"].endswith("Pool"))
+    pods = sorted((m for m in manifests if m.obj["kind"] in RUNS_PODS), key=lambda m: RUNS_PODS.index(m.obj["kind"]))
+    if empty:
+        name = f"{quote(title_of(empty[0].obj))}=" if len(empty) > 1 else ""
+        number, replicas = ("three", 3) if empty[0].obj["kind"] == "StatefulSet" else ("one", 1)
+        way = f"{_title(empty[0])} has 0 replicas. To rehearse it with {number}, add --replicas {name}{replicas}"
+    elif custom:
+        way = _made_by_operator(custom[0])
+    elif pods:
+        way = _play_by_hand(pods[0])
+    elif skipped and not manifests:
+        file = FILE.fullmatch(skipped)
+        values = quote(file["path"]) if file else "VALUES"
+        way = f"{skipped} is no Kubernetes object. If it has the values of a chart: quorate rehearse --chart CHART -f {values}"
+    else:
+        kinds = ", ".join(sorted({m.obj["kind"] for m in manifests}))
+        found = f"these manifests contain no StatefulSet with replicas{f' (found: {kinds})' if kinds else ''}"
+        way = f"{found}. Name the file of one too, or rehearse what runs in a cluster: quorate rehearse --from-cluster"
+    return f"nothing to rehearse: {way}"
+
+
+def _makes_pods(manifest: Manifest) -> bool:
+    kind, group = manifest.obj["kind"], manifest.obj["apiVersion"].partition("/")[0]
+    return is_custom(manifest.obj) and WITHOUT_PODS.search(f"{group}/{kind}") is None
+
+
+def _made_by_operator(manifest: Manifest) -> str:
+    """An operator makes the pods in the namespace of the custom resource, unless this names another one."""
+    obj, spec = manifest.obj, manifest.obj.get("spec") or {}
+    destination = spec.get("destination")
+    target = spec.get("targetNamespace") or (destination.get("namespace") if isinstance(destination, dict) else None)
+    option = _namespace_option({"metadata": {"namespace": target}} if target else obj)
+    resource = f"{obj['kind'].lower()}.{obj['apiVersion'].partition('/')[0]}"
+    is_placed = option or "namespace" in obj["metadata"]
+    where = "" if is_placed else f", with -n if its namespace (kubectl get {resource} -A) is not your current one"
+    return (
+        f"an operator makes the pods of {_title(manifest)}. Rehearse what it made{where}: quorate rehearse "
+        f"--from-cluster{option}, or an export: kubectl get sts,deploy,pod,pvc,pdb,svc,cm{option} -o yaml | quorate rehearse -"
+    )
+
+
+def _play_by_hand(manifest: Manifest) -> str:
+    """Drills need members that hold data. A simulated cluster plays the failures for all kinds."""
+    claims = [v["persistentVolumeClaim"]["claimName"] for v in _volumes(manifest.obj) if v.get("persistentVolumeClaim")]
+    text = f"{_title(manifest)} is no StatefulSet"
+    if manifest.obj["kind"] == "Deployment":
+        text += (
+            f", mounts no claim and runs no software that is known to hold data (if it does, say which: {JUDGED_AS})"
+        )
+    elif claims:
+        text += f": its pods share the claim {claims[0]}, and none has a name or a volume of its own"
+    commands = f"quorate up -d && export KUBECONFIG=$PWD/quorate.kubeconfig && {_apply(manifest)}"
+    return f"{text}. To see how it fares when a node fails: {commands} && quorate fault inject node-down node-0"
+
+
+def _replicas(obj: Obj) -> Any:
+    """The replicas of a Deployment; None for other kinds."""
+    return (obj.get("spec") or {}).get("replicas", 1) if obj["kind"] == "Deployment" else None
+
+
+def _volumes(obj: Obj) -> list[Obj]:
+    spec = obj.get("spec") or {}
+    pod_spec = spec if obj["kind"] == "Pod" else (spec.get("template") or {}).get("spec") or {}
+    return list(pod_spec.get("volumes") or ())
+
+
+def _apply(manifest: Manifest) -> str:
+    if match := KUSTOMIZATION.fullmatch(manifest.source):
+        return f"kubectl apply -k {quote(match['path'])}"
+    if match := FILE.fullmatch(manifest.source):
+        return f"kubectl apply -f {quote(match['path'])}"
+    match = TEMPLATE.fullmatch(manifest.source)
+    return f"helm template {quote(match['path'])} | kubectl apply -f -" if match else "kubectl apply -f FILE"
+
+
+def _namespace_option(obj: Obj) -> str:
+    namespace = namespace_of(obj)
+    return "" if namespace == "default" else f" -n {quote(namespace)}"
+
+
+def _title(manifest: Manifest) -> str:
+    return f"{manifest.obj['kind']} {name_of(manifest.obj)}"

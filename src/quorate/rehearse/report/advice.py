@@ -1,0 +1,225 @@
+"""What to do about the result of a rehearsal: some lines for the whole, and the fixes for a drill."""
+
+from collections.abc import Iterator, Sequence
+
+from quorate.drills.application_spec import ApplicationSpec
+from quorate.drills.unavailability import AWAITS_NODE, join_words
+from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
+from quorate.rehearse.cautions import NEVER_STARTS
+from quorate.rehearse.engine import Report
+from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
+from quorate.rehearse.fixes import REPLICATE
+from quorate.simulator.runtime.plan import Obj
+from quorate.software.recognition import number_of
+
+MAX_NAMED = 4
+"""So many drills are named one by one."""
+TAINT = "kubectl taint nodes NODE node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+
+
+def what_to_do(report: Report) -> str:
+    """Return a line such as "To do: apply this fix. Then every drill passes.", then one for each thing that no fix changes."""
+    advice = _advice(report)
+    for step, assumed in _before_the_first_start(report):
+        if advice.startswith("Nothing"):
+            advice = f"To do: {step}. The drills assume that {assumed}."
+        else:
+            advice = f"{advice} Also {step}."
+    return "\n".join((advice, *_data_in_pods(report), *_other_software(report)))
+
+
+def _before_the_first_start(report: Report) -> Iterator[tuple[str, str]]:
+    """What no drill shows, as they begin with members that run: (what to do, what the drills assume)."""
+    if services := dict.fromkeys(s for w in report.workloads for s in w.missing_services):
+        yield f"add Service {join_words(services)} (see the warning)", "it exists"
+    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
+    is_fixed = any({"publish", "parallel"} & set(f.fix.ids) for f in fixes)
+    if not is_fixed and any(NEVER_STARTS in warning for warning in report.warnings):
+        yield "see the warning about the first start, which may never complete", "it has succeeded"
+
+
+def _advice(report: Report) -> str:
+    verdicts, evaluation = {o.verdict for o in report.outcomes}, report.fix_evaluation
+    if not verdicts & {"fail", "degraded"} and not (evaluation and evaluation.fixes):
+        return "Nothing to do: every drill passes." if "pass" in verdicts else "Nothing to do: no drill applies."
+    nameless = [a.title for a in report.workloads if a.needs_names]
+    if nameless and not (evaluation and evaluation.fixes):
+        return (
+            f"To do: run {join_words(nameless)} as a StatefulSet. The pods of a Deployment get new names, under which the other "
+            "members do not know them, and none has a volume of its own (docs/kafka-story.md)."
+        )
+    if evaluation is None:
+        return "To do: run the drills without --no-fixes to see what helps."
+    if not evaluation.fixes:
+        if any(w.needs_other_software and w.title in _failing(report) for w in report.workloads):
+            return "To do: change the architecture, as said below; no smaller change improves a verdict."
+        return "To do: see WHY; no known fix improves a verdict."
+    applied = _applied(evaluation.fixes, report)
+    remaining = "; ".join(_problems(evaluation.remaining, report))
+    if not remaining:
+        return f"To do: apply {applied}. Then every drill passes."
+    is_other = any(REPLICATE in f.fix.ids for f in evaluation.fixes)
+    again = " Rehearse again with these values to see the fixes for them." if is_other else ""
+    return f"To do: apply {applied}. These problems remain: {remaining}.{again}"
+
+
+def _applied(fixes: Sequence[EvaluatedFix], report: Report) -> str:
+    """Return "all these fixes", or which: those for an architecture are of no use with another one."""
+    replaced = {f.fix.workload for f in fixes if REPLICATE in f.fix.ids}
+    sets = {w.title for a in report.workloads if a.title in replaced for w in a.workloads}
+    numbers: dict[bool, list[str]] = {True: [], False: []}
+    for number, evaluated in enumerate(fixes, 1):
+        numbers[evaluated.fix.workload in sets and REPLICATE not in evaluated.fix.ids].append(str(number))
+    if not numbers[True]:
+        return "this fix" if len(fixes) == 1 else "all these fixes"
+    new, old = (f"fix{'es' if len(found) > 1 else ''} {join_words(found)}" for found in (numbers[False], numbers[True]))
+    return f"{new} (or {old}, if {join_words(sorted(replaced))} is to stay as it is)"
+
+
+def _problems(outcomes: Sequence[Outcome], report: Report) -> Iterator[str]:
+    """Name the drills; if they are many, those with the same verdict together."""
+    if len(outcomes) <= MAX_NAMED:
+        yield from (f"{drill_name(o, report)} {o.verdict}" for o in outcomes)
+        return
+    for workload, verdict in dict.fromkeys((o.workload, o.verdict) for o in outcomes):
+        drills = [o.drill for o in outcomes if (o.workload, o.verdict) == (workload, verdict)]
+        of = "" if len(report.workloads) == 1 else f"{workload} "
+        yield f"{of}{verdict} in {join_words(drills) if len(drills) <= MAX_NAMED else f'{len(drills)} drills'}"
+
+
+def _data_in_pods(report: Report) -> Iterator[str]:
+    """Say whose data is gone with the last pod, unless a fix gives it volumes."""
+    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
+    with_volumes = {f.fix.workload for f in fixes if "storage" in f.fix.ids}
+    for application in report.workloads:
+        is_kept = application.has_volumes or with_volumes & {w.title for w in application.workloads}
+        if application.is_known and application.holds_data and not is_kept and not application.needs_names:
+            claims = "volumeClaimTemplates" if application.workloads[0].kind == "StatefulSet" else "a claim"
+            yield f"{application.title} keeps its data in its pods: without {claims} it is gone with the last one."
+
+
+def _other_software(report: Report) -> Iterator[str]:
+    """Say what only other software, other settings of it or a person can change."""
+    for application in report.workloads:
+        if application.title in _failing(report):
+            yield from _other_architecture(application, report)
+            yield from _second_member(application)
+            yield from _slow_takeover(application)
+            yield from _no_ready_hook(application)
+            yield from _manual_step(application)
+        yield from _copies_on_one_node(application, report)
+    yield from _lost_node(report)
+
+
+def _other_architecture(application: ApplicationSpec, report: Report) -> Iterator[str]:
+    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
+    is_replicated = any(REPLICATE in f.fix.ids and f.fix.workload == application.title for f in fixes)
+    if not application.needs_other_software or is_replicated:
+        return
+    reason = (
+        f"Each piece of data of {application.name} has one copy, so each restart of a member is an outage for some."
+        if application.can_take_over
+        else f"Nobody takes over for {application.members[0].name}, so each of its restarts is an outage."
+    )
+    yield f"{reason} To change that: {application.needs_other_software}."
+
+
+def _second_member(application: ApplicationSpec) -> Iterator[str]:
+    is_without_data = application.is_known and not application.holds_data and not application.software.without_it
+    if application.is_single and is_without_data:
+        name, has_volumes = application.name, application.has_volumes
+        data = "is judged as if its volumes had no data that matters" if has_volumes else "has no data to lose"
+        yield f"{name} {data}: if it may run twice, a second member goes on. Try --replicas {name}=2."
+
+
+def _manual_step(application: ApplicationSpec) -> Iterator[str]:
+    if application.avoids_manual_step:
+        yield (
+            f"After each restart a member of {application.name} waits for a person. "
+            f"To avoid that: {application.avoids_manual_step}."
+        )
+
+
+def _copies_on_one_node(application: ApplicationSpec, report: Report) -> Iterator[str]:
+    """Say how a copy is left to promote, unless a fix sees to it."""
+    fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
+    sets = {w.title for w in application.workloads}
+    is_spread = any("spread" in f.fix.ids for f in fixes if f.fix.workload in sets)
+    crashes = [o.why for o in report.outcomes if (o.workload, o.drill) == (application.title, "node-crash")]
+    takes_all = any(all(m.name in why for m in application.members) for why in crashes)
+    if application.has_copies_to_promote and takes_all and not is_spread:
+        yield (
+            f"All members of {application.title} can be on one node. Keep them apart with a required podAntiAffinity: "
+            "then a copy is left that you can promote."
+        )
+
+
+def _lost_node(report: Report) -> Iterator[str]:
+    """Say how a member without others starts elsewhere."""
+    alone = {w.title for w in report.workloads if w.is_single or (w.is_known and w.holds_data and not w.can_take_over)}
+    crashes = [o for o in report.outcomes if o.drill == "node-crash" and o.verdict == "fail" and o.workload in alone]
+    if any(AWAITS_NODE not in o.why for o in crashes):
+        has_volumes = any(w.has_volumes for w in report.workloads if w.title in {o.workload for o in crashes})
+        harm = "write to the same volume" if has_volumes else "go on beside the new one"
+        yield (
+            f"When a node is lost, make sure that its machine is off: a member that still runs there would {harm}. "
+            f"Then the lost member starts elsewhere as soon as you run {TAINT}."
+        )
+
+
+def _failing(report: Report) -> set[str]:
+    """Return the titles of the applications with a drill that does not pass."""
+    return {o.workload for o in report.outcomes if o.verdict in ("fail", "degraded")}
+
+
+def _no_ready_hook(application: ApplicationSpec) -> Iterator[str]:
+    """Say that a preStop hook would help where the one that the fix `handover` proposes does not work."""
+    hook, recognised = application.software.handover_hook, application.recognised
+    if (
+        application.can_take_over
+        and not recognised.hands_over
+        and hook.script
+        and (obstacle := recognised.found(hook.unless))
+    ):
+        yield (
+            f"Each planned stop of {application.name}'s leader costs a takeover. To avoid that: a preStop hook that lets another "
+            f"member lead first; the usual script does not work with {obstacle}."
+        )
+
+
+def _slow_takeover(application: ApplicationSpec) -> Iterator[str]:
+    """Say which settings make each takeover after a crash so long that it counts as a failure, although the usual ones do not."""
+    software, wait = application.software, application.software.takeover.get("killed")
+    if wait is None or not application.can_take_over or application.rules.takeover["killed"][1] <= MAX_UNPLANNED_OUTAGE:
+        return
+    for name in wait.settings:
+        value, default = application.recognised.settings[name], software.settings[name].default
+        if value.where and value.number > number_of(default, software.settings[name].unit):
+            yield (
+                f"After a crash {application.name} waits too long for a new leader. Lower {name.replace('-', ' ')} "
+                f"({value.where}): try --set {name}={default}, the usual value."
+            )
+
+
+def drill_name(row: Outcome | VerdictChange, report: Report) -> str:
+    """The drill, with its workload if the report has several."""
+    return row.drill if len(report.workloads) == 1 else f"{row.workload} {row.drill}"
+
+
+def fixes_of(outcome: Outcome, report: Report) -> list[EvaluatedFix]:
+    """Return the fixes that improve this verdict."""
+    case = outcome.workload, outcome.drill
+    evaluation = report.fix_evaluation
+    fixes = evaluation.fixes if evaluation is not None else ()
+    return [f for f in fixes if any((c.workload, c.drill) == case for c in f.improvements)]
+
+
+def snippets(evaluated: EvaluatedFix, report: Report) -> Iterator[tuple[str, Obj]]:
+    """Yield (title, YAML) for what to change: the values of a chart, then the manifests if these do not do it all."""
+    values, link = evaluated.values, ""
+    if values is not None:
+        yield values.heading, values.values
+        link = "" if not values.values else "or " if values.untested else "and "
+    for change in evaluated.patches:
+        place = "a new object" if change.position is None else f"in {report.sources[change.position]}"
+        yield link + place, change.snippet

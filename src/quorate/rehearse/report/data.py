@@ -1,0 +1,110 @@
+"""The report as plain data, as `-o json` prints it. Durations are in seconds. docs/rehearse.md describes the fields."""
+
+from typing import Any
+
+from quorate.drills.verdict import Outcome
+from quorate.kube.clock import SECOND, Duration
+from quorate.rehearse.engine import Report
+from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
+from quorate.rehearse.fixes import ManifestChange
+from quorate.rehearse.report.alerts import alerts_data
+
+WORST_FIRST = ("fail", "degraded", "pass", "skipped")
+"""The verdict of the report is the worst one of its drills."""
+
+
+def report_data(report: Report) -> dict[str, Any]:
+    verdicts = {o.verdict for o in report.outcomes}
+    evaluation = report.fix_evaluation
+    return {
+        "apiVersion": "quorate.dev/v1",
+        "kind": "RehearsalReport",
+        "seed": report.seed,
+        "verdict": next((v for v in WORST_FIRST if v in verdicts), "skipped"),
+        "workloads": [
+            {
+                "namespace": w.namespace,
+                "name": w.name,
+                "replicas": w.replicas,
+                "quorum": w.quorum,
+                "judgedAs": w.judged_as,
+                "software": w.software.id,
+                "kind": w.workloads[0].kind,
+                "statefulSets": [s.title for s in w.workloads],
+            }
+            for w in report.workloads
+        ],
+        "warnings": list(report.warnings),
+        "drills": [_drill(o) for o in report.outcomes],
+        "fixes": None if evaluation is None else [_fix(f, report) for f in evaluation.fixes],
+        "alerts": alerts_data(report),
+        "left": None if evaluation is None else [_remaining(o) for o in evaluation.remaining],
+    }
+
+
+def _remaining(outcome: Outcome) -> dict[str, str]:
+    return {"workload": outcome.workload, "drill": outcome.drill, "verdict": outcome.verdict, "why": outcome.why}
+
+
+def _drill(outcome: Outcome) -> dict[str, Any]:
+    """One drill. Its figures are None if it was skipped."""
+    ran = outcome.verdict != "skipped"
+    return {
+        "workload": outcome.workload,
+        "drill": outcome.drill,
+        "verdict": outcome.verdict,
+        "availability": round(outcome.availability, 6) if ran else None,
+        "noQuorumSeconds": _seconds(outcome.total_outage) if ran else None,
+        "longestOutageSeconds": _seconds(outcome.longest_outage) if ran else None,
+        "recoverySeconds": _seconds(outcome.recovery) if ran else None,
+        "dataAtRiskSeconds": _seconds(outcome.at_risk) if ran else None,
+        "lostWrites": outcome.lost_writes,
+        "lostNewestWrites": outcome.lost_newest,
+        "why": outcome.why,
+        "facts": list(outcome.facts),
+    }
+
+
+def _fix(evaluated: EvaluatedFix, report: Report) -> dict[str, Any]:
+    fix = evaluated.fix
+    return {
+        "id": fix.id,
+        "workload": fix.workload,
+        "title": fix.title,
+        "why": fix.why,
+        "parts": [{"id": p.id, "title": p.title, "why": p.why} for p in fix.parts],
+        "changes": [_manifest_change(c, report) for c in fix.changes],
+        "values": _values(evaluated),
+        "cures": [_verdict_change(c) for c in evaluated.improvements],
+        "harms": [_verdict_change(c) for c in evaluated.regressions],
+    }
+
+
+def _values(evaluated: EvaluatedFix) -> dict[str, Any] | None:
+    values = evaluated.values
+    if values is None:
+        return None
+    return {
+        "title": values.heading,
+        "chart": values.chart,
+        "release": values.release,
+        "yaml": values.values,
+        "replaces": sorted(values.ids),
+        "tested": not values.untested,
+    }
+
+
+def _manifest_change(change: ManifestChange, report: Report) -> dict[str, Any]:
+    return {
+        "source": report.sources[change.position] if change.position is not None else None,
+        "object": f"{change.new['kind']}/{change.new['metadata']['name']}",
+        "yaml": change.snippet,
+    }
+
+
+def _verdict_change(change: VerdictChange) -> dict[str, str]:
+    return {"workload": change.workload, "drill": change.drill, "before": change.before, "after": change.after}
+
+
+def _seconds(duration: Duration | None) -> float | None:
+    return None if duration is None else round(duration / SECOND, 3)

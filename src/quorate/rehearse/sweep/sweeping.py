@@ -1,0 +1,85 @@
+"""Play the rehearsals of a sweep, on all cores or elsewhere."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Protocol, TypeVar
+
+from quorate.drills.application_spec import Judgement
+from quorate.drills.cluster_options import ClusterOptions
+from quorate.drills.drill import Drill
+from quorate.drills.ports import RehearsalError
+from quorate.rehearse.rehearsing import PreparedManifests, prepare
+from quorate.rehearse.sweep.grid import Case, Combination
+from quorate.rehearse.sweep.results import CaseResult, case_result
+from quorate.sources.manifests.reader import Manifest
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+
+class AsCompleted(Protocol):
+    def __call__(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[tuple[int, R]]:
+        """Yield (position of the task, its result) as soon as each is done, perhaps from other processes."""
+        ...
+
+
+NOT_PLAYED = CaseResult()
+
+
+@dataclass(frozen=True, slots=True)
+class Variant:
+    """What a combination of parameters means for a rehearsal."""
+
+    cluster: ClusterOptions
+    judgement: Judgement
+
+
+@dataclass(frozen=True, slots=True)
+class CaseTask:
+    """A rehearsal as plain data, as another process may play it."""
+
+    prepared: PreparedManifests
+    drills: tuple[Drill, ...]
+    judgement: Judgement
+    seed: int
+
+
+def play(task: CaseTask) -> CaseResult:
+    """Deploy the manifests once, and run every drill in a copy of that world."""
+    try:
+        report = task.prepared.rehearse(task.drills, seed=task.seed, judgement=task.judgement, prove=False)
+    except RehearsalError as error:
+        return CaseResult(error=str(error), deployed=False)
+    except Exception as error:  # one rehearsal must not end the others
+        return CaseResult(error=f"{type(error).__name__}: {error}")
+    return case_result(report)
+
+
+def sweep(
+    manifests: Sequence[Manifest],
+    drills: tuple[Drill, ...],
+    variants: Mapping[Combination, Variant],
+    seeds: range,
+    as_completed: AsCompleted,
+    known: Mapping[Case, CaseResult],
+) -> Iterator[tuple[Case, CaseResult]]:
+    """Yield the result of each case that is not known yet, as soon as it is there.
+
+    The first seed of each combination goes first: if the manifests cannot be deployed, its other seeds are left out.
+    """
+    results = dict(known)
+    prepared: dict[Combination, PreparedManifests] = {}
+    for combination, variant in variants.items():
+        first = Case(combination, seeds[0])
+        try:
+            prepared[combination] = prepare(manifests, variant.cluster)
+        except RehearsalError as error:
+            results[first] = CaseResult(error=str(error), deployed=False)
+            yield first, results[first]
+    for some in (seeds[:1], seeds[1:]):
+        wanted = [c for c in prepared if results.get(Case(c, seeds[0]), NOT_PLAYED).deployed]
+        cases = [case for seed in some for c in wanted if (case := Case(c, seed)) not in results]
+        tasks = [CaseTask(prepared[c.combination], drills, variants[c.combination].judgement, c.seed) for c in cases]
+        for position, result in as_completed(play, tasks):
+            results[cases[position]] = result
+            yield cases[position], result

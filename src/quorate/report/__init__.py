@@ -1,0 +1,1 @@
+"""One renderer for each output format, and the boundary that all output passes."""

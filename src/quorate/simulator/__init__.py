@@ -1,0 +1,1 @@
+"""A Kubernetes control plane with simulated nodes, on virtual time. Only `server` does I/O."""

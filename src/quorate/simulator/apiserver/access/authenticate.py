@@ -1,0 +1,160 @@
+"""Authentication by client certificate, by the server's own token and by service account tokens.
+
+(Kubernetes: apiserver/pkg/authentication, pkg/serviceaccount/claims.go and jwt.go.)
+"""
+
+import hmac
+from base64 import b64encode
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Any, NoReturn, Protocol
+
+from quorate.kube.clock import SECOND
+from quorate.kube.ports import Reader
+from quorate.simulator.apiserver.access.user import (
+    ADMIN,
+    User,
+    service_account_groups,
+    service_account_username,
+    sorted_extra,
+    with_authenticated_group,
+)
+from quorate.simulator.loop import SimulationLoop
+
+ISSUER = "https://kubernetes.default.svc.cluster.local"
+"""Issuer of service account tokens, and the audience of the API server."""
+LEGACY_ISSUER, LEGACY = "kubernetes/serviceaccount", "kubernetes.io/serviceaccount"
+"""Issuer of tokens in Secrets, and the prefix of their claims."""
+CREDENTIAL = "authentication.kubernetes.io/credential-id"
+INVALID = "invalid bearer token"
+
+
+class Keys(Protocol):
+    """Signs tokens and verifies them. Implemented in edge.keys."""
+
+    def sign(self, claims: dict[str, Any]) -> str: ...
+
+    def read(self, token: str) -> dict[str, Any] | None:
+        """Return the claims; None if this key has not signed the token."""
+        ...
+
+
+class Authority(Protocol):
+    """The cluster's CA. Implemented in edge.certificates."""
+
+    certificate: bytes
+
+    def sign(self, request: bytes, usages: tuple[str, ...], seconds: int | None) -> bytes:
+        """Return the certificate for a request (both PEM). `seconds`: how long it shall be valid; None: a year."""
+        ...
+
+
+class InvalidTokenError(Exception):
+    """A token is invalid. The message is that of a TokenReview."""
+
+
+@dataclass(frozen=True, slots=True)
+class Certificate:
+    """A verified client certificate: the subject's CN and Os, and its SHA-256 fingerprint in hex."""
+
+    common_name: str
+    organizations: tuple[str, ...]
+    fingerprint: str
+
+
+class Authenticator:
+    """`token` is the administrator's. If it is "", every request is the administrator's."""
+
+    def __init__(self, reader: Reader, loop: SimulationLoop, token: str, keys: Keys) -> None:
+        self._reader, self._loop, self._token, self.keys = reader, loop, token, keys
+        self._admin_header = f"Bearer {token}".encode()
+
+    def authenticate(self, authorization: str, certificate: Certificate | None) -> User | None:
+        """Return the user; None without credentials. `authorization` is the header's value. Raises InvalidTokenError."""
+        if certificate is not None and certificate.common_name:
+            return _certified_user(certificate)
+        if not self._token or hmac.compare_digest(authorization.encode("utf-8", "replace"), self._admin_header):
+            return ADMIN
+        scheme, _, token = authorization.partition(" ")
+        if scheme.lower() != "bearer" or not token.strip():
+            return None
+        return self.authenticate_token(token.strip(), ())[0]
+
+    def authenticate_token(self, token: str, audiences: tuple[str, ...]) -> tuple[User, list[str]]:
+        """Return the token's user and those of `audiences` that it is valid for. Raises InvalidTokenError.
+
+        Without `audiences` it must be valid for the API server.
+        """
+        requested = audiences or (ISSUER,)
+        if self._token and hmac.compare_digest(token.encode("utf-8", "replace"), self._token.encode()):
+            return ADMIN, list(requested)
+        claims = self.keys.read(token) if token.count(".") == 2 else None
+        if claims is None or claims.get("iss") not in (ISSUER, LEGACY_ISSUER):
+            raise InvalidTokenError(INVALID)
+        if claims["iss"] == LEGACY_ISSUER:
+            accepted = [audience for audience in requested if audience == ISSUER]
+            return self._legacy(claims, token), accepted or self._wrong_audience((ISSUER,), requested)
+        now = self._loop.now() // SECOND
+        if now >= claims.get("exp", 0):
+            raise InvalidTokenError(f"[{INVALID}, service account token has expired]")
+        if now < claims.get("nbf", 0):
+            raise InvalidTokenError(f"[{INVALID}, service account token is not valid yet]")
+        accepted = [audience for audience in requested if audience in claims.get("aud", ())]
+        return self._service_account(claims), accepted or self._wrong_audience(claims.get("aud", ()), requested)
+
+    def _wrong_audience(self, audiences: Any, requested: tuple[str, ...]) -> NoReturn:
+        actual, target = _format_audiences(audiences), _format_audiences(requested)
+        raise InvalidTokenError(f"[{INVALID}, token audiences {actual} is invalid for the target audiences {target}]")
+
+    def _legacy(self, claims: dict[str, Any], token: str) -> User:
+        """Validate a token from a Secret. The Secret and the account must still exist (pkg/serviceaccount/legacy.go)."""
+        namespace, name = claims[f"{LEGACY}/namespace"], claims[f"{LEGACY}/service-account.name"]
+        secret = self._reader.get("secrets", namespace, claims[f"{LEGACY}/secret.name"])
+        if secret is None or secret["metadata"].get("deletionTimestamp"):
+            raise InvalidTokenError(f"[{INVALID}, service account token has been invalidated]")
+        if not hmac.compare_digest((secret.get("data") or {}).get("token", ""), b64encode(token.encode()).decode()):
+            raise InvalidTokenError(f"[{INVALID}, service account token does not match server's copy]")
+        account, uid = self._reader.get("serviceaccounts", namespace, name), claims[f"{LEGACY}/service-account.uid"]
+        if account is None:
+            raise InvalidTokenError(f'[{INVALID}, serviceaccounts "{name}" not found]')
+        if account["metadata"].get("deletionTimestamp"):
+            raise InvalidTokenError(f"[{INVALID}, service account {namespace}/{name} has been deleted]")
+        if account["metadata"]["uid"] != uid:
+            message = f"service account UID ({account['metadata']['uid']}) does not match claim ({uid})"
+            raise InvalidTokenError(f"[{INVALID}, {message}]")
+        return with_authenticated_group(
+            User(service_account_username(namespace, name), service_account_groups(namespace), uid)
+        )
+
+    def _service_account(self, claims: dict[str, Any]) -> User:
+        private = claims["kubernetes.io"]
+        namespace, ref = private["namespace"], private["serviceaccount"]
+        self._check_exists("serviceaccounts", namespace, ref, "service account token has been invalidated")
+        extra = [(CREDENTIAL, [f"JTI={claims['jti']}"])]
+        for kind, scope_namespace in (("pod", namespace), ("secret", namespace), ("node", "")):
+            reference = private.get(kind)
+            if reference is None:
+                continue
+            if kind != "node" or "pod" not in private:  # a pod can outlive its node
+                self._check_exists(f"{kind}s", scope_namespace, reference, "service account token has been invalidated")
+            if kind != "secret":
+                extra.append((f"authentication.kubernetes.io/{kind}-name", [reference["name"]]))
+                extra.append((f"authentication.kubernetes.io/{kind}-uid", [reference.get("uid", "")]))
+        name = service_account_username(namespace, ref["name"])
+        return with_authenticated_group(User(name, service_account_groups(namespace), ref["uid"], sorted_extra(extra)))
+
+    def _check_exists(self, resource: str, namespace: str, ref: dict[str, str], message: str) -> None:
+        """Check that the object a token is bound to still exists with the same uid."""
+        found = self._reader.get(resource, namespace, ref["name"])
+        if found is None or found["metadata"]["uid"] != ref.get("uid"):
+            raise InvalidTokenError(f"[{INVALID}, {message}]")
+
+
+@lru_cache(maxsize=64)
+def _certified_user(certificate: Certificate) -> User:
+    extra = sorted_extra([(CREDENTIAL, [f"X509SHA256={certificate.fingerprint}"])])
+    return with_authenticated_group(User(certificate.common_name, certificate.organizations, extra=extra))
+
+
+def _format_audiences(audiences: Any) -> str:
+    return "[" + " ".join(f'"{audience}"' for audience in audiences) + "]"

@@ -1,0 +1,199 @@
+"""Calls the webhooks that match a request (Kubernetes: .../plugin/webhook/mutating and validating, dispatcher.go).
+
+Mutating webhooks are called one after another, each with the object as the previous ones changed it. Validating webhooks
+are called together; the first denial in their order is returned.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from quorate.kube.api_resources import APIResource, RESTMapper
+from quorate.kube.errors import StatusError, bad_request, forbidden
+from quorate.kube.patch.errors import PatchError
+from quorate.kube.patch.json_patch import apply_json_patch
+from quorate.kube.ports import Reader
+from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
+from quorate.simulator.apiserver.admission.dynamic import expression_authorizer, review
+from quorate.simulator.apiserver.admission.dynamic.calls import new_call
+from quorate.simulator.apiserver.admission.dynamic.configurations import Webhook
+from quorate.simulator.apiserver.admission.dynamic.match_conditions import MatchConditionError, all_true
+from quorate.simulator.apiserver.admission.dynamic.matching import (
+    is_exempt,
+    matching_kind,
+    selects_namespace,
+    selects_object,
+)
+from quorate.simulator.apiserver.admission.dynamic.mutated_object import with_mutated_object
+from quorate.simulator.apiserver.admission.dynamic.responses import (
+    WebhookFailedError,
+    WebhookResponse,
+    internal_error,
+    verify_response,
+)
+from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
+from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookClient
+
+HARMLESS = ("None", "NoneOnDryRun")
+"""Values of sideEffects with which a webhook is called for a dry run."""
+
+
+def matching_webhooks(
+    webhooks: Iterable[Webhook], attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader
+) -> Iterator[tuple[Webhook, APIResource]]:
+    """Yield the webhooks that match a request, each with the kind that its rules match. Raises StatusError (403)."""
+    for webhook in webhooks:
+        kind = matches(webhook, attributes, mapper, reader)
+        if kind is not None:
+            yield webhook, kind
+
+
+def matches(
+    webhook: Webhook, attributes: AdmissionAttributes, mapper: RESTMapper, reader: Reader, mutating: bool = False
+) -> APIResource | None:
+    """Return the kind by which a webhook matches a request, or None. Raises StatusError (403).
+
+    Injected faults and the events that this process records itself match no webhook.
+    """
+    spec = webhook.spec
+    if is_exempt(attributes) or attributes.user.name == FAULT_USER or _is_internal_event(attributes):
+        return None
+    if not selects_namespace(spec.get("namespaceSelector"), attributes, reader):
+        return None
+    if not selects_object(spec.get("objectSelector"), attributes):
+        return None
+    kind = matching_kind(mapper, attributes, spec.get("rules") or (), spec.get("matchPolicy") or "Equivalent")
+    if kind is None or not webhook.conditions:
+        return kind
+    request = review.request(attributes, kind, mutating)
+    variables = {
+        "object": request.pop("object"),
+        "oldObject": request.pop("oldObject"),
+        "request": request,
+        **expression_authorizer.authorizer_variables(attributes),
+    }
+    try:
+        return kind if all_true(webhook.conditions, variables, webhook.fails) else None
+    except MatchConditionError as error:
+        raise forbidden(attributes.resource.plural, attributes.resource.group, attributes.name, str(error)) from None
+
+
+def _is_internal_event(attributes: AdmissionAttributes) -> bool:
+    return attributes.resource.plural == "events" and attributes.options is not None and attributes.options.internal
+
+
+def _check_dry_run(webhook: Webhook, attributes: AdmissionAttributes) -> None:
+    """Raise StatusError (400) for a dry run if the webhook has side effects, whatever its failurePolicy."""
+    if attributes.dry_run and webhook.spec.get("sideEffects") not in HARMLESS:
+        raise bad_request(f'admission webhook "{webhook.name}" does not support dry run')
+
+
+def validate(
+    webhooks: Iterable[Webhook],
+    attributes: AdmissionAttributes,
+    mapper: RESTMapper,
+    reader: Reader,
+    client: WebhookClient,
+) -> AdmissionAttributes:
+    """Return the request with the warnings of all matching webhooks. Raises StatusError."""
+    found = list(matching_webhooks(webhooks, attributes, mapper, reader))
+    if not found:
+        return attributes
+    for webhook, _ in found:
+        _check_dry_run(webhook, attributes)
+    calls = [new_call(webhook, attributes, kind, reader, mutating=False) for webhook, kind in found]
+    denial: StatusError | None = None
+    warnings: list[str] = []
+    for (webhook, _), call, answer in zip(found, calls, client.call(calls), strict=True):
+        try:
+            response = verify_response(call, answer, mutating=False)
+        except WebhookFailedError as error:
+            if webhook.fails:
+                denial = denial or internal_error(str(error))
+            continue
+        warnings += response.warnings
+        denial = denial or response.denial
+    if denial is not None:
+        raise _with_warnings(denial, (*attributes.warnings, *warnings))
+    return attributes.with_warnings(warnings)
+
+
+class MutatingWebhookDispatcher:
+    """Runs one request through the mutating webhooks.
+
+    changed   whether a webhook has changed the object
+    """
+
+    def __init__(self, webhooks: tuple[Webhook, ...], mapper: RESTMapper, client: WebhookClient) -> None:
+        self.webhooks, self.rest_mapper, self.client = webhooks, mapper, client
+        self.changed = False
+        self._reinvocable: list[Webhook] = []
+        self._to_reinvoke: set[Webhook] = set()
+
+    def run(self, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
+        """Call every matching webhook. Raises StatusError."""
+        for webhook in self.webhooks:
+            attributes = self._call(webhook, attributes, reader)
+        return attributes
+
+    def reinvoke(self, attributes: AdmissionAttributes, reader: Reader, changed_elsewhere: bool) -> AdmissionAttributes:
+        """Call the webhooks with reinvocationPolicy IfNeeded again if the object has changed since their call.
+
+        `changed_elsewhere`: whether a plugin or policy has changed it, too. Raises StatusError.
+        """
+        due = set(self._reinvocable) if changed_elsewhere else set(self._to_reinvoke)
+        for webhook in self.webhooks:
+            if webhook in due:
+                before = attributes.obj
+                attributes = self._call(webhook, attributes, reader)
+                if attributes.obj is not before:
+                    due |= self._to_reinvoke
+        return attributes
+
+    def _call(self, webhook: Webhook, attributes: AdmissionAttributes, reader: Reader) -> AdmissionAttributes:
+        kind = matches(webhook, attributes, self.rest_mapper, reader, mutating=True)
+        if kind is None:
+            return attributes
+        _check_dry_run(webhook, attributes)
+        call = new_call(webhook, attributes, kind, reader, mutating=True)
+        (answer,) = self.client.call([call])
+        try:
+            response = verify_response(call, answer, mutating=True)
+        except WebhookFailedError as error:
+            if webhook.fails:
+                raise _with_warnings(internal_error(str(error)), attributes.warnings) from None
+            return attributes
+        if response.warnings:
+            attributes = attributes.with_warnings(response.warnings)
+        if response.denial is not None:
+            raise _with_warnings(response.denial, attributes.warnings)
+        changed = self._apply_patch(call, attributes, kind, response)
+        if changed is not attributes:
+            self.changed = True
+            self._to_reinvoke |= set(self._reinvocable)
+        if webhook.reinvoke and webhook not in self._reinvocable:
+            self._reinvocable.append(webhook)
+        return changed
+
+    def _apply_patch(
+        self, call: WebhookCall, attributes: AdmissionAttributes, resource: APIResource, response: WebhookResponse
+    ) -> AdmissionAttributes:
+        if not response.patch:
+            return attributes
+        if attributes.obj is None:
+            raise internal_error(
+                f'admission webhook "{call.webhook}" attempted to modify the object, which is not supported for this '
+                "operation"
+            )
+        current = review.without_system_fields(
+            attributes, review.to_version(resource, attributes.obj, review.name_is_generated(attributes))
+        )
+        assert current is not None
+        try:
+            obj = apply_json_patch(current, response.patch)
+        except PatchError as error:
+            raise internal_error(str(error)) from None
+        return attributes if obj == current else with_mutated_object(attributes, resource, obj, self.rest_mapper)
+
+
+def _with_warnings(error: StatusError, warnings: tuple[str, ...]) -> StatusError:
+    error.warnings = warnings
+    return error

@@ -1,0 +1,98 @@
+"""Enforces the minima, maxima and ratios of the namespace's LimitRanges (Kubernetes: LimitRanger)."""
+
+from quorate.kube.pod_resources import ResourceList, totals
+from quorate.kube.ports import Reader
+from quorate.kube.quantity import canonical, compare, is_zero, parse
+from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
+from quorate.simulator.apiserver.admission.errors import new_forbidden
+from quorate.simulator.runtime.plan import Obj
+
+
+def check(attributes: AdmissionAttributes, reader: Reader) -> None:
+    """Raise StatusError (403) with all violations of the first LimitRange that is violated."""
+    obj, old = attributes.obj, attributes.old
+    if obj is None or attributes.subresource or (old is not None and old["metadata"].get("deletionTimestamp")):
+        return
+    for limit_range in reader.list("limitranges", attributes.namespace):
+        items: list[Obj] = (limit_range.get("spec") or {}).get("limits") or []
+        errors = _pod_errors(obj, items) if attributes.group_resource == "pods" else _claim_errors(obj, items)
+        if errors:
+            # Equal messages for several containers appear once.
+            messages = list(dict.fromkeys(errors))
+            raise new_forbidden(attributes, messages[0] if len(messages) == 1 else f"[{', '.join(messages)}]")
+
+
+def _pod_errors(pod: Obj, items: list[Obj]) -> list[str]:
+    spec, errors = pod["spec"], []
+    for item in items:
+        if item.get("type") == "Container":
+            for container in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())):
+                resources = container.get("resources") or {}
+                errors += _limit_errors(item, resources.get("requests") or {}, resources.get("limits") or {})
+        elif item.get("type") == "Pod":
+            errors += _limit_errors(item, totals(pod["spec"], "requests"), totals(pod["spec"], "limits"))
+    return errors
+
+
+def _limit_errors(item: Obj, requests: ResourceList, limits: ResourceList) -> list[str]:
+    errors: list[str] = []
+    kind = item["type"]
+    for name, min_ in sorted((item.get("min") or {}).items()):
+        errors += _min_errors(kind, name, min_, requests, limits)
+    for name, max_ in sorted((item.get("max") or {}).items()):
+        errors += _max_errors(kind, name, max_, requests, limits)
+    for name, ratio in sorted((item.get("maxLimitRequestRatio") or {}).items()):
+        errors += _ratio_errors(kind, name, ratio, requests.get(name), limits.get(name))
+    return errors
+
+
+def _min_errors(kind: str, name: str, min_: str, requests: ResourceList, limits: ResourceList) -> list[str]:
+    bound = f"minimum {name} usage per {kind} is {canonical(min_)}"
+    request, limit = requests.get(name), limits.get(name)
+    if request is None:
+        return [f"{bound}. No request is specified"]
+    if compare(request, min_) < 0:
+        return [f"{bound}, but request is {canonical(request)}"]
+    if limit is not None and compare(limit, min_) < 0:
+        return [f"{bound}, but limit is {canonical(limit)}"]
+    return []
+
+
+def _max_errors(kind: str, name: str, max_: str, requests: ResourceList, limits: ResourceList) -> list[str]:
+    bound = f"maximum {name} usage per {kind} is {canonical(max_)}"
+    request, limit = requests.get(name), limits.get(name)
+    if limit is None:
+        return [f"{bound}. No limit is specified"]
+    if compare(limit, max_) > 0:
+        return [f"{bound}, but limit is {canonical(limit)}"]
+    if request is not None and compare(request, max_) > 0:
+        return [f"{bound}, but request is {canonical(request)}"]
+    return []
+
+
+def _ratio_errors(kind: str, name: str, max_: str, request: str | None, limit: str | None) -> list[str]:
+    bound = f"{name} max limit to request ratio per {kind} is {canonical(max_)}"
+    if request is None or is_zero(request):
+        return [f"{bound}, but no request is specified or request is 0"]
+    if limit is None or is_zero(limit):
+        return [f"{bound}, but no limit is specified or limit is 0"]
+    ratio = parse(limit) / parse(request)
+    return [f"{bound}, but provided ratio is {float(ratio):f}"] if ratio > parse(max_) else []
+
+
+def _claim_errors(claim: Obj, items: list[Obj]) -> list[str]:
+    """Check a claim, which has requests but no limits."""
+    requested: ResourceList = (claim["spec"].get("resources") or {}).get("requests") or {}
+    errors: list[str] = []
+    for item in items:
+        if item.get("type") != "PersistentVolumeClaim":
+            continue
+        for name, min_ in sorted((item.get("min") or {}).items()):
+            errors += _min_errors(item["type"], name, min_, requested, {})
+        for name, max_ in sorted((item.get("max") or {}).items()):
+            bound = f"maximum {name} usage per {item['type']} is {canonical(max_)}"
+            if name not in requested:
+                errors.append(f"{bound}. No request is specified")
+            elif compare(requested[name], max_) > 0:
+                errors.append(f"{bound}, but request is {canonical(requested[name])}")
+    return errors

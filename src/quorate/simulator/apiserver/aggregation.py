@@ -1,0 +1,74 @@
+"""The API groups that other servers serve, as their APIServices say (kube-aggregator: pkg/apiserver).
+
+The servers behind them are simulated: one that is available serves its groups without any resources.
+"""
+
+from typing import Any
+
+from quorate.kube.api_resources import RESTMapper, version_rank
+from quorate.kube.api_services import API_SERVICES, is_available, is_remote
+from quorate.kube.ports import Reader
+from quorate.simulator.apiserver.http import HttpResponse, json_response
+from quorate.simulator.runtime.plan import Obj
+
+Versions = dict[str, bool]
+"""Whether the server of each version is available, the preferred version first."""
+
+
+def aggregated_groups(reader: Reader, mapper: RESTMapper) -> dict[str, Versions]:
+    """Return the versions of the groups that this server does not serve itself."""
+    found = [a for a in reader.list(API_SERVICES) if is_remote(a)]
+    if not found:
+        return {}
+    own = mapper.groups()
+    found = [a for a in found if a["spec"]["group"] not in own]
+    found.sort(key=lambda a: (-a["spec"]["groupPriorityMinimum"], a["spec"]["group"], *_version_order(a["spec"])))
+    groups: dict[str, Versions] = {}
+    for api_service in found:
+        spec = api_service["spec"]
+        groups.setdefault(spec["group"], {})[spec["version"]] = is_available(api_service)
+    return groups
+
+
+def _version_order(spec: Obj) -> tuple[int, tuple[int, int, int, str]]:
+    return -spec["versionPriority"], version_rank(spec["version"])
+
+
+def serve(groups: dict[str, Versions], path: str) -> HttpResponse | None:
+    """Answer a request below /apis/GROUP as a proxy to its server; None if no APIService has the group or version."""
+    parts = path.strip("/").split("/")
+    versions = groups.get(parts[1]) if len(parts) > 1 and parts[0] == "apis" else None
+    if versions is None:
+        return None
+    if len(parts) == 2:
+        return json_response(200, {"kind": "APIGroup", "apiVersion": "v1", **group_entry(parts[1], versions)})
+    if parts[2] not in versions:
+        return None
+    headers = (("X-Content-Type-Options", "nosniff"),)
+    if not versions[parts[2]]:
+        return HttpResponse(503, b"service unavailable\n", "text/plain; charset=utf-8", headers)
+    if len(parts) > 3:
+        return HttpResponse(404, b"404 page not found\n", "text/plain; charset=utf-8", headers)
+    group_version = f"{parts[1]}/{parts[2]}"
+    body = {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": group_version, "resources": []}
+    return json_response(200, body)
+
+
+def group_entry(group: str, versions: Versions) -> Obj:
+    """Return the group as /apis lists it, available or not."""
+    rows = [{"groupVersion": f"{group}/{version}", "version": version} for version in versions]
+    return {"name": group, "versions": rows, "preferredVersion": rows[0]}
+
+
+def add_groups(document: Any, groups: dict[str, Versions]) -> Obj:
+    """Return the document of /apis, an APIGroupList or an APIGroupDiscoveryList, with these groups at its end.
+
+    What a server served before it failed is not remembered.
+    """
+    if document["kind"] == "APIGroupList":
+        return {**document, "groups": [*document["groups"], *(group_entry(*group) for group in groups.items())]}
+    items = []
+    for name, versions in groups.items():
+        rows = [{"version": v, "freshness": "Current" if available else "Stale"} for v, available in versions.items()]
+        items.append({"metadata": {"name": name}, "versions": rows})
+    return {**document, "items": [*document["items"], *items]}

@@ -1,0 +1,177 @@
+"""Pods: READY, STATUS and RESTARTS, computed from the container statuses (Kubernetes: printPod)."""
+
+from quorate.kube.clock import Instant
+from quorate.kube.times import parse_time
+from quorate.simulator.apiserver.columns.printer import (
+    AGE,
+    NAME,
+    TEMPLATE,
+    Cells,
+    Column,
+    Printer,
+    age,
+    containers,
+    is_terminating,
+    labels_text,
+    name,
+    since,
+    spec,
+    status,
+)
+from quorate.simulator.runtime.plan import Obj
+
+
+def _pod(pod: Obj, now: Instant) -> Cells:
+    pod_status = status(pod)
+    summary = _Summary(pod)
+    ips, gates = pod_status.get("podIPs") or (), spec(pod).get("readinessGates") or ()
+    return [
+        name(pod),
+        f"{summary.ready}/{summary.containers}",
+        summary.reason,
+        summary.restarts_text(now),
+        age(pod, now),
+        (ips[0].get("ip") if ips else "") or "<none>",
+        spec(pod).get("nodeName") or "<none>",
+        pod_status.get("nominatedNodeName") or "<none>",
+        f"{_count_ready_gates(gates, pod_status)}/{len(gates)}" if gates else "<none>",
+    ]
+
+
+def _count_ready_gates(gates: list[Obj], pod_status: Obj) -> int:
+    true = {c["type"] for c in pod_status.get("conditions") or () if c.get("status") == "True"}
+    return sum(gate["conditionType"] in true for gate in gates)
+
+
+class _Summary:
+    """Ready containers, restarts and reason of a pod, from its container statuses."""
+
+    def __init__(self, pod: Obj) -> None:
+        pod_status = status(pod)
+        self.ready = self.restarts = 0
+        self.last_restart = ""
+        self.conditions = {c["type"]: c for c in pod_status.get("conditions") or ()}
+        self.init = spec(pod).get("initContainers") or ()
+        self.sidecars = {c.get("name") for c in self.init if c.get("restartPolicy") == "Always"}
+        self.containers = len(spec(pod).get("containers") or ()) + len(self.sidecars)
+        self.reason: str = pod_status.get("reason") or pod_status.get("phase") or ""
+        if self.conditions.get("PodScheduled", {}).get("reason") == "SchedulingGated":
+            self.reason = "SchedulingGated"
+        init = pod_status.get("initContainerStatuses") or []
+        initializing = self._count_init_containers(init)
+        if not initializing or self._is_true("Initialized"):
+            self._count_containers(init, pod_status.get("containerStatuses") or [])
+        if is_terminating(pod):
+            if pod_status.get("reason") == "NodeLost":
+                self.reason = "Unknown"
+            elif pod_status.get("phase") not in ("Succeeded", "Failed"):
+                self.reason = "Terminating"
+
+    def _is_true(self, condition: str) -> bool:
+        return bool(self.conditions.get(condition, {}).get("status") == "True")
+
+    def _count(self, container: Obj) -> None:
+        self.restarts += container.get("restartCount") or 0
+        finished = ((container.get("lastState") or {}).get("terminated") or {}).get("finishedAt")
+        if finished and (not self.last_restart or parse_time(self.last_restart) < parse_time(finished)):
+            self.last_restart = finished
+
+    def _count_init_containers(self, statuses: list[Obj]) -> bool:
+        """Count init containers. Return whether one has not finished; its state is then the reason."""
+        for i, container in enumerate(statuses):
+            self._count(container)
+            state = container.get("state") or {}
+            terminated, waiting = state.get("terminated"), state.get("waiting") or {}
+            if terminated is not None and not terminated.get("exitCode"):
+                continue
+            if container.get("name") in self.sidecars and container.get("started"):
+                self.ready += bool(container.get("ready"))
+                continue
+            if terminated is not None:
+                self.reason = "Init:" + _termination_reason(terminated)
+            elif waiting.get("reason") and waiting["reason"] != "PodInitializing":
+                self.reason = "Init:" + waiting["reason"]
+            else:
+                self.reason = f"Init:{i}/{len(self.init)}"
+            return True
+        return False
+
+    def _count_containers(self, init: list[Obj], statuses: list[Obj]) -> None:
+        """Count containers and sidecars. Restarts of finished init containers no longer count."""
+        self.restarts, self.last_restart = 0, ""
+        for container in init:
+            if container.get("name") in self.sidecars:
+                self._count(container)
+        running = False
+        for container in reversed(statuses):
+            self._count(container)
+            state = container.get("state") or {}
+            terminated, waiting = state.get("terminated"), state.get("waiting") or {}
+            if waiting.get("reason"):
+                self.reason = waiting["reason"]
+            elif terminated is not None:
+                self.reason = _termination_reason(terminated)
+            elif container.get("ready") and state.get("running") is not None:
+                running = True
+                self.ready += 1
+        if self.reason == "Completed" and running:
+            self.reason = "Running" if self._is_true("Ready") else "NotReady"
+
+    def restarts_text(self, now: Instant) -> str:
+        if self.restarts and self.last_restart:
+            return f"{self.restarts} ({since(self.last_restart, now)} ago)"
+        return str(self.restarts)
+
+
+def _termination_reason(terminated: Obj) -> str:
+    if terminated.get("reason"):
+        return str(terminated["reason"])
+    if terminated.get("signal"):
+        return f"Signal:{terminated['signal']}"
+    return f"ExitCode:{terminated.get('exitCode') or 0}"
+
+
+def _row_conditions(pod: Obj) -> list[Obj]:
+    """Return the Completed condition for pods that have finished; clients may hide their rows."""
+    phase = status(pod).get("phase")
+    texts = {"Succeeded": "The pod has completed successfully.", "Failed": "The pod failed."}
+    if phase not in texts:
+        return []
+    return [{"type": "Completed", "status": "True", "reason": phase, "message": texts[phase]}]
+
+
+def _template(obj: Obj, _: Instant) -> Cells:
+    template = obj.get("template") or {}
+    return [name(obj), *containers(template), labels_text((template.get("metadata") or {}).get("labels"))]
+
+
+PRINTERS = {
+    "pods": Printer(
+        (
+            NAME,
+            Column("Ready", description="The aggregate readiness state of this pod for accepting traffic."),
+            Column("Status", description="The aggregate status of the containers in this pod."),
+            Column(
+                "Restarts",
+                description="The number of times the containers in this pod have been restarted and when the last container "
+                "in this pod has restarted.",
+            ),
+            AGE,
+            Column("IP", description="@PodStatus.podIP", wide=True),
+            Column("Node", description="@PodSpec.nodeName", wide=True),
+            Column("Nominated Node", description="@PodStatus.nominatedNodeName", wide=True),
+            Column("Readiness Gates", description="@PodSpec.readinessGates", wide=True),
+        ),
+        _pod,
+        _row_conditions,
+    ),
+    "podtemplates": Printer(
+        (
+            NAME,
+            Column("Containers", description=TEMPLATE[0].description),
+            Column("Images", description=TEMPLATE[1].description),
+            Column("Pod Labels", description="The labels for the pod template."),
+        ),
+        _template,
+    ),
+}

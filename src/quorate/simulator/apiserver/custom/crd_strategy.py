@@ -1,0 +1,68 @@
+"""Strategy for CustomResourceDefinitions: initial status, stored versions, first step of a deletion.
+
+(Kubernetes: apiextensions-apiserver's registry/customresourcedefinition.)
+"""
+
+from typing import Any
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import Instant
+from quorate.kube.conditions import set_condition
+from quorate.kube.decode import Decoded, DecodeError
+from quorate.kube.times import time_text
+from quorate.simulator.apiserver.custom.schema_decoding import decode_schemas
+from quorate.simulator.apiserver.custom.version import CLEANUP_FINALIZER, storage_version
+from quorate.simulator.apiserver.strategies.strategy import Strategy
+from quorate.simulator.runtime.plan import Obj
+
+
+def decode_error(resource: APIResource, error: DecodeError) -> DecodeError:
+    """Return the error as the API server for custom resources words it."""
+    return DecodeError(
+        f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: {error}'
+    )
+
+
+class CustomResourceDefinitionStrategy(Strategy):
+    def decode(self, resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:
+        try:
+            decoded = super().decode(resource, body)
+            return decoded._replace(obj=decode_schemas(decoded.obj))
+        except DecodeError as error:
+            raise decode_error(resource, error) from None
+
+    def prepare_for_create(self, resource: APIResource, obj: Obj) -> Obj:
+        version = storage_version(obj.get("spec") or {})
+        stored = [version] if version else None
+        status = {"conditions": None, "acceptedNames": {"plural": "", "kind": ""}, "storedVersions": stored}
+        return {**obj, "status": status}
+
+    def prepare_for_update(self, resource: APIResource, subresource: str, new: Obj, old: Obj) -> Obj:
+        """Add the storage version to status.storedVersions, which lists every version ever stored."""
+        result = super().prepare_for_update(resource, subresource, new, old)
+        version = storage_version(result.get("spec") or {})
+        status = result.get("status") or {}
+        stored = list(status.get("storedVersions") or ())
+        if subresource or not version or version in stored:
+            return result
+        return {**result, "status": {**status, "storedVersions": [*stored, version]}}
+
+    def mark_terminating(self, obj: Obj, now: Instant) -> Obj:
+        """Return the definition after its first DELETE: terminating, with a finalizer until its objects are deleted."""
+        meta, status = obj["metadata"], obj.get("status") or {}
+        finalizers = list(meta.get("finalizers") or ())
+        if CLEANUP_FINALIZER not in finalizers:
+            finalizers.append(CLEANUP_FINALIZER)
+        conditions = set_condition(
+            status.get("conditions") or (),
+            "Terminating",
+            "True",
+            now,
+            reason="InstanceDeletionPending",
+            message="CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon",
+        )
+        return {
+            **obj,
+            "metadata": {**meta, "deletionTimestamp": time_text(now), "finalizers": finalizers},
+            "status": {**status, "conditions": conditions},
+        }

@@ -1,0 +1,64 @@
+"""The scale subresource of custom objects: replicas at the paths that the CustomResourceDefinition gives.
+
+(Kubernetes: apiextensions-apiserver's registry/customresource/etcd.go.)
+"""
+
+from typing import Any
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.errors import StatusError, bad_request
+from quorate.simulator.apiserver.custom.object_validation import nested_field, nested_int
+from quorate.simulator.runtime.plan import Obj
+
+UNSET = -(2**31)
+"""Replicas of a Scale whose object has none; only used within a write of the scale."""
+_SCALE_METADATA = ("name", "namespace", "uid", "resourceVersion", "creationTimestamp")
+
+
+def scale_of(resource: APIResource, obj: Obj) -> Obj:
+    """Return the Scale of an object, with replicas UNSET if it has none. Raises StatusError (500)."""
+    paths: Obj = resource.custom.scale
+    meta = obj["metadata"]
+    try:
+        replicas = nested_int(obj, paths["specReplicasPath"])
+        current = nested_int(obj, paths["statusReplicasPath"]) or 0
+        path = paths.get("labelSelectorPath")
+        selector: Any = nested_field(obj, path) if path else None
+        if selector is not None and not isinstance(selector, str):
+            raise ValueError(f"{path} accessor error: {selector} is of the wrong type, expected string")
+    except ValueError as error:
+        raise StatusError("", str(error), code=500) from None
+    scale: Obj = {
+        "kind": "Scale",
+        "apiVersion": "autoscaling/v1",
+        "metadata": {k: meta[k] for k in _SCALE_METADATA if k in meta},
+        "spec": {"replicas": UNSET if replicas is None else replicas} if replicas != 0 else {},
+        "status": {"replicas": current},
+    }
+    if selector:
+        scale["status"]["selector"] = selector
+    return scale
+
+
+def get_scale(resource: APIResource, obj: Obj) -> Obj:
+    """Return the Scale for a GET. Raises StatusError (500) if the object has no replicas."""
+    scale = scale_of(resource, obj)
+    if scale["spec"].get("replicas") == UNSET:
+        detail = f'the spec replicas field "{resource.custom.scale["specReplicasPath"]}" does not exist'
+        raise StatusError("InternalError", f"Internal error occurred: {detail}", {"causes": [{"message": detail}]})
+    return scale
+
+
+def with_replicas(resource: APIResource, obj: Obj, replicas: int) -> Obj:
+    """Return the object with this many replicas. Raises StatusError (400) if they are UNSET."""
+    path = resource.custom.scale["specReplicasPath"]
+    if replicas == UNSET:
+        raise bad_request(f'the spec replicas field "{path}" cannot be empty')
+    return _with(obj, path.removeprefix(".").split("."), replicas)
+
+
+def _with(obj: Obj, path: list[str], value: int) -> Obj:
+    if len(path) == 1:
+        return {**obj, path[0]: value}
+    inner = obj.get(path[0])
+    return {**obj, path[0]: _with(inner if isinstance(inner, dict) else {}, path[1:], value)}

@@ -1,0 +1,120 @@
+"""The resources that a CustomResourceDefinition serves: one for each served version."""
+
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+import orjson
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.pod import condition
+from quorate.simulator.runtime.plan import Obj
+
+CRDS = "customresourcedefinitions.apiextensions.k8s.io"
+CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
+"""Finalizer that keeps a definition until its objects are deleted."""
+VERBS = ("delete", "deletecollection", "get", "list", "patch", "create", "update", "watch")
+"""The verbs of custom resources, in the order of Kubernetes' discovery."""
+
+
+@dataclass(frozen=True)
+class CustomResourceVersion:
+    """One version of a CustomResourceDefinition; `APIResource.custom` holds it.
+
+    schema                   openAPIV3Schema
+    schema_json              the schema as JSON, the key of the caches of compiled rules and types
+    status                   whether the version has the status subresource
+    scale                    paths of the scale subresource; None without one
+    columns                  additionalPrinterColumns; () for name and age
+    selectable               JSON paths that field selectors may use, e.g. "spec.size"
+    storage_version          name of the version in which objects are stored
+    deprecation_warning      warning for clients of a deprecated version; "" if it is not deprecated
+    preserve_unknown_fields  spec.preserveUnknownFields (from v1beta1): nothing is pruned
+    terminating              whether the definition is being deleted
+    needs_webhook            whether a webhook converts between versions
+    """
+
+    schema: Obj
+    schema_json: bytes
+    status: bool
+    scale: Obj | None
+    columns: tuple[Obj, ...]
+    selectable: tuple[str, ...]
+    storage_version: str
+    deprecation_warning: str
+    preserve_unknown_fields: bool
+    terminating: bool
+    needs_webhook: bool
+    read_cache: dict[tuple[str, str], tuple[Obj, Obj]] = field(default_factory=dict, repr=False, compare=False)
+    """(stored object, served object) of the last read, by key."""
+
+    def __getstate__(self) -> dict[str, Any]:
+        return {**self.__dict__, "read_cache": {}}
+
+
+def is_true(definition: Obj, type: str) -> bool:
+    found = condition(definition, type)
+    return found is not None and found["status"] == "True"
+
+
+def storage_version(spec: Obj) -> str:
+    """Return the name of the version in which objects are stored; "" if there is none."""
+    return next((v["name"] for v in spec.get("versions") or () if v.get("storage")), "")
+
+
+def served_resources(definition: Obj) -> list[APIResource]:
+    """Return one resource for each served version; none before the definition is established."""
+    if not is_true(definition, "Established"):
+        return []
+    spec = definition["spec"]
+    names = (definition.get("status") or {}).get("acceptedNames") or spec["names"]
+    return [
+        _resource(definition, spec, names, version) for version in spec.get("versions") or () if version.get("served")
+    ]
+
+
+def storage_resource(definition: Obj) -> APIResource | None:
+    """Return the resource of the storage version, served or not: its objects can be deleted even when it is not served."""
+    spec = definition["spec"]
+    names = (definition.get("status") or {}).get("acceptedNames") or spec["names"]
+    stored = (v for v in spec.get("versions") or () if v.get("storage"))
+    return next((_resource(definition, spec, names, version) for version in stored if names.get("kind")), None)
+
+
+def _resource(definition: Obj, spec: Obj, names: Obj, version: Obj) -> APIResource:
+    sub: Obj = version.get("subresources") or {}
+    status, scale = sub.get("status") is not None, sub.get("scale")
+    resource = APIResource(
+        spec["group"],
+        version["name"],
+        names["kind"],
+        names["plural"],
+        names.get("singular") or names["kind"].lower(),
+        spec["scope"] == "Namespaced",
+        "",
+        tuple(names.get("shortNames") or ()),
+        tuple(names.get("categories") or ()),
+        (*(("status",) if status else ()), *(("scale",) if scale else ())),
+        VERBS,
+        names.get("listKind") or "",
+    )
+    schema: Any = (version.get("schema") or {}).get("openAPIV3Schema") or {
+        "type": "object",
+        "x-kubernetes-preserve-unknown-fields": True,
+    }
+    warning = ""
+    if version.get("deprecated"):
+        warning = version.get("deprecationWarning") or f"{resource.api_version} {resource.kind} is deprecated"
+    custom = CustomResourceVersion(
+        schema,
+        orjson.dumps(schema),
+        status,
+        scale,
+        tuple(version.get("additionalPrinterColumns") or ()),
+        tuple(f["jsonPath"].removeprefix(".") for f in version.get("selectableFields") or ()),
+        storage_version(spec),
+        warning,
+        bool(spec.get("preserveUnknownFields")),
+        is_true(definition, "Terminating"),
+        (spec.get("conversion") or {}).get("strategy") == "Webhook",
+    )
+    return replace(resource, custom=custom)

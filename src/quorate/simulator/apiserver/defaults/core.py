@@ -1,0 +1,150 @@
+"""Defaults that depend on other fields, for kinds without pods."""
+
+from base64 import b64encode
+
+from quorate.simulator.apiserver.defaults.copy_on_write import ZERO, defaulter, map_field_items, with_defaults
+from quorate.simulator.apiserver.defaults.volumes import default_claim_spec
+from quorate.simulator.runtime.plan import Obj
+
+NAME_LABEL = "kubernetes.io/metadata.name"
+RBAC_GROUP = "rbac.authorization.k8s.io"
+
+
+def default_namespace(obj: Obj) -> Obj:
+    """Set the label that selectors of namespaces by name rely on."""
+    meta = obj["metadata"]
+    name, labels = meta.get("name"), meta.get("labels") or {}
+    if not name or labels.get(NAME_LABEL) == name:
+        return obj
+    return {**obj, "metadata": {**meta, "labels": {**labels, NAME_LABEL: name}}}
+
+
+def default_node(obj: Obj) -> Obj:
+    """Allocatable equals capacity (SetDefaults_NodeStatus)."""
+    status = obj.get("status") or {}
+    if not status.get("capacity") or status.get("allocatable"):
+        return obj
+    return {**obj, "status": {**status, "allocatable": status["capacity"]}}
+
+
+def default_limits(item: Obj) -> Obj:
+    """Default the limits of containers (SetDefaults_LimitRangeItem).
+
+    A missing default limit is the maximum; a missing default request is the default limit, else the minimum.
+    """
+    if item.get("type") != "Container":
+        return item
+    limits = {**(item.get("max") or {}), **(item.get("default") or {})}
+    requests = {**(item.get("min") or {}), **limits, **(item.get("defaultRequest") or {})}
+    defaults = {"default": limits, "defaultRequest": requests}
+    changed = {field: amounts for field, amounts in defaults.items() if amounts and amounts != item.get(field)}
+    return {**item, **changed} if changed else item
+
+
+def default_secret(obj: Obj) -> Obj:
+    """Move stringData, which is write-only, into data."""
+    out = with_defaults(obj, {"type": "Opaque"})
+    texts = out.get("stringData")
+    if texts is None:
+        return out
+    out = {field: value for field, value in out.items() if field != "stringData"}
+    if texts:
+        encoded = {key: b64encode(text.encode()).decode() for key, text in texts.items()}
+        out["data"] = {**(out.get("data") or {}), **encoded}
+    return out
+
+
+def default_claim(obj: Obj) -> Obj:
+    spec = obj.get("spec")
+    if spec is None:
+        return obj
+    new = default_data_sources(default_claim_spec(spec))
+    return obj if new is spec else {**obj, "spec": new}
+
+
+def default_data_sources(spec: Obj) -> Obj:
+    """Copy `dataSource` of a claim to `dataSourceRef` or back if only one is set (NormalizeDataSources)."""
+    source, ref = spec.get("dataSource"), spec.get("dataSourceRef")
+    if source is None and ref is None:
+        return spec
+    out = {**spec}
+    if source is not None:
+        out["dataSource"] = {"apiGroup": None, **source}
+        if ref is None:
+            out["dataSourceRef"] = out["dataSource"]
+    if ref is not None:
+        out["dataSourceRef"] = {"apiGroup": None, **ref}
+        # dataSource has no namespace: it names an object in the namespace of the claim.
+        if source is None and not ref.get("namespace"):
+            out["dataSource"] = {k: v for k, v in out["dataSourceRef"].items() if k != "namespace"}
+    return out
+
+
+def default_volume_phase(obj: Obj) -> Obj:
+    """A new PersistentVolume is Pending since its creation."""
+    status, created = obj.get("status") or {}, obj["metadata"].get("creationTimestamp")
+    if status.get("phase") != "Pending" or "lastPhaseTransitionTime" in status or not created:
+        return obj
+    return {**obj, "status": {**status, "lastPhaseTransitionTime": created}}
+
+
+def default_endpoint_slice(obj: Obj) -> Obj:
+    """Default the ports. `endpoints` and `ports` are always written, be it as null."""
+    if "endpoints" not in obj or "ports" not in obj:
+        obj = {**obj, "endpoints": obj.get("endpoints"), "ports": obj.get("ports")}
+    return map_field_items(obj, "ports", _endpoint_port)
+
+
+def _endpoint_port(port: Obj) -> Obj:
+    if port.get("protocol") and port.get("name") is not None:
+        return port
+    return {"name": "", **port, "protocol": port.get("protocol") or "TCP"}
+
+
+def default_policy_types(spec: Obj) -> Obj:
+    """A NetworkPolicy without egress rules does not restrict egress; every policy restricts ingress."""
+    return with_defaults(spec, {"policyTypes": ["Ingress", "Egress"] if spec.get("egress") else ["Ingress"]}, ZERO)
+
+
+def default_subject_group(subject: Obj) -> Obj:
+    """Users and groups belong to the RBAC API; service accounts to the core API."""
+    return with_defaults(subject, {"apiGroup": RBAC_GROUP}) if subject.get("kind") in ("User", "Group") else subject
+
+
+def default_device_request(request: Obj) -> Obj:
+    out = with_defaults(request, {"allocationMode": "ExactCount"})
+    if out["allocationMode"] == "ExactCount":
+        out = with_defaults(out, {"count": 1}, ZERO)
+    return map_field_items(out, "tolerations", _default_toleration)
+
+
+_default_toleration = defaulter({"operator": "Equal"})
+_default_exempt = defaulter({"exempt": {}, "exempt.nominalConcurrencyShares": 0, "exempt.lendablePercent": 0})
+_default_limited = defaulter({"limited.nominalConcurrencyShares": 30, "limited.lendablePercent": 0})
+_default_queuing = defaulter(
+    {
+        "limited.limitResponse.queuing.handSize": 8,
+        "limited.limitResponse.queuing.queues": 64,
+        "limited.limitResponse.queuing.queueLengthLimit": 50,
+    },
+    unset=ZERO,
+)
+
+
+def default_priority_level(spec: Obj) -> Obj:
+    return _default_exempt(spec) if spec.get("type") == "Exempt" else _default_queuing(_default_limited(spec))
+
+
+def default_crd(obj: Obj) -> Obj:
+    """Derive the names of a CustomResourceDefinition from its kind, and default its conversion."""
+    spec = obj.get("spec") or {}
+    names = dict(spec.get("names") or {})
+    kind = names.get("kind") or ""
+    if kind:
+        names = with_defaults(names, {"singular": kind.lower(), "listKind": f"{kind}List"})
+    out = {**spec, "names": names, "conversion": spec.get("conversion") or {"strategy": "None"}}
+    out = _default_conversion(out)
+    return obj if out == spec else {**obj, "spec": out}
+
+
+_default_conversion = defaulter({"conversion.webhook.clientConfig.service.port": 443})

@@ -1,0 +1,229 @@
+"""Writes responses in the negotiated form: the object, a Table or its metadata, as JSON or YAML.
+
+The store serializes each committed object once. Lists join those bytes.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+import orjson
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.errors import StatusError
+from quorate.simulator.apiserver.conversion import is_converted, to_served
+from quorate.simulator.apiserver.http import HttpResponse, json_response, retry_after, warning_headers
+from quorate.simulator.apiserver.list_items import PART_OBJECTS, items_json, items_parts, metadata_json
+from quorate.simulator.apiserver.listing import ListResult
+from quorate.simulator.apiserver.negotiate import JSON, YAML, MediaTypeOptions, negotiate_error_media_type
+from quorate.simulator.apiserver.server import ApiServer
+from quorate.simulator.apiserver.strategies.registry import strategy_of
+from quorate.simulator.apiserver.table import check_include, printer_of, table
+from quorate.simulator.apiserver.table_rows import rows_parts
+from quorate.simulator.apiserver.watching import encode_event
+from quorate.simulator.runtime.plan import Obj
+
+Headers = tuple[tuple[str, str], ...]
+
+
+def write_object(
+    server: ApiServer,
+    resource: APIResource,
+    obj: Obj,
+    media_type: MediaTypeOptions,
+    code: int,
+    query: dict[str, str],
+    warnings: tuple[str, ...] = (),
+) -> HttpResponse:
+    """Return the response with a stored object or a Status."""
+    headers = warning_headers(warnings) if warnings else ()
+    if obj.get("kind") == "Status" and "status" in obj:
+        return encode(code, orjson.dumps(obj), media_type, headers)
+    if media_type.shape:
+        return encode(code, orjson.dumps(_shaped_one(server, resource, obj, media_type, query)), media_type, headers)
+    return encode(code, object_json(server, resource, obj), media_type, headers)
+
+
+def check_single_object(resource: APIResource, media_type: MediaTypeOptions, query: dict[str, str]) -> None:
+    """Raise StatusError (400, 406) if a single object cannot be returned in this form. Runs before a write."""
+    if media_type.shape == "PartialObjectMetadataList":
+        message = (
+            f"you requested PartialObjectMetadataList, but the requested object is not a list (*{_go_name(resource)})"
+        )
+        raise StatusError("NotAcceptable", message)
+    if media_type.shape == "Table":
+        check_include(query.get("includeObject", ""))
+
+
+def object_json(server: ApiServer, resource: APIResource, obj: Obj) -> bytes:
+    """Return the JSON of a stored object at the version of this kind."""
+    if is_converted(resource):
+        return orjson.dumps(to_served(resource, obj))
+    if resource.custom is not None:
+        obj = strategy_of(resource).from_storage(resource, obj)
+    return server.store.json(resource.group_resource, obj)
+
+
+def write_other(code: int, obj: Any, media_type: MediaTypeOptions, warnings: tuple[str, ...] = ()) -> HttpResponse:
+    """Return the response with an object that is not stored: a Scale, a review, a Status."""
+    if media_type.media == YAML or media_type.pretty:
+        return encode(code, orjson.dumps(obj), media_type, warning_headers(warnings))
+    return json_response(code, obj, warnings)
+
+
+def write_error(status: StatusError, headers: dict[str, str], query: dict[str, str]) -> HttpResponse:
+    """Return the response for an error: a Status, even if the client requests a Table."""
+    response_headers = (*retry_after(status), *warning_headers(status.warnings))
+    return encode(
+        status.code, orjson.dumps(status.status()), negotiate_error_media_type(headers, query), response_headers
+    )
+
+
+def write_list(
+    server: ApiServer, resource: APIResource, result: ListResult, media_type: MediaTypeOptions, query: dict[str, str]
+) -> HttpResponse:
+    """Return the response with a list. Raises StatusError (406) if the client requests the form of a single object."""
+    meta: Obj = {"resourceVersion": str(result.revision)}
+    if result.continue_token:
+        meta["continue"] = result.continue_token
+    if result.remaining is not None:
+        meta["remainingItemCount"] = result.remaining
+    if not media_type.shape:
+        return _write_items(server, resource, result.objects, meta, media_type)
+    api = f"meta.k8s.io/{media_type.version}"
+    if media_type.shape == "Table":
+        if _is_in_parts(result.objects, media_type) and query.get("includeObject", "") in ("", "Metadata"):
+            return _write_rows(server, resource, result.objects, meta, media_type)
+        body = {**_table(server, resource, result.objects, media_type, query), "metadata": meta}
+    elif media_type.shape == "PartialObjectMetadataList":
+        items = [_metadata(o, api) for o in result.objects]
+        _encode_metadata(items)
+        body = {"kind": "PartialObjectMetadataList", "apiVersion": api, "metadata": meta, "items": items}
+    else:
+        message = f"you requested PartialObjectMetadata, but the requested object is a list (*{_go_name(resource)}List)"
+        raise StatusError("NotAcceptable", message)
+    return encode(200, orjson.dumps(body), media_type)
+
+
+def _encode_metadata(partials: list[Obj]) -> None:
+    """Replace the metadata in the new PartialObjectMetadata of a long list by JSON that earlier lists have made."""
+    if len(partials) >= PART_OBJECTS:
+        for partial in partials:
+            partial["metadata"] = metadata_json(partial["metadata"])
+
+
+def _write_items(
+    server: ApiServer, resource: APIResource, objects: Sequence[Obj], meta: Obj, media_type: MediaTypeOptions
+) -> HttpResponse:
+    empty = orjson.dumps(
+        {"kind": resource.list_name, "apiVersion": resource.api_version, "metadata": meta, "items": []}
+    )
+    head, tail = empty[:-2], empty[-2:]
+    if not _is_in_parts(objects, media_type):
+        return encode(200, b"".join((head, items_json(server.store, resource, objects), tail)), media_type)
+    return HttpResponse(200, (head, *items_parts(server.store, resource, objects), tail))
+
+
+def _write_rows(
+    server: ApiServer, resource: APIResource, objects: Sequence[Obj], meta: Obj, media_type: MediaTypeOptions
+) -> HttpResponse:
+    columns, objects = _columns_and_objects(resource, objects)
+    now = server.loop.now()
+    frame = {**table(resource, (), now, version=media_type.version, columns=columns), "metadata": meta}
+    empty = orjson.dumps(frame)
+    parts = rows_parts(resource, printer_of(resource, columns), objects, now, frame["apiVersion"])
+    return HttpResponse(200, (empty[:-2], *parts, empty[-2:]))
+
+
+def _is_in_parts(objects: Sequence[Obj], media_type: MediaTypeOptions) -> bool:
+    return len(objects) >= PART_OBJECTS and media_type.media != YAML and not media_type.pretty
+
+
+def _shaped_one(
+    server: ApiServer, resource: APIResource, obj: Obj, media_type: MediaTypeOptions, query: dict[str, str]
+) -> Obj:
+    if media_type.shape == "Table":
+        response = _table(server, resource, [obj], media_type, query)
+        return {**response, "metadata": {"resourceVersion": obj["metadata"].get("resourceVersion", "")}}
+    return _metadata(obj, f"meta.k8s.io/{media_type.version}")
+
+
+def _table(
+    server: ApiServer,
+    resource: APIResource,
+    objects: Sequence[Obj],
+    media_type: MediaTypeOptions,
+    query: dict[str, str],
+) -> Obj:
+    include = query.get("includeObject", "")
+    if include == "Object" and is_converted(resource):
+        response = table(resource, objects, server.loop.now(), "None", version=media_type.version)
+        rows = [{**row, "object": to_served(resource, o)} for row, o in zip(response["rows"], objects, strict=True)]
+        return {**response, "rows": rows}
+    columns, objects = _columns_and_objects(resource, objects)
+    return table(resource, objects, server.loop.now(), include, version=media_type.version, columns=columns)
+
+
+def _columns_and_objects(resource: APIResource, objects: Sequence[Obj]) -> tuple[Sequence[Obj] | None, Sequence[Obj]]:
+    """Return the columns of a custom resource, and the objects that a Table shows."""
+    if resource.custom is None:
+        return None, objects
+    return resource.custom.columns, [strategy_of(resource).from_storage(resource, obj) for obj in objects]
+
+
+def _metadata(obj: Obj, api: str) -> Obj:
+    return {"kind": "PartialObjectMetadata", "apiVersion": api, "metadata": obj["metadata"]}
+
+
+def _go_name(resource: APIResource) -> str:
+    package = "core" if resource.group in ("", "events.k8s.io") else resource.group.partition(".")[0]
+    return f"{package}.{resource.kind}"
+
+
+def encode(code: int, raw: bytes, media_type: MediaTypeOptions, headers: Headers = ()) -> HttpResponse:
+    """Return the response with JSON bytes, converted to YAML or indented if negotiated."""
+    if media_type.media == YAML:
+        from quorate.kube import go_yaml
+
+        text = go_yaml.dump(orjson.loads(raw), sort_keys=True, width=1_000_000)
+        return HttpResponse(code, text.encode(), YAML, headers)
+    if media_type.pretty:
+        raw = orjson.dumps(orjson.loads(raw), option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE)
+    return HttpResponse(code, raw, JSON, headers)
+
+
+@dataclass(slots=True)
+class EventEncoder:
+    """Encodes watch events of converted kinds, or as Tables or metadata. Only the first Table of a stream has columns."""
+
+    server: ApiServer
+    resource: APIResource
+    media_type: MediaTypeOptions
+    query: dict[str, str]
+    is_first: bool = True
+
+    def __call__(self, type: str, obj: Obj, raw: bytes) -> bytes:
+        if type == "ERROR":
+            return encode_event(type, obj, raw)
+        if self.resource.custom is not None and not self.media_type.shape:
+            response = strategy_of(self.resource).from_storage(self.resource, obj)
+            return encode_event(type, obj, raw if response is obj else orjson.dumps(response))
+        return encode_event(type, obj, orjson.dumps(self._convert(type, obj)))
+
+    def _convert(self, type: str, obj: Obj) -> Obj:
+        api = f"meta.k8s.io/{self.media_type.version}"
+        if self.media_type.shape.startswith("Partial"):
+            return _metadata(obj, api)
+        if not self.media_type.shape:
+            return obj if type == "BOOKMARK" else to_served(self.resource, obj)
+        if type == "BOOKMARK":
+            # A bookmark has no object, so its row has only the resourceVersion.
+            response = _table(self.server, self.resource, [], self.media_type, self.query)
+            response["rows"] = [{"cells": [], "object": _metadata(obj, api)}]
+        else:
+            response = _table(self.server, self.resource, [obj], self.media_type, self.query)
+        response["metadata"] = {"resourceVersion": obj["metadata"].get("resourceVersion", "")}
+        if not self.is_first:
+            response["columnDefinitions"] = None
+        self.is_first = False
+        return response

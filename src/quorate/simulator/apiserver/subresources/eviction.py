@@ -1,0 +1,153 @@
+"""Decides whether a pod can be evicted, for POST pods/NAME/eviction (Kubernetes: pkg/registry/core/pod/storage).
+
+    check_name        raises StatusError (400) if the URL and the body name different pods
+    decide_eviction   raises StatusError: 429 (the budget), 500 (two budgets), 403 (an invalid budget)
+
+The decision is then applied in this order: the budget's status, the pod's status, the pod's deletion.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.kube.clock import Instant
+from quorate.kube.conditions import set_condition
+from quorate.kube.errors import Obj, StatusError, bad_request, forbidden
+from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
+from quorate.kube.selectors import selector
+from quorate.kube.times import time_text
+
+MAX_DISRUPTED_PODS = 2000
+"""Unconfirmed evictions in a budget's status above which further ones are denied (MaxDisruptedPodSize)."""
+RETRY_AFTER_SECONDS = 10
+
+
+@dataclass(frozen=True, slots=True)
+class EvictionDecision:
+    """The writes of an allowed eviction.
+
+    budget            the budget with one disruption less in its status, to write first; None if no budget applies
+    pod               the pod with the condition DisruptionTarget, to write next; None if it is already there
+    dry_run           write nothing
+    """
+
+    budget: Obj | None
+    pod: Obj | None
+    dry_run: bool
+    grace_seconds: int | None = None
+    propagation: str | None = None
+    uid: str | None = None
+    resource_version: str | None = None
+
+
+def check_name(name: str, body: Obj) -> None:
+    if (body.get("metadata") or {}).get("name", "") != name:
+        raise bad_request("name in URL does not match name in Eviction object")
+
+
+def decide_eviction(
+    pod: Obj, budgets: Iterable[Obj], body: Obj, now: Instant, dry_run: bool = False
+) -> EvictionDecision:
+    """Decide an eviction. `budgets` are all in the pod's namespace, `body` is the Eviction. Raises StatusError if it is denied."""
+    check_name(pod["metadata"]["name"], body)
+    options: dict[str, Any] = body.get("deleteOptions") or {}
+    dry_run = dry_run or bool(options.get("dryRun"))
+    charged_budget = None if _ignores_budgets(pod) else _check_budgets(pod, budgets, now)
+    preconditions = options.get("preconditions") or {}
+    return EvictionDecision(
+        None if dry_run else charged_budget,
+        None if dry_run else _with_disruption_target(pod, now),
+        dry_run,
+        options.get("gracePeriodSeconds"),
+        options.get("propagationPolicy"),
+        preconditions.get("uid"),
+        preconditions.get("resourceVersion"),
+    )
+
+
+def _ignores_budgets(pod: Obj) -> bool:
+    """Whether a pod can go regardless of budgets, because it is pending, finished or terminating."""
+    return is_terminating(pod) or is_finished(pod) or phase(pod) == "Pending"
+
+
+def _check_budgets(pod: Obj, budgets: Iterable[Obj], now: Instant) -> Obj | None:
+    """Return the budget with this disruption; None if the eviction uses none. Raises StatusError if it is denied."""
+    labels = pod["metadata"].get("labels")
+    covering = [b for b in budgets if selector((b.get("spec") or {}).get("selector")).matches(labels)]
+    if not covering:
+        return None
+    if len(covering) > 1:
+        message = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
+        raise StatusError("", message, code=500)
+    budget = covering[0]
+    if not is_ready(pod) and _allows_unready(budget):
+        # An unready pod does not count as healthy, so its eviction is no disruption. Kubernetes responds with 429 if the pod
+        # changes before its deletion; here one request does both.
+        return None
+    return _charge(budget, pod["metadata"]["name"], now)
+
+
+def _allows_unready(budget: Obj) -> bool:
+    if (budget["spec"] or {}).get("unhealthyPodEvictionPolicy") == "AlwaysAllow":
+        return True
+    status = budget.get("status") or {}
+    desired: int = status.get("desiredHealthy", 0)
+    return 0 < desired <= status.get("currentHealthy", 0)
+
+
+def _charge(budget: Obj, pod: str, now: Instant) -> Obj:
+    """Return the budget with this disruption in its status. Raises StatusError if it allows none."""
+    meta, status = budget["metadata"], budget.get("status") or {}
+    if status.get("observedGeneration", 0) < meta.get("generation", 0):
+        message = f"The disruption budget {meta['name']} is still being processed by the server."
+        raise _too_many(message, RETRY_AFTER_SECONDS)
+    allowed, disrupted = status.get("disruptionsAllowed", 0), status.get("disruptedPods") or {}
+    if allowed < 0:
+        raise forbidden("poddisruptionbudget", "policy", meta["name"], "pdb disruptions allowed is negative")
+    if len(disrupted) > MAX_DISRUPTED_PODS:
+        message = "DisruptedPods map too big - too many evictions not confirmed by PDB controller"
+        raise forbidden("poddisruptionbudget", "policy", meta["name"], message)
+    if allowed == 0:
+        raise _too_many(_exhausted_message(budget))
+    new_status: Obj = {**status, "disruptionsAllowed": allowed - 1, "disruptedPods": {**disrupted, pod: time_text(now)}}
+    if allowed == 1:
+        new_status["conditions"] = set_condition(
+            status.get("conditions") or (),
+            "DisruptionAllowed",
+            "False",
+            now,
+            observedGeneration=status.get("observedGeneration", 0),
+            reason="InsufficientPods",
+            message="",
+        )
+    return {**budget, "status": new_status}
+
+
+def _exhausted_message(budget: Obj) -> str:
+    name, status = budget["metadata"]["name"], budget.get("status") or {}
+    allowed = condition(budget, "DisruptionAllowed")
+    if allowed is not None and allowed["status"] == "False" and allowed.get("reason") == "SyncFailed":
+        message = allowed.get("message", "")
+        return f"The disruption budget {name} does not allow evicting pods currently because it failed sync: {message}"
+    healthy, desired = status.get("currentHealthy", 0), status.get("desiredHealthy", 0)
+    if healthy <= desired:
+        return f"The disruption budget {name} needs {desired} healthy pods and has {healthy} currently"
+    return f"The disruption budget {name} does not allow evicting pods currently"
+
+
+def _too_many(cause: str, retry_after: int = 0) -> StatusError:
+    details: Obj = {"causes": [{"reason": "DisruptionBudget", "message": cause}]}
+    if retry_after:
+        details["retryAfterSeconds"] = retry_after
+    return StatusError("TooManyRequests", "Cannot evict pod as it would violate the pod's disruption budget.", details)
+
+
+def _with_disruption_target(pod: Obj, now: Instant) -> Obj | None:
+    """Return the pod with the condition DisruptionTarget, which distinguishes an eviction from a failure; None if it has it."""
+    old = condition(pod, "DisruptionTarget") or {}
+    reason, message = "EvictionByEvictionAPI", "Eviction API: evicting"
+    if (old.get("status"), old.get("reason"), old.get("message")) == ("True", reason, message):
+        return None
+    status, fields = pod.get("status") or {}, {"lastProbeTime": None, "reason": reason, "message": message}
+    conditions = set_condition(status.get("conditions") or (), "DisruptionTarget", "True", now, **fields)
+    return {**pod, "status": {**status, "conditions": conditions}}

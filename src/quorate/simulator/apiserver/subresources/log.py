@@ -1,0 +1,225 @@
+"""GET pods/NAME/log: the log of a container, at once or as a stream.
+
+(Kubernetes: pkg/registry/core/pod, LogLocation; pkg/apis/core/validation, ValidatePodLogOptions.)
+"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import SECOND
+from quorate.kube.errors import StatusError, bad_request, not_found
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
+from quorate.simulator.apiserver.options import flag, number
+from quorate.simulator.apiserver.server import ApiServer
+from quorate.simulator.apiserver.store.store import Change, Store
+from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
+from quorate.simulator.loop import SimulationLoop, TimerHandle
+from quorate.simulator.runtime.plan import Obj
+
+ReadLog = Callable[[Obj, str, dict[str, str], int], Iterable[str]]
+"""(pod, container, query, now) -> lines, oldest first. Raises StatusError (400)."""
+Send = Callable[[bytes], None]
+
+OPTIONS = APIResource("", "v1", "PodLogOptions", "", "", False, "")
+POLL_INTERVAL = 2 * SECOND
+"""Interval at which a follower reads new lines, in simulated time."""
+_CONTAINERS = (("initContainers", "init container"), ("containers", "container"), ("ephemeralContainers", ""))
+
+
+def read_log(
+    server: ApiServer, logs: ReadLog | None, request: HttpRequest, namespace: str, name: str
+) -> "HttpResponse | LogRequest":
+    """Raises StatusError: 400, 404, 422, 501."""
+    query = request.query
+    parameters = _checked(query, name)
+    pod = server.store.get("pods", namespace, name)
+    if pod is None:
+        raise not_found("pods", "", name)
+    container = _container(pod, query.get("container", ""))
+    if logs is None:
+        raise StatusError("NotImplemented", "this world's nodes keep no logs")
+    if not pod["spec"].get("nodeName"):
+        return HttpResponse(200, b"", "text/plain")
+    limit = number(query.get("limitBytes"))
+    if flag(query.get("follow")) and not flag(query.get("previous")):
+        logs(pod, container, parameters, server.loop.now())  # raises errors before the stream begins
+        return LogRequest(server.loop, logs, namespace, name, container, parameters, limit)
+    raw = "".join(f"{line}\n" for line in logs(pod, container, parameters, server.loop.now())).encode()
+    return HttpResponse(200, raw if limit is None else raw[:limit], "text/plain")
+
+
+def _checked(query: dict[str, str], name: str) -> dict[str, str]:
+    """Validate the parameters and return them as the nodes expect them. Raises StatusError (422)."""
+    out = {key: "true" for key in ("previous", "timestamps") if flag(query.get(key))}
+    errors: list[FieldError] = []
+    tail, since, limit = (number(query.get(key)) for key in ("tailLines", "sinceSeconds", "limitBytes"))
+    if tail is not None and tail < 0:
+        errors.append(invalid("tailLines", tail, "must be greater than or equal to 0"))
+    if limit is not None and limit < 1:
+        errors.append(invalid("limitBytes", limit, "must be greater than 0"))
+    if since is not None and query.get("sinceTime"):
+        errors.append(
+            FieldError(
+                "FieldValueForbidden", "", "Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified"
+            )
+        )
+    elif since is not None and since < 1:
+        errors.append(invalid("sinceSeconds", since, "must be greater than 0"))
+    if errors:
+        raise status_error(OPTIONS, name, errors)
+    if tail is not None:
+        out["tailLines"] = str(tail)
+    if since is not None:
+        out["sinceSeconds"] = str(since)
+    if query.get("sinceTime"):
+        out["sinceTime"] = query["sinceTime"]
+    return out
+
+
+def _container(pod: Obj, requested: str) -> str:
+    name, spec = pod["metadata"]["name"], pod["spec"]
+    known = [c["name"] for part, _ in _CONTAINERS for c in spec.get(part) or ()]
+    if requested:
+        if requested not in known:
+            raise bad_request(f"container {requested} is not valid for pod {name}")
+        return requested
+    names: list[str] = [c["name"] for c in spec["containers"]]
+    if len(names) > 1:
+        raise bad_request(f"a container name must be specified for pod {name}, choose one of: [{' '.join(known)}]")
+    return names[0]
+
+
+@dataclass(frozen=True, slots=True)
+class LogRequest:
+    """A log stream that the edge opens with its `send` callback. Its attributes are those of `WatchRequest`."""
+
+    loop: SimulationLoop
+    logs: ReadLog
+    namespace: str
+    name: str
+    container: str
+    query: dict[str, str]
+    limit: int | None = None
+    content_type: str = "text/plain"
+    headers: tuple[tuple[str, str], ...] = field(default=())
+    timeout_seconds: int | None = None
+    bookmarks: bool = False
+
+    def open(self, store: Store, send: Send) -> "LogFollower":
+        """Start the stream. Raises StatusError before anything is sent."""
+        follower = LogFollower(self, store, send)
+        follower.start()
+        return follower
+
+
+class LogFollower:
+    """Sends the existing lines of a container, then new ones, until the container terminates."""
+
+    def __init__(self, request: LogRequest, store: Store, send: Send) -> None:
+        self.request, self.store, self.send = request, store, send
+        self._bytes_left = request.limit
+        self._sent = 0
+        self._run = ""
+        self._open = False
+        self._timer: TimerHandle | None = None
+
+    def start(self) -> None:
+        pod = self.store.get("pods", self.request.namespace, self.request.name)
+        if pod is None:
+            raise not_found("pods", "", self.request.name)
+        self._run = _run_of(pod, self.request.container)
+        first = list(self.request.logs(pod, self.request.container, self.request.query, self.request.loop.now()))
+        self._sent = self._count(pod)
+        self._open = True
+        self._send_lines(first)
+        if self._has_terminated(pod):
+            self._open = False
+        if self._open:
+            self.store.watch("pods", self.on_change)
+            self._timer = self.request.loop.call_later(POLL_INTERVAL, self._poll)
+
+    @property
+    def is_open(self) -> bool:
+        return self._open
+
+    def close(self) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+            self._timer = None
+            self.store.unwatch("pods", self.on_change)
+        self._open = False
+
+    def bookmark(self) -> None:
+        """Do nothing: log streams have no bookmarks."""
+
+    def on_change(self, change: Change) -> None:
+        """Handle a change of the pod, whose container may have terminated."""
+        meta = change.new["metadata"]
+        if meta["name"] != self.request.name or meta.get("namespace") != self.request.namespace:
+            return
+        self._send_new(change.new)
+        if change.type == "DELETED" or self._has_terminated(change.new):
+            self._end()
+
+    def _poll(self) -> None:
+        pod = self.store.get("pods", self.request.namespace, self.request.name)
+        if pod is None or not self._open:
+            return
+        self._send_new(pod)
+        if self._open:
+            self._timer = self.request.loop.call_later(POLL_INTERVAL, self._poll)
+
+    def _send_new(self, pod: Obj) -> None:
+        """Send the new lines of this run of the container."""
+        if not self._open or _run_of(pod, self.request.container) not in (self._run, ""):
+            return
+        try:
+            lines = list(self.request.logs(pod, self.request.container, self._plain_query(), self.request.loop.now()))
+        except StatusError:
+            return
+        self._send_lines(lines[self._sent :])
+        self._sent = max(self._sent, len(lines))
+
+    def _plain_query(self) -> dict[str, str]:
+        return {"timestamps": "true"} if "timestamps" in self.request.query else {}
+
+    def _count(self, pod: Obj) -> int:
+        """Return the number of all lines of this run, including those that the query skips."""
+        return len(list(self.request.logs(pod, self.request.container, {}, self.request.loop.now())))
+
+    def _has_terminated(self, pod: Obj) -> bool:
+        """Whether the followed run has terminated. The kubelet closes the stream then."""
+        return _run_of(pod, self.request.container) != self._run or "running" not in _state(pod, self.request.container)
+
+    def _send_lines(self, lines: Iterable[str]) -> None:
+        raw = "".join(f"{line}\n" for line in lines).encode()
+        if self._bytes_left is not None:
+            raw = raw[: self._bytes_left]
+            self._bytes_left -= len(raw)
+        if raw:
+            self.send(raw)
+        if self._bytes_left == 0:
+            self._end()
+
+    def _end(self) -> None:
+        self._open = False
+        # Wakes the edge, which only checks the stream after a send.
+        self.send(b"")
+
+
+def _status(pod: Obj, container: str) -> Obj:
+    status = pod.get("status") or {}
+    fields = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
+    return next((c for f in fields for c in status.get(f) or () if c["name"] == container), {})
+
+
+def _state(pod: Obj, container: str) -> Obj:
+    return _status(pod, container).get("state") or {}
+
+
+def _run_of(pod: Obj, container: str) -> str:
+    """Return an identifier of the container's current run: its start time."""
+    state = _state(pod, container)
+    started = (state.get("running") or state.get("terminated") or {}).get("startedAt", "")
+    return f"{started}"

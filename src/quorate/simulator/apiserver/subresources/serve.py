@@ -1,0 +1,120 @@
+"""Routes requests for subresources to their handlers."""
+
+from dataclasses import replace
+from typing import Any
+
+from quorate.kube.patch import PatchError, apply_plain_patch
+from quorate.simulator.apiserver import reading, respond, writing
+from quorate.simulator.apiserver.bodies import object_body, patch_body
+from quorate.simulator.apiserver.decoding import decode_body, decode_patched
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse, not_allowed
+from quorate.simulator.apiserver.negotiate import negotiate_media_type
+from quorate.simulator.apiserver.options import write_options
+from quorate.simulator.apiserver.patching import patch_status_error
+from quorate.simulator.apiserver.route import Route
+from quorate.simulator.apiserver.server import ApiServer
+from quorate.simulator.apiserver.subresources import binding, connect, eviction_request, scale, token
+from quorate.simulator.apiserver.subresources.connect import ReadPage
+from quorate.simulator.apiserver.subresources.eviction_request import EVICTION
+from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog, read_log
+from quorate.simulator.apiserver.watching import WatchRequest
+from quorate.simulator.runtime.plan import Obj
+
+OBJECT_SUBRESOURCES = frozenset({"status", "finalize", "ephemeralcontainers", "resize", "approval"})
+"""Subresources that are read and written as the object itself."""
+CREATED: Obj = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Success", "code": 201}
+
+
+def serve_subresource(
+    server: ApiServer, logs: ReadLog | None, pages: ReadPage | None, request: HttpRequest, route: Route
+) -> HttpResponse | WatchRequest | LogRequest:
+    """Handle a request for a subresource. Raises StatusError; 405 if it does not support the method."""
+    method, name = request.method, route.subresource
+    match name:
+        case _ if name in OBJECT_SUBRESOURCES:
+            return _part(server, request, route)
+        case "scale":
+            return _scale(server, request, route)
+        case "log" if method == "GET":
+            return read_log(server, logs, request, route.namespace or "", route.name)
+        case "eviction" if method == "POST":
+            return _evict(server, request, route)
+        case "binding" if method == "POST":
+            return _bind(server, request, route)
+        case "token" if method == "POST":
+            return token.create(server, request, route)
+        case "exec" | "attach" | "portforward" if method in ("GET", "POST"):
+            raise connect.unsupported_error(server, route)
+        case "proxy":
+            return connect.serve_proxy(server, pages, request, route)
+    raise not_allowed()
+
+
+def _part(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
+    match request.method:
+        case "GET" if route.subresource != "finalize":
+            return reading.get(server, request, replace(route, subresource=""))
+        case "PUT":
+            return writing.replace(server, request, route, route.subresource)
+        case "PATCH" if route.subresource != "finalize":
+            return writing.patch(server, request, route, route.subresource)
+    raise not_allowed()
+
+
+def _scale(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
+    resource, namespace, name = route.resource, route.namespace or "", route.name
+    media_type = negotiate_media_type(request.headers, request.query)
+    match request.method:
+        case "GET":
+            scale_object = scale.get_scale(server, resource, namespace, name)
+            if media_type.shape:
+                respond.check_single_object(scale.SCALE, media_type, request.query)
+                return respond.write_object(server, scale.SCALE, scale_object, media_type, 200, request.query)
+            return respond.write_other(200, scale_object, media_type)
+        case "PUT":
+            options = write_options(request, "UpdateOptions")
+            content_type = request.headers.get("content-type", "")
+            body = object_body(request.body, content_type, scale.SCALE, options.field_validation)
+            obj, warnings = decode_body(server.rest_mapper, scale.SCALE, body, options.field_validation)
+        case "PATCH":
+            type: Any = writing.patch_type(request, resource)
+            options = write_options(request, "PatchOptions", type)
+            patch = patch_body(request.body, type, options.field_validation)
+            if type == "apply":
+                result = scale.apply_scale(server, resource, namespace, name, patch.tree, options)
+                return respond.write_other(result.code, result.obj, media_type, result.warnings)
+            current = scale.get_scale(server, resource, namespace, name, to_change=True)
+            try:
+                changed = apply_plain_patch(current, patch.tree, "merge" if type == "strategic" else type)
+            except PatchError as error:
+                raise patch_status_error(error) from None
+            obj, warnings = decode_patched(
+                server.rest_mapper, scale.SCALE, current, changed, patch, type, options.field_validation
+            )
+        case _:
+            raise not_allowed()
+    result = scale.put_scale(server, resource, namespace, name, obj, options, patched=request.method == "PATCH")
+    return respond.write_other(result.code, result.obj, media_type, (*warnings, *result.warnings))
+
+
+def _evict(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
+    media_type = negotiate_media_type(request.headers, request.query)
+    options = write_options(request, "CreateOptions")
+    content_type = request.headers.get("content-type", "")
+    body = object_body(request.body, content_type, EVICTION, options.field_validation)
+    if isinstance(body.tree, dict) and body.tree.get("apiVersion") == eviction_request.OLD_API_VERSION:
+        body = replace(body, tree={**body.tree, "apiVersion": EVICTION.api_version})
+    obj, warnings = decode_body(server.rest_mapper, EVICTION, body, options.field_validation)
+    eviction_request.evict(server, route.namespace or "", route.name, obj, options)
+    return respond.write_other(201, CREATED, media_type, warnings)
+
+
+def _bind(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
+    """POST pods/NAME/binding."""
+    media_type = negotiate_media_type(request.headers, request.query)
+    options = write_options(request, "CreateOptions")
+    content_type = request.headers.get("content-type", "")
+    body = object_body(request.body, content_type, binding.BINDING, options.field_validation)
+    obj, warnings = decode_body(server.rest_mapper, binding.BINDING, body, options.field_validation)
+    binding.post(server, route.namespace or "", route.name, obj, options)
+    return respond.write_other(201, CREATED, media_type, warnings)

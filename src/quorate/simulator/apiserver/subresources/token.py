@@ -1,0 +1,119 @@
+"""POST serviceaccounts/NAME/token: creates a JSON Web Token for a service account (TokenRequest).
+
+(Kubernetes: pkg/registry/core/serviceaccount/storage/token.go, pkg/serviceaccount/claims.go.)
+"""
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import SECOND
+from quorate.kube.errors import StatusError, bad_request, not_found
+from quorate.kube.times import time_text
+from quorate.simulator.apiserver import respond
+from quorate.simulator.apiserver.access.authenticate import ISSUER
+from quorate.simulator.apiserver.access.user import service_account_username
+from quorate.simulator.apiserver.bodies import object_body
+from quorate.simulator.apiserver.decoding import decode_body
+from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
+from quorate.simulator.apiserver.negotiate import negotiate_media_type
+from quorate.simulator.apiserver.options import write_options
+from quorate.simulator.apiserver.route import Route
+from quorate.simulator.apiserver.server import ApiServer
+from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
+from quorate.simulator.runtime.plan import Obj
+
+REQUEST = APIResource(
+    "authentication.k8s.io",
+    "v1",
+    "TokenRequest",
+    "tokenrequests",
+    "tokenrequest",
+    True,
+    "io.k8s.api.authentication.v1.TokenRequest",
+)
+HOUR_SECONDS, MIN_SECONDS, MAX_SECONDS = 3600, 600, 1 << 32
+BOUND = {"Pod": "pods", "Secret": "secrets", "Node": "nodes"}
+
+
+def create(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
+    """Create a token. Raises StatusError: 400, 404, 409, 422."""
+    media_type = negotiate_media_type(request.headers, request.query)
+    options = write_options(request, "CreateOptions")
+    content_type = request.headers.get("content-type", "")
+    body = object_body(request.body, content_type, REQUEST, options.field_validation)
+    token_request, warnings = decode_body(server.rest_mapper, REQUEST, body, options.field_validation)
+    namespace = route.namespace or ""
+    account = server.store.get("serviceaccounts", namespace, route.name)
+    if account is None:
+        raise not_found("serviceaccounts", "", route.name)
+    posted = {**token_request, "metadata": {**(token_request.get("metadata") or {}), "namespace": namespace}}
+    server.admit_posted_object(route.resource, "token", route.name, REQUEST, posted, options)
+    spec = {"audiences": None, "expirationSeconds": None, "boundObjectRef": None, **(token_request.get("spec") or {})}
+    seconds = HOUR_SECONDS if spec["expirationSeconds"] is None else spec["expirationSeconds"]
+    spec["expirationSeconds"], spec["audiences"] = seconds, spec["audiences"] or [ISSUER]
+    errors = _errors(seconds)
+    if errors:
+        raise status_error(REQUEST, "", errors)
+    private: Obj = {
+        "namespace": namespace,
+        "serviceaccount": {"name": route.name, "uid": account["metadata"]["uid"]},
+        **_bound(server, namespace, route.name, spec["boundObjectRef"]),
+    }
+    now = server.loop.now()
+    expires = now + seconds * SECOND
+    claims = {
+        "aud": spec["audiences"],
+        "exp": expires // SECOND,
+        "iat": now // SECOND,
+        "iss": ISSUER,
+        "jti": server.rng.uid(),
+        "kubernetes.io": private,
+        "nbf": now // SECOND,
+        "sub": service_account_username(namespace, route.name),
+    }
+    response: Obj = {
+        **token_request,
+        "metadata": {"name": route.name, "namespace": namespace, "creationTimestamp": time_text(now)},
+        "spec": spec,
+        "status": {"token": server.authorizer.sign(claims), "expirationTimestamp": time_text(expires)},
+    }
+    return respond.write_other(201, response, media_type, warnings)
+
+
+def _bound(server: ApiServer, namespace: str, account: str, ref: Obj | None) -> Obj:
+    """Return the claims that bind the token to an object. The token is invalid once the object is deleted."""
+    if not ref:
+        return {}
+    kind, name = ref.get("kind", ""), ref.get("name", "")
+    if kind not in BOUND or ref.get("apiVersion") != "v1":
+        raise bad_request(
+            f"cannot bind token for serviceaccount {account!r} to object type {ref.get('apiVersion')}, {kind}"
+        )
+    resource = BOUND[kind]
+    obj = server.store.get(resource, "" if kind == "Node" else namespace, name)
+    if obj is None:
+        raise not_found(resource, "", name)
+    uid = obj["metadata"]["uid"]
+    if ref.get("uid") not in (None, "", uid):
+        raise StatusError(
+            "Conflict",
+            f'Operation cannot be fulfilled on {kind} "{name}": the UID in the bound object reference ({ref["uid"]}) does not '
+            f"match the UID in record. The object might have been deleted and then recreated",
+            {"name": name, "kind": kind},
+        )
+    out: Obj = {kind.lower(): {"name": name, "uid": uid}}
+    if kind == "Pod":
+        if obj["spec"].get("serviceAccountName") != account:
+            raise bad_request(
+                f'cannot bind token for serviceaccount "{account}" to pod running with different serviceaccount name.'
+            )
+        node = server.store.get("nodes", "", obj["spec"].get("nodeName") or "")
+        if node is not None:
+            out["node"] = {"name": node["metadata"]["name"], "uid": node["metadata"]["uid"]}
+    return out
+
+
+def _errors(seconds: int) -> list[FieldError]:
+    if seconds < MIN_SECONDS:
+        return [invalid("spec.expirationSeconds", seconds, "may not specify a duration less than 10 minutes")]
+    if seconds > MAX_SECONDS:
+        return [invalid("spec.expirationSeconds", seconds, "may not specify a duration larger than 2^32 seconds")]
+    return []

@@ -1,0 +1,124 @@
+"""Field errors, worded as Kubernetes words them (apimachinery/pkg/util/validation/field)."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any, Literal
+
+import orjson
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.errors import Obj, StatusError
+
+Cause = Literal[
+    "FieldValueRequired",
+    "FieldValueInvalid",
+    "FieldValueNotSupported",
+    "FieldValueForbidden",
+    "FieldValueDuplicate",
+    "FieldValueNotFound",
+    "FieldValueTooLong",
+    "FieldValueTooMany",
+    "FieldValueTypeInvalid",
+    "InternalError",
+]
+
+
+@dataclass(frozen=True, slots=True)
+class FieldError:
+    """An error of one field. `message` does not include the field."""
+
+    cause: Cause
+    field: str
+    message: str
+
+
+def _value(value: Any) -> str:
+    """Return the value as Go prints it in an error: strings quoted, objects as JSON."""
+    text = orjson.dumps(value).decode()
+    if isinstance(value, str) or not ("<" in text or ">" in text or "&" in text):
+        return text
+    # Go's JSON encoder keeps its output safe to embed in HTML; its string quoting does not.
+    return text.replace("&", "\\u0026").replace("<", "\\u003c").replace(">", "\\u003e")
+
+
+def _detailed(text: str, detail: str) -> str:
+    return f"{text}: {detail}" if detail else text
+
+
+def required(field: str, detail: str = "") -> FieldError:
+    return FieldError("FieldValueRequired", field, _detailed("Required value", detail))
+
+
+def invalid(field: str, value: Any, detail: str) -> FieldError:
+    """`value` is printed unchanged: where Kubernetes prints a struct, pass its fields in the struct's order."""
+    return FieldError("FieldValueInvalid", field, _detailed(f"Invalid value: {_value(value)}", detail))
+
+
+def without_value(field: str, detail: str) -> FieldError:
+    """Return an "Invalid value" error without the value."""
+    return FieldError("FieldValueInvalid", field, f"Invalid value: {detail}")
+
+
+def each_invalid(field: str, value: Any, details: Sequence[str]) -> list[FieldError]:
+    """Return one error for each detail."""
+    return [invalid(field, value, detail) for detail in details] if details else []
+
+
+def not_supported(field: str, value: Any, supported: Sequence[str]) -> FieldError:
+    """`supported` must be in Kubernetes' order: alphabetical only where Kubernetes uses a set."""
+    choices = ", ".join(_value(x) for x in supported)
+    return FieldError(
+        "FieldValueNotSupported", field, f"Unsupported value: {_value(value)}: supported values: {choices}"
+    )
+
+
+def one_of(field: str, value: str, choices: Sequence[str], detail: str = "") -> list[FieldError]:
+    """Return an error if the value is missing (with this detail) or not among the choices."""
+    if not value:
+        return [required(field, detail)]
+    return [] if value in choices else [not_supported(field, value, choices)]
+
+
+def forbidden(field: str, detail: str) -> FieldError:
+    return FieldError("FieldValueForbidden", field, f"Forbidden: {detail}")
+
+
+def duplicate(field: str, value: Any, detail: str = "") -> FieldError:
+    return FieldError("FieldValueDuplicate", field, _detailed(f"Duplicate value: {_value(value)}", detail))
+
+
+def not_found(field: str, value: Any, detail: str = "") -> FieldError:
+    return FieldError("FieldValueNotFound", field, _detailed(f"Not found: {_value(value)}", detail))
+
+
+def immutable(field: str, value: Any) -> FieldError:
+    return invalid(field, value, "field is immutable")
+
+
+def not_negative(field: str, value: int | None) -> list[FieldError]:
+    """Return an error if the number is negative; None passes."""
+    if value is None or value >= 0:
+        return []
+    return [invalid(field, value, "must be greater than or equal to 0")]
+
+
+def too_long(field: str, limit: int, unit: str = "bytes") -> FieldError:
+    return FieldError("FieldValueTooLong", field, f"Too long: may not be more than {limit} {unit}")
+
+
+def too_many(field: str, actual: int, limit: int) -> FieldError:
+    return FieldError("FieldValueTooMany", field, f"Too many: {actual}: must have at most {limit} items")
+
+
+def summary(errors: list[FieldError]) -> str:
+    """Return the errors in one text, each once."""
+    texts = list(dict.fromkeys(f"{e.field}: {e.message}" for e in errors))
+    return texts[0] if len(texts) == 1 else "[" + ", ".join(texts) + "]"
+
+
+def status_error(kind: APIResource, name: str, errors: list[FieldError]) -> StatusError:
+    """Return the 422 for these errors. A repeated error appears once in the message, but in each cause."""
+    details: Obj = {"name": name, "group": kind.group, "kind": kind.kind}
+    details = {k: v for k, v in details.items() if v}
+    details["causes"] = [{"reason": e.cause, "message": e.message, "field": e.field} for e in errors]
+    return StatusError("Invalid", f'{kind.group_kind} "{name}" is invalid: {summary(errors)}', details)

@@ -1,0 +1,11 @@
+"""Validation of MutatingAdmissionPolicyBinding (Kubernetes: pkg/apis/admissionregistration/validation)."""
+
+from quorate.simulator.apiserver.validation.admission_policies import binding
+from quorate.simulator.apiserver.validation.errors import FieldError
+from quorate.simulator.runtime.plan import Obj
+
+RESOURCE = "mutatingadmissionpolicybindings.admissionregistration.k8s.io"
+
+
+def validate(obj: Obj) -> list[FieldError]:
+    return binding(obj.get("spec") or {})

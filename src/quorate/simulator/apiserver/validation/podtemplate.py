@@ -1,0 +1,11 @@
+"""Validation of PodTemplate (Kubernetes: pkg/apis/core/validation)."""
+
+from quorate.simulator.apiserver.validation.errors import FieldError
+from quorate.simulator.apiserver.validation.pod_template import pod_template
+from quorate.simulator.runtime.plan import Obj
+
+RESOURCE = "podtemplates"
+
+
+def validate(obj: Obj) -> list[FieldError]:
+    return pod_template("template", obj.get("template") or {})

@@ -1,0 +1,15 @@
+"""Validation of ValidatingWebhookConfiguration (Kubernetes: pkg/apis/admissionregistration/validation)."""
+
+from quorate.simulator.apiserver.validation.errors import FieldError
+from quorate.simulator.apiserver.validation.webhook_configurations import webhooks
+from quorate.simulator.runtime.plan import Obj
+
+RESOURCE = "validatingwebhookconfigurations.admissionregistration.k8s.io"
+
+
+def validate(obj: Obj) -> list[FieldError]:
+    return webhooks(obj, None, mutating=False)
+
+
+def validate_update(new: Obj, old: Obj) -> list[FieldError]:
+    return webhooks(new, old, mutating=False)

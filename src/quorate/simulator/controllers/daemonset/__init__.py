@@ -1,0 +1,29 @@
+"""The DaemonSet controller (Kubernetes: pkg/controller/daemon)."""
+
+from typing import Any
+
+from quorate.kube.clock import Instant
+from quorate.simulator.controllers.daemonset.node_pods import DaemonSetIndex
+from quorate.simulator.controllers.daemonset.snapshot import INDEXES, take_snapshot
+from quorate.simulator.controllers.daemonset.watches import WATCHES, DaemonSetSelectors
+from quorate.simulator.runtime.controller import Controller
+from quorate.simulator.runtime.plan import Plan
+
+
+def _decide(snapshot: Any, now: Instant) -> Plan:
+    from quorate.simulator.controllers.daemonset.decide import decide  # many worlds never need it
+
+    return decide(snapshot, now)
+
+
+CONTROLLERS = (
+    Controller(
+        name="daemonset-controller",
+        watches=WATCHES,
+        take_snapshot=take_snapshot,
+        decide=_decide,
+        indexes=INDEXES,
+        views=(DaemonSetIndex, DaemonSetSelectors),
+        user="system:serviceaccount:kube-system:daemon-set-controller",
+    ),
+)

@@ -1,0 +1,17 @@
+"""The Deployment controller (Kubernetes: pkg/controller/deployment)."""
+
+from quorate.simulator.controllers.deployment.decide import decide
+from quorate.simulator.controllers.deployment.snapshot import INDEXES, take_snapshot
+from quorate.simulator.controllers.deployment.watches import WATCHES
+from quorate.simulator.runtime.controller import Controller
+
+CONTROLLERS = (
+    Controller(
+        name="deployment-controller",
+        watches=WATCHES,
+        take_snapshot=take_snapshot,
+        decide=decide,
+        indexes=INDEXES,
+        user="system:serviceaccount:kube-system:deployment-controller",
+    ),
+)

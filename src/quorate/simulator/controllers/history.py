@@ -1,0 +1,61 @@
+"""ControllerRevisions: the template history of StatefulSets and DaemonSets (Kubernetes: pkg/controller/history).
+
+A revision's data is the patch that restores the template.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from quorate.kube.owners import controller_reference
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Delete, Obj, Ref
+
+REVISIONS = "controllerrevisions.apps"
+
+
+def template_patch(template: Obj) -> Obj:
+    """Return the patch that replaces the owner's template by this one."""
+    return {"spec": {"template": {**template, "$patch": "replace"}}}
+
+
+def template_of(revision: Obj, default: Obj) -> Obj:
+    """Return the template of a revision; `default` if its data has none."""
+    spec = (revision.get("data") or {}).get("spec")
+    template = spec.get("template") if isinstance(spec, dict) else None
+    if not isinstance(template, dict) or not isinstance(template.get("spec"), dict):
+        return default
+    return {k: v for k, v in template.items() if k != "$patch"}
+
+
+def sort_revisions(revisions: Iterable[Obj]) -> list[Obj]:
+    """Sort revisions by number, then by age, then by name; oldest first."""
+    return sorted(revisions, key=_revision_order)
+
+
+def _revision_order(revision: Obj) -> tuple[int, str, str]:
+    meta = revision["metadata"]
+    return revision["revision"], meta.get("creationTimestamp") or "", meta["name"]
+
+
+def new_revision(owner: Obj, number: int, name: str, hash_label: str, revision_hash: str) -> Obj:
+    """Return a new revision with the template's labels and all annotations of the owner."""
+    meta, template = owner["metadata"], owner["spec"]["template"]
+    labels = {**((template.get("metadata") or {}).get("labels") or {}), hash_label: revision_hash}
+    metadata: Obj = {"name": name, "namespace": meta["namespace"], "labels": labels}
+    if meta.get("annotations"):
+        metadata["annotations"] = meta["annotations"]
+    metadata["ownerReferences"] = [controller_reference(owner)]
+    return {
+        "apiVersion": "apps/v1",
+        "kind": "ControllerRevision",
+        "metadata": metadata,
+        "data": template_patch(template),
+        "revision": number,
+    }
+
+
+def delete_revisions(revisions: Iterable[Obj]) -> list[Delete]:
+    return [Delete(Ref.of(REVISIONS, revision), events=IGNORE_NOT_FOUND) for revision in revisions]
+
+
+def oldest(idle: Sequence[Obj], limit: int) -> Sequence[Obj]:
+    """Return those of the `idle` revisions, sorted oldest first, that exceed the limit."""
+    return idle[: max(0, len(idle) - limit)]

@@ -1,0 +1,33 @@
+"""The Job controller (Kubernetes: pkg/controller/job)."""
+
+from typing import Any
+
+from quorate.kube.clock import MINUTE, SECOND, Instant
+from quorate.simulator.backoff import Backoff
+from quorate.simulator.controllers.adoption import ORPHAN_PODS
+from quorate.simulator.controllers.job import orphans
+from quorate.simulator.controllers.job.snapshot import take_snapshot
+from quorate.simulator.controllers.job.watches import WATCHES, JobSelectors
+from quorate.simulator.runtime.controller import Controller
+from quorate.simulator.runtime.plan import Plan
+
+
+def _decide(snapshot: Any, now: Instant) -> Plan:
+    from quorate.simulator.controllers.job.decide import decide  # many worlds never need it
+
+    return decide(snapshot, now)
+
+
+CONTROLLERS = (
+    Controller(
+        name="job-controller",
+        watches=WATCHES,
+        take_snapshot=take_snapshot,
+        decide=_decide,
+        indexes=(ORPHAN_PODS,),
+        views=(JobSelectors,),
+        backoff=Backoff(SECOND, MINUTE),
+        user="system:serviceaccount:kube-system:job-controller",
+    ),
+    orphans.CONTROLLER,
+)

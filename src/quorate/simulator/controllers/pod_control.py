@@ -1,0 +1,42 @@
+"""Create and delete the pods of a controller, with an event for each (Kubernetes: RealPodControl)."""
+
+from collections.abc import Mapping
+
+from quorate.kube.owners import controller_references
+from quorate.simulator.controllers.slowstart import IGNORE_NAMESPACE_TERMINATING
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, ActionEvents, Create, Delete, Obj, RecordEvent, Ref
+
+
+def pod_metadata(owner: Obj, template: Obj, labels: Mapping[str, str]) -> Obj:
+    """Return the metadata of a new pod: that of the template, and these labels (GetPodFromTemplate).
+
+    The API server generates the end of its name.
+    """
+    meta, template_meta = owner["metadata"], template.get("metadata") or {}
+    metadata: Obj = {"generateName": f"{meta['name']}-", "namespace": meta["namespace"]}
+    template_labels = template_meta.get("labels") or {}
+    if labels or template_labels:
+        metadata["labels"] = {**template_labels, **labels} if labels else template_labels
+    for field in ("annotations", "finalizers"):
+        if template_meta.get(field):
+            metadata[field] = template_meta[field]
+    metadata["ownerReferences"] = controller_references(owner)
+    return metadata
+
+
+def create_pod(owner: Obj, metadata: Obj, spec: Obj) -> Create:
+    events = ActionEvents(
+        RecordEvent(owner, "Normal", "SuccessfulCreate", "Created pod: {name}"),
+        RecordEvent(owner, "Warning", "FailedCreate", "Error creating: {error}"),
+        IGNORE_NAMESPACE_TERMINATING,
+    )
+    return Create("pods", {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}, events)
+
+
+def delete_pod(owner: Obj, name: str) -> Delete:
+    events = ActionEvents(
+        RecordEvent(owner, "Normal", "SuccessfulDelete", f"Deleted pod: {name}"),
+        RecordEvent(owner, "Warning", "FailedDelete", "Error deleting: {error}"),
+        IGNORE_NOT_FOUND.ignore,
+    )
+    return Delete(Ref("pods", owner["metadata"]["namespace"], name), events=events)

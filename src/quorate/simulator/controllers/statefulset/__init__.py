@@ -1,0 +1,17 @@
+"""The StatefulSet controller (Kubernetes: pkg/controller/statefulset)."""
+
+from quorate.simulator.controllers.statefulset.decide import decide
+from quorate.simulator.controllers.statefulset.snapshot import INDEXES, take_snapshot
+from quorate.simulator.controllers.statefulset.watches import WATCHES
+from quorate.simulator.runtime.controller import Controller
+
+CONTROLLERS = (
+    Controller(
+        name="statefulset-controller",
+        watches=WATCHES,
+        take_snapshot=take_snapshot,
+        decide=decide,
+        indexes=INDEXES,
+        user="system:serviceaccount:kube-system:statefulset-controller",
+    ),
+)

@@ -1,0 +1,13 @@
+"""PersistentVolumeClaims and PersistentVolumes: binding, reclaim, protection, expansion."""
+
+from quorate.simulator.controllers.volumes import binding, class_protection, ephemeral, expansion, protection
+from quorate.simulator.runtime.controller import Controller
+
+CONTROLLERS: tuple[Controller, ...] = (
+    binding.CONTROLLER,
+    protection.CLAIMS,
+    protection.VOLUMES,
+    class_protection.CONTROLLER,
+    expansion.CONTROLLER,
+    ephemeral.CONTROLLER,
+)

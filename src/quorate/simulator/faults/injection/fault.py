@@ -1,0 +1,110 @@
+"""Types for faults: parameters, active faults and errors."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from quorate.kube.clock import Instant
+from quorate.kube.times import duration_text, parse_duration, time_text
+
+
+class FaultError(ValueError):
+    """The fault cannot be injected with these arguments. The message says why and what is possible."""
+
+
+class FaultNotFoundError(FaultError):
+    """No fault has this name, or no active fault has this id."""
+
+
+@dataclass(frozen=True, slots=True)
+class Parameter:
+    """A parameter of a fault.
+
+    default   None: the parameter is required
+    kind      users write a "duration" like 30s or 10m; `inject` receives microseconds
+    subject   whether it identifies the target: the same fault can be active only once for each target
+    """
+
+    name: str
+    about: str
+    default: str | int | None = None
+    kind: Literal["text", "number", "duration"] = "text"
+    subject: bool = False
+
+    def parse(self, value: Any) -> Any:
+        """Convert the user's value to the one for `inject`. Raises FaultError."""
+        if self.kind == "text":
+            if not isinstance(value, str):
+                raise FaultError(f"{self.option} must be text, not {value!r}")
+            return value
+        if isinstance(value, int) and not isinstance(value, bool) and value >= 0:
+            return value
+        try:
+            return parse_duration(str(value)) if self.kind == "duration" else _parse_count(str(value))
+        except ValueError as error:
+            raise FaultError(f"{self.option}: {error}") from None
+
+    def format(self, value: Any) -> Any:
+        """Convert a parsed value back to the user's notation."""
+        return duration_text(value) if self.kind == "duration" else value
+
+    @property
+    def option(self) -> str:
+        return "--" + self.name.replace("_", "-")
+
+
+def _parse_count(text: str) -> int:
+    if not text.isdecimal():
+        raise ValueError(f"not a number: {text!r}")
+    return int(text)
+
+
+@dataclass(frozen=True, slots=True)
+class ActiveFault:
+    """An active fault, with the data that ends it.
+
+    arguments   the arguments in the user's notation, durations as text
+    until       when it ends by itself; None if it stays until it is cleared
+    undo_data   what the `inject` function of the fault has returned
+    """
+
+    id: str
+    fault: str
+    arguments: dict[str, Any]
+    since: Instant
+    until: Instant | None
+    undo_data: Any
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return `id`, `fault`, `arguments`, `since` and `until` for the command line and the HTTP API."""
+        until = time_text(self.until) if self.until is not None else None
+        return {
+            "id": self.id,
+            "fault": self.fault,
+            "arguments": self.arguments,
+            "since": time_text(self.since),
+            "until": until,
+        }
+
+
+def duration(name: str, about: str, default: str | None = None) -> Parameter:
+    return Parameter(name, about, default, "duration")
+
+
+def subject(name: str, about: str, default: str | None = None) -> Parameter:
+    return Parameter(name, about, default, subject=True)
+
+
+def unknown(kind: str, name: str, known: Iterable[str]) -> str:
+    """Return e.g. 'no controller is named "statefulset": did you mean statefulset-controller?'"""
+    from difflib import get_close_matches
+
+    names = sorted(known)
+    similar = get_close_matches(name, names, n=3, cutoff=0.5) or [n for n in names if name and name in n][:3]
+    start = f'no {kind} is named "{name}"'
+    if similar:
+        return f"{start}: did you mean {' or '.join(similar)}?"
+    if not names:
+        return f"{start}: there is none"
+    listed = ", ".join(names[:40])
+    return f"{start}. There {'is' if len(names) == 1 else 'are'}: {listed}{', ...' if len(names) > 40 else ''}"

@@ -1,0 +1,18 @@
+"""The simulated CSI drivers: their sidecars as controllers, and the storage classes and CSIDriver of `csi.sim.quorate.dev`.
+
+Volumes of `disk.csi.sim.quorate.dev` must be attached. To use it, create a StorageClass with it as provisioner.
+"""
+
+from quorate.simulator.nodes.csi import attacher, provisioner, resizer, snapshotter
+from quorate.simulator.nodes.csi.classes import csi_driver, storage_classes
+from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
+from quorate.simulator.runtime.controller import Controller
+
+CONTROLLERS: tuple[Controller, ...] = (
+    provisioner.CONTROLLER,
+    resizer.CONTROLLER,
+    attacher.CONTROLLER,
+    *snapshotter.CONTROLLERS,
+)
+
+__all__ = ["CONTROLLERS", "DISK_DRIVER", "DRIVER", "csi_driver", "storage_classes"]

@@ -1,0 +1,55 @@
+"""The simulated CSI drivers: their names, and the annotations that control them."""
+
+import hashlib
+from functools import lru_cache
+
+from quorate.kube.claims import annotation
+from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.times import parse_duration
+from quorate.simulator.backoff import Backoff
+from quorate.simulator.runtime.plan import Obj
+
+DRIVER = "csi.sim.quorate.dev"
+DISK_DRIVER = "disk.csi.sim.quorate.dev"
+"""A second driver, whose volumes must be attached to a node. No StorageClass uses it by default."""
+DRIVERS = frozenset({DRIVER, DISK_DRIVER})
+
+PROVISION_AFTER = "sim.quorate.dev/provision-after"
+"""On a claim, or for all claims on their StorageClass: how long provisioning takes."""
+EXPAND_AFTER = "sim.quorate.dev/expand-after"
+"""On a claim: how long the expansion of its volume takes; a cloud disk needs a while."""
+EXPAND_DEFAULT: Duration = 30 * SECOND
+FAULT = "sim.quorate.dev/fault"
+RETRY_BACKOFF = Backoff(SECOND, 5 * MINUTE)
+"""--retry-interval-start and --retry-interval-max of all sidecars."""
+
+
+def stable_uid(text: str) -> str:
+    """Return a UUID derived from the text (as UUID version 5)."""
+    digits = hashlib.sha1(text.encode(), usedforsecurity=False).hexdigest()[:32]
+    variant = "89ab"[int(digits[16], 16) & 3]
+    return f"{digits[:8]}-{digits[8:12]}-5{digits[13:16]}-{variant}{digits[17:20]}-{digits[20:]}"
+
+
+@lru_cache(maxsize=64)
+def provisioner(driver: str) -> str:
+    """Return the event source of a driver's provisioner: driver, host, identity."""
+    return f"{driver}_csi-sim-provisioner-0_{stable_uid(driver)}"
+
+
+def resizer(driver: str) -> str:
+    return f"external-resizer {driver}"
+
+
+PROVISIONER, RESIZER = provisioner(DRIVER), resizer(DRIVER)
+
+
+def duration(claim: Obj, name: str, default: Duration = 0) -> Duration:
+    """Return the duration in an annotation, or the default if it is missing or invalid."""
+    text = annotation(claim, name)
+    if text is None:
+        return default
+    try:
+        return parse_duration(text)
+    except ValueError:
+        return default

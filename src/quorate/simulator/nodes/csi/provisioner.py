@@ -1,0 +1,291 @@
+"""Provisions volumes for claims, and deletes released ones with reclaim policy Delete (kubernetes-csi/external-provisioner)."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Any, Literal, NamedTuple
+
+from quorate.kube.attachments import ATTACHMENTS_BY_VOLUME, VOLUME_ATTACHMENTS, by_volume, volume_of
+from quorate.kube.claims import (
+    BETA_STORAGE_PROVISIONER,
+    PROVISIONED_BY,
+    SELECTED_NODE,
+    STORAGE_PROVISIONER,
+    annotation,
+    requested_storage,
+    storage_class_name,
+    volume_mode,
+    waits_for_consumer,
+)
+from quorate.kube.clock import Instant
+from quorate.kube.indexer import key_of
+from quorate.kube.node_labels import ZONE
+from quorate.kube.ports import Reader
+from quorate.simulator.nodes.csi.driver import (
+    DRIVERS,
+    FAULT,
+    PROVISION_AFTER,
+    PROVISIONER,
+    RETRY_BACKOFF,
+    duration,
+    provisioner,
+    stable_uid,
+)
+from quorate.simulator.nodes.csi.sources import NO_SOURCE, Source, source_of
+from quorate.simulator.runtime.controller import Controller, Index, Watch
+from quorate.simulator.runtime.plan import (
+    IGNORE_EXISTING,
+    IGNORE_NOT_FOUND,
+    NOTHING,
+    ActionEvents,
+    Create,
+    Delete,
+    Key,
+    Obj,
+    Patch,
+    Plan,
+    RecordEvent,
+    Ref,
+)
+
+
+class ProvisionAttempt(NamedTuple):
+    """The progress of a claim (`uid`): number of failures, and the start or the next attempt."""
+
+    uid: str
+    failures: int
+    due: Instant
+
+
+@dataclass(frozen=True, slots=True)
+class ClaimSnapshot:
+    """A claim for which this driver must provision a volume.
+
+    node     the selected node; None if none is selected or it was deleted
+    source   whether the data source for the volume is available
+    """
+
+    claim: Obj
+    storage_class: Obj
+    node: Obj | None
+    attempt: ProvisionAttempt | None
+    source: Source = NO_SOURCE
+
+
+def volume_name(claim: Obj) -> str:
+    return f"pvc-{claim['metadata']['uid']}"
+
+
+def driver_for(claim: Obj) -> str:
+    """Return the provisioner that the binder has asked for a volume; "" for none."""
+    annotations = claim["metadata"].get("annotations") or {}
+    return annotations.get(STORAGE_PROVISIONER) or annotations.get(BETA_STORAGE_PROVISIONER) or ""
+
+
+def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimSnapshot | Obj | None:
+    """Return a claim to provision, or (key without namespace) a volume to delete; None if there is nothing to do."""
+    namespace, name = key
+    if not namespace:
+        volume = reader.get("persistentvolumes", "", name)
+        if volume is None or not _to_delete(volume) or reader.indexed(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, name):
+            return None
+        return volume
+    claim = reader.get("persistentvolumeclaims", namespace, name)
+    if claim is None or claim["spec"].get("volumeName") or driver_for(claim) not in DRIVERS:
+        return None
+    meta = claim["metadata"]
+    if meta.get("deletionTimestamp"):
+        return None
+    storage_class = reader.get("storageclasses.storage.k8s.io", "", storage_class_name(claim))
+    if storage_class is None or reader.get("persistentvolumes", "", volume_name(claim)) is not None:
+        return None
+    selected = annotation(claim, SELECTED_NODE)
+    if waits_for_consumer(storage_class) and not selected:
+        return None
+    node = reader.get("nodes", "", selected) if selected else None
+    attempt = memory if memory and memory.uid == meta["uid"] else None
+    return ClaimSnapshot(claim, storage_class, node, attempt, source_of(reader, claim, storage_class))
+
+
+def _to_delete(volume: Obj) -> bool:
+    return (
+        (volume.get("status") or {}).get("phase") == "Released"
+        and volume["spec"].get("persistentVolumeReclaimPolicy") == "Delete"
+        and annotation(volume, PROVISIONED_BY) in DRIVERS
+        and not volume["metadata"].get("deletionTimestamp")
+    )
+
+
+def decide(snapshot: ClaimSnapshot | Obj, now: Instant) -> Plan:
+    if not isinstance(snapshot, ClaimSnapshot):
+        meta = snapshot["metadata"]
+        return Plan((Delete(Ref.of("persistentvolumes", snapshot), uid=meta["uid"], events=IGNORE_NOT_FOUND),))
+    claim, attempt = snapshot.claim, snapshot.attempt
+    meta = claim["metadata"]
+    message = f'External provisioner is provisioning volume for claim "{meta["namespace"]}/{meta["name"]}"'
+    first_actions: tuple[RecordEvent, ...] = ()
+    if attempt is None:
+        first_actions = (_event(claim, "Normal", "Provisioning", message),)
+        attempt = ProvisionAttempt(meta["uid"], 0, now)
+    due = attempt.due
+    if not attempt.failures:
+        due += duration(claim, PROVISION_AFTER, duration(snapshot.storage_class, PROVISION_AFTER))
+    if now < due:
+        return Plan(first_actions, requeue_at=due, memory=attempt)
+    if attempt.failures:
+        first_actions = (_event(claim, "Normal", "Provisioning", message),)
+    selected = annotation(claim, SELECTED_NODE)
+    if selected and snapshot.node is None:
+        return Plan((*first_actions, *_clear_selected_node(claim, selected)))
+    if snapshot.source.external:
+        if attempt.failures:
+            return NOTHING
+        populated = _event(claim, "Normal", "Provisioning", "Assuming an external populator will provision the volume")
+        return Plan((*first_actions, populated), memory=ProvisionAttempt(attempt.uid, 1, now))
+    error = snapshot.source.error
+    if not error and "ProvisioningFailed" in (annotation(claim, FAULT), annotation(snapshot.storage_class, FAULT)):
+        error = "rpc error: code = Internal desc = simulated fault ProvisioningFailed"
+    if error:
+        wait = RETRY_BACKOFF.delay(attempt.failures)
+        failed = ProvisionAttempt(attempt.uid, attempt.failures + 1, now + wait)
+        return Plan((*first_actions, _failed(claim, error)), requeue_at=failed.due, memory=failed)
+    volume = new_volume(claim, snapshot.storage_class, snapshot.node)
+    event = _event(
+        claim, "Normal", "ProvisioningSucceeded", f"Successfully provisioned volume {volume['metadata']['name']}"
+    )
+    create = Create("persistentvolumes", volume, ActionEvents(on_success=event, ignore=IGNORE_EXISTING.ignore))
+    return Plan((*first_actions, create), memory=attempt)
+
+
+def _event(claim: Obj, type: Literal["Normal", "Warning"], reason: str, message: str) -> RecordEvent:
+    """Each driver has its own provisioner, which is the event source."""
+    return RecordEvent(claim, type, reason, message, provisioner(driver_for(claim)))
+
+
+def _failed(claim: Obj, error: str) -> RecordEvent:
+    message = f'failed to provision volume with StorageClass "{storage_class_name(claim)}": {error}'
+    return _event(claim, "Warning", "ProvisioningFailed", message)
+
+
+def _clear_selected_node(claim: Obj, node: str) -> tuple[RecordEvent, Patch]:
+    """The selected node was deleted: remove it from the claim, so that the scheduler selects another one."""
+    meta = claim["metadata"]
+    body = {"metadata": {"annotations": {SELECTED_NODE: None}, "resourceVersion": meta["resourceVersion"]}}
+    event = _event(claim, "Warning", "ProvisioningFailed", f'node "{node}" not found')
+    return event, Patch(Ref.of("persistentvolumeclaims", claim), body)
+
+
+def new_volume(claim: Obj, storage_class: Obj, node: Obj | None) -> Obj:
+    """Return the volume of a claim; all fields follow from the claim, its uid, its class and the selected node."""
+    meta, name, driver = claim["metadata"], storage_class_name(claim), storage_class["provisioner"]
+    spec: Obj = {
+        "capacity": _capacity(requested_storage(claim)),
+        "csi": {"driver": driver, "volumeHandle": stable_uid(f"{driver}/{meta['uid']}")},
+        "accessModes": claim["spec"].get("accessModes") or [],
+        "claimRef": {
+            "kind": "PersistentVolumeClaim",
+            "namespace": meta["namespace"],
+            "name": meta["name"],
+            "uid": meta["uid"],
+            "apiVersion": "v1",
+            "resourceVersion": meta["resourceVersion"],
+        },
+        "persistentVolumeReclaimPolicy": storage_class.get("reclaimPolicy") or "Delete",
+        "storageClassName": name,
+        "volumeMode": volume_mode(claim),
+    }
+    if storage_class.get("mountOptions"):
+        spec["mountOptions"] = storage_class["mountOptions"]
+    if claim["spec"].get("volumeAttributesClassName"):
+        spec["volumeAttributesClassName"] = claim["spec"]["volumeAttributesClassName"]
+    zone = _zone(claim, storage_class, node)
+    if zone:
+        spec["nodeAffinity"] = _node_affinity(zone)
+    return {
+        "apiVersion": "v1",
+        "kind": "PersistentVolume",
+        "metadata": {"name": volume_name(claim), "annotations": _annotations(driver)},
+        "spec": spec,
+    }
+
+
+# The parts that many volumes share.
+
+
+@lru_cache(maxsize=256)
+def _capacity(storage: str) -> Obj:
+    return {"storage": storage}
+
+
+@lru_cache(maxsize=64)
+def _annotations(driver: str) -> Obj:
+    return {PROVISIONED_BY: driver}
+
+
+@lru_cache(maxsize=256)
+def _node_affinity(zone: str) -> Obj:
+    term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": [zone]}]}
+    return {"required": {"nodeSelectorTerms": [term]}}
+
+
+def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
+    """Return the zone of the selected node, else one that the class allows, else None."""
+    if waits_for_consumer(storage_class):
+        return ((node or {}).get("metadata", {}).get("labels") or {}).get(ZONE)
+    if not storage_class.get("allowedTopologies"):
+        return None
+    zones = sorted(
+        value
+        for term in storage_class["allowedTopologies"]
+        for need in term.get("matchLabelExpressions") or ()
+        if need.get("key") == ZONE
+        for value in need.get("values") or ()
+    )
+    if not zones:
+        return None
+    # The claims of one StatefulSet are spread over the zones by their ordinal.
+    ordinal = claim["metadata"]["name"].rpartition("-")[2]
+    return zones[int(ordinal) % len(zones) if ordinal.isdigit() else 0]
+
+
+def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    if new is None or new["spec"].get("volumeName") or driver_for(new) not in DRIVERS:
+        return ()
+    return (key_of(new),)
+
+
+def class_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the unbound claims of a class whose annotations changed."""
+    if old is None or new is None or old["metadata"].get("annotations") == new["metadata"].get("annotations"):
+        return ()
+    name = new["metadata"]["name"]
+    claims = reader.list("persistentvolumeclaims")
+    return [k for c in claims if storage_class_name(c) == name for k in claim_changed(reader, None, c)]
+
+
+def volume_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    return (("", new["metadata"]["name"]),) if new is not None and _to_delete(new) else ()
+
+
+def detached(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the released volume once it is detached; before that its driver refuses to delete it."""
+    if new is not None or old is None:
+        return ()
+    volume = reader.get("persistentvolumes", "", volume_of(old))
+    return (("", volume["metadata"]["name"]),) if volume is not None and _to_delete(volume) else ()
+
+
+CONTROLLER = Controller(
+    name=PROVISIONER,
+    watches=(
+        Watch("persistentvolumeclaims", claim_changed),
+        Watch("persistentvolumes", volume_changed),
+        Watch("storageclasses.storage.k8s.io", class_changed),
+        Watch(VOLUME_ATTACHMENTS, detached),
+    ),
+    indexes=(Index(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, by_volume),),
+    take_snapshot=take_snapshot,
+    decide=decide,
+    user="system:serviceaccount:kube-system:csi-provisioner",
+    field_manager="csi-provisioner",
+)

@@ -1,0 +1,223 @@
+"""Expands volumes: first the disk, then, once a running pod has it mounted, the file system (kubernetes-csi/external-resizer).
+
+The claim's status shows both steps as Kubernetes 1.34 and later do: `allocatedResources`, `allocatedResourceStatuses`, the
+conditions Resizing and FileSystemResizePending, and finally `capacity`.
+
+`sim.quorate.dev/fault: ExpansionFailed` on a claim, or for all claims on their StorageClass: the driver fails.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.kube.claims import annotation, capacity, requested_storage, storage_class_name, volume_mode
+from quorate.kube.clock import Duration, Instant
+from quorate.kube.indexer import key_of
+from quorate.kube.pod import claim_names, phase
+from quorate.kube.ports import Reader
+from quorate.kube.quantity import compare
+from quorate.kube.times import time_text
+from quorate.simulator.nodes.csi.driver import (
+    DRIVERS,
+    EXPAND_AFTER,
+    EXPAND_DEFAULT,
+    FAULT,
+    RESIZER,
+    RETRY_BACKOFF,
+    duration,
+    resizer,
+)
+from quorate.simulator.runtime.controller import Controller, Watch
+from quorate.simulator.runtime.plan import Action, Key, Obj, Patch, Plan, RecordEvent, Ref
+
+CLASSES = "storageclasses.storage.k8s.io"
+PENDING = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."
+
+
+@dataclass(frozen=True, slots=True)
+class Snapshot:
+    """A bound claim that requests more than its capacity, since `since`. `pod` is a running pod that uses it.
+
+    `fails`: its driver cannot expand it. `delay`: until the last retry.
+    """
+
+    claim: Obj
+    volume: Obj
+    pod: Obj | None
+    since: Instant | None
+    fails: bool = False
+    delay: Duration = 0
+
+
+def shown_capacity(claim: Obj) -> str | None:
+    """Return the capacity in the claim's status; None before it is bound."""
+    shown = ((claim.get("status") or {}).get("capacity") or {}).get("storage")
+    return None if shown is None else str(shown)
+
+
+def needs_resize(claim: Obj) -> bool:
+    shown = shown_capacity(claim)
+    if shown is None or not claim["spec"].get("volumeName"):
+        return False
+    requested = requested_storage(claim)
+    return requested != shown and compare(requested, shown) > 0
+
+
+def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
+    claim = reader.get("persistentvolumeclaims", *key)
+    if claim is None or not needs_resize(claim) or claim["metadata"].get("deletionTimestamp"):
+        return None
+    volume = reader.get("persistentvolumes", "", claim["spec"]["volumeName"])
+    if volume is None or (volume["spec"].get("csi") or {}).get("driver") not in DRIVERS:
+        return None
+    using = reader.indexed("pods", "claim", f"{key[0]}/{key[1]}")
+    pod = next((p for p in using if phase(p) == "Running" and p["spec"].get("nodeName")), None)
+    _, since, delay = memory if memory and memory[0] == claim["metadata"]["uid"] else ("", None, 0)
+    storage_class = reader.get(CLASSES, "", storage_class_name(claim))
+    fails = any(o is not None and annotation(o, FAULT) == "ExpansionFailed" for o in (claim, storage_class))
+    return Snapshot(claim, volume, pod, since, fails, delay)
+
+
+def decide(snapshot: Snapshot, now: Instant) -> Plan:
+    claim, volume = snapshot.claim, snapshot.volume
+    since = now if snapshot.since is None else snapshot.since
+    known = (claim["metadata"]["uid"], since, 0)
+    if compare(capacity(volume), requested_storage(claim)) < 0:
+        due = since + duration(claim, EXPAND_AFTER, EXPAND_DEFAULT)
+        if now < due:
+            return Plan(requeue_at=due, memory=known)
+        if snapshot.fails:
+            delay = RETRY_BACKOFF.next_delay(snapshot.delay)
+            return Plan(
+                _fail(claim, volume, now), requeue_at=now + delay, memory=(known[0], now - EXPAND_DEFAULT, delay)
+            )
+        return Plan(_expand_disk(claim, volume, now), memory=known)
+    if volume_mode(claim) != "Block" and snapshot.pod is None:
+        return Plan(() if _pending(claim) else (_require_fs_resize(claim, now),), memory=known)
+    return Plan(_finish(claim, volume, snapshot.pod, now))
+
+
+def _pending(claim: Obj) -> bool:
+    conditions = (claim.get("status") or {}).get("conditions") or ()
+    return any(c["type"] == "FileSystemResizePending" and c["status"] == "True" for c in conditions)
+
+
+def _status(claim: Obj, status: Obj) -> Patch:
+    return Patch(Ref.of("persistentvolumeclaims", claim), {"status": status}, subresource="status")
+
+
+def _conditions(claim: Obj, new: Obj | None) -> list[Obj] | None:
+    """Return the claim's conditions with those of resizing replaced by `new`; None if none is left."""
+    old = (claim.get("status") or {}).get("conditions") or ()
+    kept = [c for c in old if c["type"] not in ("Resizing", "FileSystemResizePending", "ControllerResizeError")]
+    return ([*kept, new] if new else kept) or None
+
+
+def _condition(type_: str, now: Instant, message: str = "") -> Obj:
+    out: Obj = {"type": type_, "status": "True", "lastProbeTime": None, "lastTransitionTime": time_text(now)}
+    return {**out, "message": message} if message else out
+
+
+def _event(claim: Obj, volume: Obj, reason: str, message: str) -> RecordEvent:
+    """Each driver has its own resizer, which is the event source."""
+    return RecordEvent(claim, "Normal", reason, message, component=resizer(volume["spec"]["csi"]["driver"]))
+
+
+def _fail(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
+    """The driver returns an error. Only the first one changes the claim's status."""
+    name, driver = volume["metadata"]["name"], volume["spec"]["csi"]["driver"]
+    error = "rpc error: code = Internal desc = simulated by sim.quorate.dev/fault"
+    message = f'resize volume "{name}" by resizer "{driver}" failed: {error}'
+    events = (
+        _event(claim, volume, "Resizing", f"External resizer is resizing volume {name}"),
+        RecordEvent(claim, "Warning", "VolumeResizeFailed", message, component=resizer(driver)),
+    )
+    if any(c["type"] == "ControllerResizeError" for c in (claim.get("status") or {}).get("conditions") or ()):
+        return events
+    failed = _condition("ControllerResizeError", now, f"failed to expand pvc with {error}")
+    status = {
+        "allocatedResources": {"storage": requested_storage(claim)},
+        "allocatedResourceStatuses": {"storage": "ControllerResizeInProgress"},
+        "conditions": [*(_conditions(claim, _condition("Resizing", now)) or ()), failed],
+    }
+    return (_status(claim, status), *events)
+
+
+def _expand_disk(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
+    """The controller's part: expand the disk and update the volume object."""
+    wanted, name = requested_storage(claim), volume["metadata"]["name"]
+    first_actions = {
+        "allocatedResources": {"storage": wanted},
+        "allocatedResourceStatuses": {"storage": "ControllerResizeInProgress"},
+        "conditions": _conditions(claim, _condition("Resizing", now)),
+    }
+    grown = Patch(Ref("persistentvolumes", "", name), {"spec": {"capacity": {"storage": wanted}}})
+    first = (
+        _status(claim, first_actions),
+        _event(claim, volume, "Resizing", f"External resizer is resizing volume {name}"),
+        grown,
+    )
+    if volume_mode(claim) == "Block":
+        return first
+    return (
+        *first,
+        _require_fs_resize(claim, now),
+        _event(claim, volume, "FileSystemResizeRequired", "Require file system resize of volume on node"),
+    )
+
+
+def _require_fs_resize(claim: Obj, now: Instant) -> Patch:
+    status = {
+        "allocatedResources": {"storage": requested_storage(claim)},
+        "allocatedResourceStatuses": {"storage": "NodeResizePending"},
+        "conditions": _conditions(claim, _condition("FileSystemResizePending", now, PENDING)),
+    }
+    return _status(claim, status)
+
+
+def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Action, ...]:
+    """The node's part: expand the file system under the running pod. A block device needs none."""
+    status = {
+        "capacity": {"storage": requested_storage(claim)},
+        "allocatedResources": {"storage": requested_storage(claim)},
+        "allocatedResourceStatuses": None,
+        "conditions": _conditions(claim, None),
+    }
+    if pod is None or volume_mode(claim) == "Block":
+        return (_status(claim, status), _event(claim, volume, "VolumeResizeSuccessful", "Resize volume succeeded"))
+    node, name = pod["spec"]["nodeName"], volume["metadata"]["name"]
+    message = f'MountVolume.NodeExpandVolume succeeded for volume "{name}" {node}'
+    return (
+        _status(claim, status),
+        RecordEvent(pod, "Normal", "FileSystemResizeSuccessful", message, component="kubelet", host=node),
+        RecordEvent(claim, "Normal", "FileSystemResizeSuccessful", message, component="kubelet", host=node),
+    )
+
+
+def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    return (key_of(new),) if new is not None and new["spec"].get("volumeName") and needs_resize(new) else ()
+
+
+def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the claims to expand of a pod that has started to run."""
+    if new is None or phase(new) != "Running" or (old is not None and phase(old) == "Running"):
+        return ()
+    namespace, keys = new["metadata"]["namespace"], []
+    for name in claim_names(new):
+        claim = reader.get("persistentvolumeclaims", namespace, name)
+        if claim is not None and needs_resize(claim):
+            keys.append((namespace, name))
+    return keys
+
+
+CONTROLLER = Controller(
+    name=RESIZER,
+    watches=(
+        Watch("persistentvolumeclaims", claim_changed),
+        Watch("pods", pod_changed, only_with="persistentvolumeclaims"),
+    ),
+    take_snapshot=take_snapshot,
+    decide=decide,
+    user="system:serviceaccount:kube-system:csi-resizer",
+    field_manager="csi-resizer",
+)

@@ -1,0 +1,141 @@
+"""The order of the scheduling queue, and the events that requeue a rejected pod: only those that may make it schedulable.
+
+(Kubernetes: the scheduling queue and the plugins' EventsToRegister with their queueing hints.)
+"""
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from quorate.kube.indexer import key_of
+from quorate.kube.pod import is_finished
+from quorate.kube.ports import Reader
+from quorate.simulator.runtime.controller import Index, Watch
+from quorate.simulator.runtime.plan import Key
+from quorate.simulator.scheduler import reasons
+from quorate.simulator.scheduler.hints import NODE_HINTS, POD_ASSIGNED_HINTS, POD_REMOVED_HINTS
+from quorate.simulator.scheduler.podinfo import PodInfo, is_pending, same_for_scheduling
+from quorate.simulator.scheduler.spread import service_labels
+from quorate.simulator.scheduler.unschedulable_plugins import ANY, CLAIMS, unschedulable_plugins
+from quorate.simulator.scheduler.view import ClusterView, same_node
+from quorate.simulator.scheduler.volumes.matching import unclaimed_class, volume_claim
+
+Obj = dict[str, Any]
+
+
+def priority(reader: Reader, key: Key) -> int:
+    """Sort key: higher priority first (PrioritySort), then in order of arrival."""
+    pod = reader.get("pods", *key)
+    return 0 if pod is None else -(pod["spec"].get("priority") or 0)
+
+
+def _pods_to_requeue(view: ClusterView, hints: dict[str, Callable[..., bool]], *event: Any) -> list[Key]:
+    """Return the pods for which a plugin that rejected them says that the event may help."""
+    found: dict[Key, None] = dict(view.unschedulable_pods.get(ANY) or {})
+    for plugin, hint in hints.items():
+        for key in view.unschedulable_pods.get(plugin) or ():
+            if key not in found and hint(view.pending[key], *event):
+                found[key] = None
+    return list(found)
+
+
+def _pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    keys: list[Key] = []
+    if new is not None and not new["spec"].get("nodeName"):
+        if is_pending(new) and _needs_sync(old, new):
+            keys = [key_of(new)]
+        if old is None or not old["spec"].get("nodeName"):
+            return keys
+    view = reader.view(ClusterView)
+    if not view.pending or not any(view.unschedulable_pods.values()):
+        return keys
+    was_assigned, is_assigned = _is_assigned(old), _is_assigned(new)
+    if was_assigned and old is not None and not is_assigned:
+        return keys + _pods_to_requeue(view, POD_REMOVED_HINTS, PodInfo(old), view)
+    if is_assigned and new is not None:
+        if not was_assigned:
+            return _pods_to_requeue(view, POD_ASSIGNED_HINTS, view.pods[key_of(new)], view)
+        assert old is not None
+        if old["metadata"].get("labels") != new["metadata"].get("labels"):
+            old_info, new_info = PodInfo(old), view.pods[key_of(new)]
+            return dict.fromkeys(
+                _pods_to_requeue(view, POD_REMOVED_HINTS, old_info, view)
+                + _pods_to_requeue(view, POD_ASSIGNED_HINTS, new_info, view)
+            )
+    return keys
+
+
+def _is_assigned(pod: Obj | None) -> bool:
+    return pod is not None and bool(pod["spec"].get("nodeName")) and not is_finished(pod)
+
+
+def _needs_sync(old: Obj | None, new: Obj) -> bool:
+    """Whether the pod is new or has changed, or has just been rejected: events since its attempt could not requeue it."""
+    if old is None or not same_for_scheduling(old, new):
+        return True
+    return unschedulable_plugins(old) != unschedulable_plugins(new)
+
+
+def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    view = reader.view(ClusterView)
+    if not view.pending or (old is not None and new is not None and same_node(old, new)):
+        return ()
+    keys = _pods_to_requeue(view, NODE_HINTS, old, new)
+    if new is None and old is not None:
+        # Pods assumed on a deleted node must be scheduled again.
+        entry = view.node_infos.get(old["metadata"]["name"])
+        keys += [k for k in entry.pods if k in view.pending] if entry is not None else []
+    return dict.fromkeys(keys)
+
+
+def _claim_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the pending pods that use the claim."""
+    meta = (new or old or {})["metadata"]
+    keys = _pending_users(reader, f"{meta.get('namespace', '')}/{meta['name']}")
+    waiting = reader.view(ClusterView).unschedulable_pods.get(ANY)
+    return dict.fromkeys([*keys, *waiting]) if waiting else keys
+
+
+def _pending_users(reader: Reader, claim: str) -> list[Key]:
+    return [key_of(pod) for pod in reader.indexed("pods", "claim", claim) if is_pending(pod)]
+
+
+def _volume_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    """Return the pods rejected for their volumes, and those whose claim this volume is bound or reserved for."""
+    rejected = reader.view(ClusterView).unschedulable_pods
+    keys = [*rejected.get(ANY, ())]
+    if new is not None:
+        keys += rejected.get(reasons.VOLUME_BINDING, ())
+        keys += rejected.get(reasons.VOLUME_ZONE, ())
+        for claim in volume_claim(new):
+            keys += _pending_users(reader, claim)
+    return dict.fromkeys(keys)
+
+
+def _class_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    view = reader.view(ClusterView)
+    if new is None or (old is not None and old.get("allowedTopologies") == new.get("allowedTopologies")):
+        return ()
+    found: dict[Key, None] = {}
+    for plugin in (CLAIMS, reasons.VOLUME_BINDING, reasons.VOLUME_ZONE):
+        found |= view.unschedulable_pods.get(plugin) or {}
+    return found
+
+
+def _csi_node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
+    return list(reader.view(ClusterView).unschedulable_pods.get(reasons.NODE_VOLUME_LIMITS) or ())
+
+
+WATCHES = (
+    Watch("pods", _pod_keys),
+    Watch("nodes", _node_keys),
+    Watch("persistentvolumeclaims", _claim_keys),
+    Watch("persistentvolumes", _volume_keys),
+    Watch("storageclasses.storage.k8s.io", _class_keys),
+    Watch("csinodes.storage.k8s.io", _csi_node_keys),
+)
+
+INDEXES = (
+    Index("services", "label", service_labels),
+    Index("persistentvolumes", "unclaimed", unclaimed_class),
+    Index("persistentvolumes", "claim", volume_claim, reads=("spec",)),
+)

@@ -1,0 +1,170 @@
+"""Finds volumes for unbound claims on a node: existing ones, or ones to provision.
+
+(Kubernetes: volumebinding, FindPodVolumes; component-helpers/storage/volume, FindMatchingVolume.)
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+import orjson
+
+from quorate.kube.claims import (
+    SELECTED_NODE,
+    access_modes_match,
+    annotation,
+    capacity,
+    is_available_for,
+    requested_storage,
+    satisfies_claim,
+    storage_class_name,
+)
+from quorate.kube.indexer import key_of
+from quorate.kube.ports import Reader
+from quorate.kube.quantity import value
+from quorate.kube.selectors import node_selector_matches
+from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
+from quorate.simulator.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo
+from quorate.simulator.scheduler.volumes.claims import CLASSES
+
+Obj = dict[str, Any]
+
+NO_PROVISIONER = "kubernetes.io/no-provisioner"
+
+
+@dataclass(frozen=True, slots=True)
+class PodVolumes:
+    """`static_bindings`: pairs of claim and existing volume to bind; `dynamic_provisions`: claims to provision volumes for."""
+
+    static_bindings: tuple[tuple[Obj, Obj], ...] = ()
+    dynamic_provisions: tuple[Obj, ...] = ()
+
+
+NO_VOLUMES = PodVolumes()
+
+
+class ClaimOptions(NamedTuple):
+    """The ways in which an unbound claim can get a volume, on whatever node.
+
+    selected     the node for which it is being provisioned, if any; existing volumes do not count then
+    reserved     the volumes that are reserved for it and satisfy it
+    available    the others that it may be bound to, smallest first
+    topologies   where its class provisions: empty for everywhere, None for nowhere
+    """
+
+    claim: Obj
+    selected: str | None
+    reserved: list[Obj]
+    available: list[Obj]
+    topologies: list[Obj] | None
+
+    def depend_on_node(self) -> bool:
+        return bool(self.selected is not None or self.reserved or self.available or self.topologies)
+
+
+def unclaimed_class(volume: Obj) -> Iterable[str]:
+    """Index: the storage class ("" for none) of a volume that is neither bound nor reserved."""
+    return () if volume["spec"].get("claimRef") else (storage_class_name(volume),)
+
+
+def volume_claim(volume: Obj) -> Iterable[str]:
+    """Index: the claim that a volume is bound to or reserved for, as "namespace/name"."""
+    ref = volume["spec"].get("claimRef")
+    return (f"{ref.get('namespace', '')}/{ref.get('name', '')}",) if ref else ()
+
+
+def reachable(volume: Obj, node: NodeInfo) -> bool:
+    """Whether the volume's node affinity allows the node; cached per node."""
+    required = (volume["spec"].get("nodeAffinity") or {}).get("required")
+    if not required:
+        return True
+    text = orjson.dumps(required, option=orjson.OPT_SORT_KEYS)
+    known = node.selector_cache.get(text)
+    if known is None:
+        known = node_selector_matches(required, node.existing)
+        if len(node.selector_cache) >= MAX_CACHED_SELECTORS:
+            node.selector_cache.clear()
+        node.selector_cache[text] = known
+    return known
+
+
+def reaching_nodes(volume: Obj, nodes: NodeSet, table: NodeTable) -> NodeSet:
+    """Return those of the nodes that the volume's node affinity allows."""
+    required = (volume["spec"].get("nodeAffinity") or {}).get("required")
+    if not required:
+        return nodes
+    return nodes & table.by_node(("volume", orjson.dumps(required)), nodes, _is_selected, required).get(True, 0)
+
+
+def _is_selected(node_selector: Obj, node: NodeInfo) -> bool:
+    return node_selector_matches(node_selector, node.existing)
+
+
+def claim_options(claims: tuple[Obj, ...], reader: Reader) -> list[ClaimOptions]:
+    """Return the options in the order in which claims get volumes: those with a selected node, then the smallest first."""
+    found = [_options(claim, reader) for claim in claims]
+    if len(found) < 2:
+        return found
+    unselected = sorted((o for o in found if o.selected is None), key=lambda o: value(requested_storage(o.claim)))
+    return [o for o in found if o.selected is not None] + unselected
+
+
+def _options(claim: Obj, reader: Reader) -> ClaimOptions:
+    class_name, selected = storage_class_name(claim), annotation(claim, SELECTED_NODE)
+    storage_class = reader.get(CLASSES, "", class_name)
+    topologies = None
+    if storage_class is not None and storage_class.get("provisioner") not in (None, "", NO_PROVISIONER):
+        topologies = storage_class.get("allowedTopologies") or []
+    if selected is not None:
+        return ClaimOptions(claim, selected, [], [], topologies)
+    reserved = [
+        volume
+        for volume in reader.indexed("persistentvolumes", "claim", "/".join(key_of(claim)))
+        if storage_class_name(volume) == class_name and satisfies_claim(volume, claim)
+    ]
+    available = [
+        volume
+        for volume in reader.indexed("persistentvolumes", "unclaimed", class_name)
+        if satisfies_claim(volume, claim) and is_available_for(volume, claim) and access_modes_match(claim, volume)
+    ]
+    available.sort(key=lambda volume: value(capacity(volume)))
+    return ClaimOptions(claim, None, reserved, available, topologies)
+
+
+def find_pod_volumes(all_options: list[ClaimOptions], node: NodeInfo) -> PodVolumes | None:
+    """Return None if one of the claims cannot get a volume on the node."""
+    static_bindings: list[tuple[Obj, Obj]] = []
+    provision: list[Obj] = []
+    taken: set[str] = set()
+    for options in all_options:
+        if options.selected not in (None, node.name):
+            return None
+        volume = _match(options, node, taken)
+        if volume is not None:
+            static_bindings.append((options.claim, volume))
+            taken.add(volume["metadata"]["name"])
+        elif _can_provision(options.topologies, node):
+            provision.append(options.claim)
+        else:
+            return None
+    return PodVolumes(tuple(static_bindings), tuple(provision))
+
+
+def _match(options: ClaimOptions, node: NodeInfo, taken: set[str]) -> Obj | None:
+    """Return the volume reserved for the claim, else the smallest available one that the node can reach."""
+    for volume in options.reserved:
+        if volume["metadata"]["name"] not in taken:
+            return volume if reachable(volume, node) else None
+    for volume in options.available:
+        if volume["metadata"]["name"] not in taken and reachable(volume, node):
+            return volume
+    return None
+
+
+def _can_provision(topologies: list[Obj] | None, node: NodeInfo) -> bool:
+    return topologies is not None and (not topologies or any(_allows(term, node.labels) for term in topologies))
+
+
+def _allows(term: Obj, labels: dict[str, str]) -> bool:
+    wanted = term.get("matchLabelExpressions") or ()
+    return bool(wanted) and all(labels.get(e["key"]) in (e.get("values") or ()) for e in wanted)

@@ -1,0 +1,1 @@
+"""Serves a simulated cluster to kubectl and other clients: HTTP, DNS, webhooks, persistence."""

@@ -1,0 +1,241 @@
+"""Keeps a world on disk: every commit in one SQLite file, in WAL mode, written in groups.
+
+A client gets its response only after the commit is on disk (`Persistence.wait_until_synced`), so a crash loses no
+acknowledged write. Compaction removes versions that no watch can resume from, which bounds the file.
+"""
+
+import asyncio
+import os
+import sqlite3
+from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from operator import attrgetter
+from pathlib import Path
+from typing import Any, Protocol
+
+import orjson
+
+from quorate.simulator.server.persistence_file import INSERT, DataError, Row, Version, create, read, row
+from quorate.system.file_lock import try_lock
+
+COMPACT_EVERY = 10_000
+"""Revisions between compactions, and revisions that remain for watches to resume from."""
+
+
+class Commit(Protocol):
+    """A committed change of the store."""
+
+    @property
+    def revision(self) -> int: ...
+    @property
+    def resource(self) -> str: ...
+    @property
+    def type(self) -> str: ...
+    @property
+    def new(self) -> dict[str, Any]: ...
+    def json(self) -> bytes: ...
+
+
+@dataclass(frozen=True, slots=True)
+class SavedWorld:
+    """The content of a data folder. `now` is the world's time at the last write in microseconds, 0 for a new folder."""
+
+    versions: tuple[Version, ...]
+    revision: int
+    compacted: int
+    now: int
+    starts: int
+
+
+def _zero() -> int:
+    return 0
+
+
+class Persistence:
+    """An open data folder, locked for one process. `clock` returns the world's time, which is saved with each group."""
+
+    def __init__(self, folder: Path) -> None:
+        self.path = folder / "world.sqlite3"
+        try:
+            folder.mkdir(parents=True, exist_ok=True)
+            self._lock = os.open(folder / "lock", os.O_RDWR | os.O_CREAT, 0o600)
+        except OSError as error:
+            raise DataError(f"cannot use the data folder {folder}: {error.strerror}") from None
+        if not try_lock(self._lock):
+            os.close(self._lock)
+            raise DataError(f"the data folder {folder} is in use by another quorate; stop it first") from None
+        try:
+            self._versions, self._facts, self._database = self._open(folder)
+        except BaseException:
+            os.close(self._lock)
+            raise
+        self._pool = ThreadPoolExecutor(1, thread_name_prefix="durable")
+        self._pending: list[Commit] = []
+        self._last_revision = self._synced_revision = self._compacted_revision = 0
+        self._waiting: list[tuple[int, asyncio.Future[None]]] = []
+        self._has_pending = asyncio.Event()
+        self.clock: Callable[[], int] = _zero
+        self.failed: DataError | None = None
+
+    def _open(self, folder: Path) -> tuple[tuple[Version, ...], dict[str, int], sqlite3.Connection]:
+        try:
+            if not self.path.exists():
+                if Path(f"{self.path}-wal").exists():
+                    raise DataError(
+                        f"{folder} has the log of a world but not {self.path.name}; it is left as it is. Restore a copy."
+                    )
+                create(self.path)
+            versions, facts = read(self.path)
+            database = sqlite3.connect(self.path, isolation_level=None, check_same_thread=False)
+            # Sync every commit, so that acknowledged writes survive a power loss, too.
+            database.execute("PRAGMA synchronous=FULL")
+            return versions, facts, database
+        except OSError as error:
+            raise DataError(f"cannot use the data folder {folder}: {error.strerror}") from None
+        except sqlite3.Error as error:
+            raise DataError(f"cannot use {self.path}: {error}; it is left as it is.") from None
+
+    def load(self) -> SavedWorld:
+        """Return the saved content and count this start. Call it once. Raises DataError if the disk cannot be written."""
+        facts, versions = self._facts, self._versions
+        self._versions = ()
+        starts = facts.get("starts", 0) + 1
+        try:
+            self._database.execute("INSERT OR REPLACE INTO facts VALUES ('starts', ?)", (starts,))
+        except sqlite3.Error as error:
+            raise self._write_error(error) from None
+        self._compacted_revision = facts.get("compacted", 0)
+        revision = max(facts.get("revision", 0), versions[-1].revision if versions else 0)
+        self._last_revision = self._synced_revision = revision
+        return SavedWorld(versions, revision, self._compacted_revision, facts.get("now", 0), starts)
+
+    def import_versions(
+        self, versions: Iterable[tuple[int, str, bool, bytes]], revision: int, now: int, starts: int
+    ) -> None:
+        """Import the objects of another world, in the form of `Store.restore` and without history. Call it before `load`.
+
+        Raises DataError unless the folder is new.
+        """
+        if self._database.execute("SELECT 1 FROM versions LIMIT 1").fetchone():
+            raise DataError(f"{self.path.parent} holds a world already; it is left as it is. Choose another folder.")
+        rows, imported = [], []
+        for at, resource, deleted, raw in versions:
+            meta = orjson.loads(raw)["metadata"]
+            rows.append(row(at, resource, meta.get("namespace", ""), meta["name"], deleted, raw))
+            imported.append(Version(at, resource, deleted, raw))
+        facts = {"revision": revision, "now": now, "compacted": revision, "starts": starts}
+        try:
+            self._insert(rows, facts)
+        except sqlite3.Error as error:
+            raise self._write_error(error) from None
+        self._versions, self._facts = tuple(sorted(imported, key=attrgetter("revision"))), facts
+
+    def on_change(self, commit: Commit) -> None:
+        """Queue a commit for writing. The store calls this for each commit, in order."""
+        self._pending.append(commit)
+        self._last_revision = commit.revision
+        self._has_pending.set()
+
+    @property
+    def has_unsynced(self) -> bool:
+        """Whether a commit is not on disk yet, or cannot be written at all."""
+        return self._synced_revision < self._last_revision or self.failed is not None
+
+    async def wait_until_synced(self) -> None:
+        """Return when all commits so far are on disk. Raises DataError if the disk has failed."""
+        await self.when_synced()
+
+    def when_synced(self) -> asyncio.Future[None]:
+        """Return a future for `wait_until_synced`. Its callback costs much less than a task that waits."""
+        waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        if self.failed is not None:
+            waiter.set_exception(self.failed)
+        elif self._synced_revision >= self._last_revision:
+            waiter.set_result(None)
+        else:
+            self._waiting.append((self._last_revision, waiter))
+        return waiter
+
+    async def run(self) -> None:
+        """Write queued commits in groups until cancelled. Raises DataError if the disk cannot be written.
+
+        After that every request gets an error, because memory and disk differ.
+        """
+        loop = asyncio.get_running_loop()
+        while True:
+            await self._has_pending.wait()
+            self._has_pending.clear()
+            group, self._pending = self._pending, []
+            if not group:
+                continue
+            try:
+                await loop.run_in_executor(self._pool, self._write, group, self.clock())
+            except Exception as error:
+                self.failed = self._write_error(error)
+                for _, waiter in self._waiting:
+                    if not waiter.done():
+                        waiter.set_exception(self.failed)
+                raise self.failed from None
+            self._synced_revision = group[-1].revision
+            remaining = []
+            for revision, waiter in self._waiting:
+                if revision > self._synced_revision:
+                    remaining.append((revision, waiter))
+                elif not waiter.done():
+                    waiter.set_result(None)
+            self._waiting = remaining
+
+    def _write(self, group: Iterable[Commit], now: int) -> None:
+        rows = []
+        for commit in group:
+            meta = commit.new["metadata"]
+            key = (commit.resource, meta.get("namespace", ""), meta["name"])
+            rows.append(row(commit.revision, *key, commit.type == "DELETED", commit.json()))
+        last = rows[-1][0]
+        to = last - COMPACT_EVERY if last - self._compacted_revision > 2 * COMPACT_EVERY else 0
+        self._insert(rows, {"revision": last, "now": now}, to)
+
+    def _insert(self, rows: list[Row], facts: dict[str, int], compact_to: int = 0) -> None:
+        """Write rows and facts in one transaction. Raises sqlite3.Error."""
+        database = self._database
+        database.execute("BEGIN IMMEDIATE")
+        try:
+            database.executemany(INSERT, rows)
+            database.executemany("INSERT OR REPLACE INTO facts VALUES (?, ?)", facts.items())
+            if compact_to:
+                self._compact(compact_to)
+            database.execute("COMMIT")
+        except BaseException:
+            if database.in_transaction:  # a full disk may have ended it already
+                database.execute("ROLLBACK")
+            raise
+        self._compacted_revision = max(self._compacted_revision, compact_to)
+
+    def _compact(self, to: int) -> None:
+        """Delete versions up to revision `to` that were replaced by then, and deletions up to then."""
+        self._database.execute(
+            "DELETE FROM versions WHERE revision <= ?1 AND (deleted OR EXISTS (SELECT 1 FROM versions AS later "
+            "WHERE later.resource = versions.resource AND later.namespace = versions.namespace "
+            "AND later.name = versions.name AND later.revision > versions.revision AND later.revision <= ?1))",
+            (to,),
+        )
+        self._database.execute("INSERT OR REPLACE INTO facts VALUES ('compacted', ?)", (to,))
+
+    def _write_error(self, error: Exception) -> DataError:
+        return DataError(
+            f"cannot write {self.path}: {error}. All acknowledged writes are on disk; free some space and start again."
+        )
+
+    def close(self) -> None:
+        """Write the remaining commits and unlock the folder. Raises DataError if they cannot be written."""
+        group, self._pending = self._pending, []
+        try:
+            if group and self.failed is None:
+                self._pool.submit(self._write, group, self.clock()).result()
+        except sqlite3.Error as error:
+            raise self._write_error(error) from None
+        finally:
+            self._pool.shutdown()
+            self._database.close()
+            os.close(self._lock)

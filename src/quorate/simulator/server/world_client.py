@@ -1,0 +1,118 @@
+"""Client of the control endpoints of a running world: clock, faults and snapshots (see edge.control_api)."""
+
+import json
+import ssl
+import urllib.error
+import urllib.request
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+from quorate.simulator.server.kubeconfig import KubeconfigError, read_endpoint
+from quorate.simulator.server.kubeconfig_merge import current_world
+from quorate.simulator.server.running import RunningWorldError, choose_world, kubeconfig_variable, running_worlds
+
+MAX_WAIT = 600.0
+"""Seconds. The response to an advance comes after the world has run through it."""
+Json = dict[str, Any]
+
+
+class WorldError(Exception):
+    """The world does not respond, or rejects the request. The message gives the reason."""
+
+
+def find_world(kubeconfig: Path | None) -> tuple[Path, str | None]:
+    """Return the kubeconfig and context (None: the current one) of the world that a command means.
+
+    It is that of `kubeconfig`, else the one that `choose_world` returns. Raises WorldError.
+    """
+    if kubeconfig is not None:
+        return kubeconfig, None
+    try:
+        for path in kubeconfig_variable():
+            if current_world(path) is not None:  # it may run on another machine
+                return path, None
+        world = choose_world(running_worlds(), None)
+    except (RunningWorldError, KubeconfigError) as error:
+        raise WorldError(str(error)) from None
+    return Path(world.kubeconfig), world.name
+
+
+class WorldClient:
+    """Client for a world that `quorate up` serves, see `find_world`. Every method raises WorldError."""
+
+    def __init__(self, kubeconfig: Path | None = None, wait: float = MAX_WAIT) -> None:
+        self.kubeconfig, self.wait = kubeconfig, wait
+
+    def clock(self) -> Json:
+        """Return {"now": RFC 3339, "speed": factor}."""
+        return self._call("GET", "clock")
+
+    def advance(self, by: str) -> Json:
+        """Advance the world's clock by `by`, e.g. "10m". Returns the same as `clock`."""
+        return self._call("POST", "clock", {"advance": by})
+
+    def faults(self) -> list[Json]:
+        """Return the active faults: `id`, `fault`, `arguments`, `since`, `until`."""
+        items: list[Json] = self._call("GET", "faults")["items"]
+        return items
+
+    def fault(self, id: str) -> Json:
+        return self._call("GET", f"faults/{quote(id, safe='')}")
+
+    def inject(self, fault: str, arguments: dict[str, Any], duration: str | None) -> Json:
+        body = {"fault": fault, "arguments": arguments}
+        return self._call("POST", "faults", body if duration is None else {**body, "for": duration})
+
+    def clear(self, id: str) -> Json:
+        return self._call("DELETE", f"faults/{quote(id, safe='')}")
+
+    def clear_all(self) -> list[Json]:
+        items: list[Json] = self._call("DELETE", "faults")["items"]
+        return items
+
+    def snapshot(self) -> bytes:
+        """Return a snapshot of the world, as edge.snapshot packs it."""
+        return self._request("GET", "snapshot", None)
+
+    @cached_property
+    def _endpoint(self) -> tuple[str, str, bytes | None]:
+        self.kubeconfig, context_name = find_world(self.kubeconfig)
+        try:
+            return read_endpoint(self.kubeconfig, context_name)
+        except KubeconfigError as error:
+            raise WorldError(str(error)) from None
+
+    def _call(self, method: str, path: str, body: Json | None = None) -> Json:
+        try:
+            content: Json = json.loads(self._request(method, path, body))
+        except ValueError:
+            raise WorldError(
+                f"the server of {self.kubeconfig} is not a quorate world: unexpected response to {path}"
+            ) from None
+        return content
+
+    def _request(self, method: str, path: str, body: Json | None) -> bytes:
+        server, token, authority = self._endpoint
+        data = json.dumps(body).encode() if body is not None else None
+        request = urllib.request.Request(f"{server}/quorate/{path}", data=data, method=method)
+        request.add_header("Authorization", f"Bearer {token}")
+        try:
+            context = ssl.create_default_context(cadata=authority.decode()) if authority else None
+            with urllib.request.urlopen(request, timeout=self.wait, context=context) as response:
+                content: bytes = response.read()
+                return content
+        except urllib.error.HTTPError as error:
+            raise WorldError(_error_message(error)) from None
+        except (urllib.error.URLError, OSError, ValueError) as error:
+            raise WorldError(
+                f"no world responds at {server} (from {self.kubeconfig}): {getattr(error, 'reason', error)}"
+            ) from None
+
+
+def _error_message(error: urllib.error.HTTPError) -> str:
+    try:
+        return str(json.load(error)["message"])
+    except (ValueError, KeyError, TypeError):
+        return str(error.reason)

@@ -1,0 +1,221 @@
+"""Sends requests to an API server: TLS, proxies and credentials, over urllib3.
+
+urllib3 and ssl are imported when they are used: most commands that may read a cluster read files.
+"""
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+from urllib.parse import unquote, urlencode
+
+from quorate import __version__
+from quorate.kube.clock import SECOND, Instant, wall_microseconds
+from quorate.sources.cluster.credentials import Credentials
+from quorate.sources.cluster.proxy import proxy_from_environment
+
+if TYPE_CHECKING:
+    import ssl
+
+    import urllib3
+
+CONNECT_TIMEOUT, READ_TIMEOUT = 5.0, 30.0
+"""Seconds to wait for a connection, and for a response."""
+KEPT_CONNECTIONS = 32
+"""Idle connections that are kept: a reflector has one for each resource."""
+USER_AGENT = f"quorate/{__version__}"
+
+
+class ClusterError(Exception):
+    """The cluster cannot be reached or used. The message says which, why, and what to do, in one line."""
+
+
+class NoResponseError(ClusterError):
+    """The server is there, but did not respond to a request: `reason`. It may respond to others."""
+
+    def __init__(self, message: str, reason: str) -> None:
+        super().__init__(message)
+        self.reason = reason
+
+
+class ApiConnection:
+    """Connections to one API server.
+
+    `server_time` is the server's time at its last response, and `clock_offset` its difference to this machine's clock, both
+    in microseconds; 0 before the first response and for a server that sends no Date.
+    """
+
+    def __init__(
+        self,
+        server: str,
+        credentials: Credentials,
+        headers: Sequence[tuple[str, str]] = (),
+        proxy: str = "",
+        **tls: Any,
+    ) -> None:
+        """`headers` are sent with every request; a name may occur several times.
+
+        `tls` has the arguments of `tls_context`, and `server_hostname`: the name in the server's certificate.
+        """
+        self.server = server.rstrip("/")
+        self.server_time: Instant = 0
+        self.clock_offset = 0
+        self._credentials, self._headers, self._proxy = credentials, headers, proxy
+        self._server_hostname = tls.pop("server_hostname", None)
+        self._tls = tls
+        self._certificate: tuple[bytes, bytes] | None = None
+        self._pool: urllib3.PoolManager | None = None
+
+    def request(
+        self,
+        method: str,
+        path: str,
+        query: Mapping[str, str] | None = None,
+        headers: Mapping[str, str] | None = None,
+        body: bytes | None = None,
+        *,
+        timeouts: tuple[float, float] = (CONNECT_TIMEOUT, READ_TIMEOUT),
+        streamed: bool = False,
+    ) -> "urllib3.BaseHTTPResponse":
+        """Return the response, whatever its status. Raises ClusterError if there is none.
+
+        It is a NoResponseError if other requests may have one.
+        """
+        import urllib3
+
+        credential = self._credentials.get()
+        sent = urllib3.HTTPHeaderDict({"Accept": "application/json", "User-Agent": USER_AGENT, **(headers or {})})
+        sent.extend(self._headers)
+        if credential.authorization:
+            sent["Authorization"] = credential.authorization
+        try:
+            if self._pool is None or credential.certificate != self._certificate:
+                self._pool, self._certificate = self._new_pool(credential.certificate), credential.certificate
+            response = self._pool.request(
+                method,
+                self.server + path + (f"?{urlencode(query)}" if query else ""),
+                headers=sent,
+                body=body,
+                timeout=urllib3.Timeout(connect=timeouts[0], read=timeouts[1]),
+                retries=False,
+                preload_content=not streamed,
+            )
+        except (urllib3.exceptions.ReadTimeoutError, urllib3.exceptions.ProtocolError) as error:
+            late = isinstance(error, urllib3.exceptions.ReadTimeoutError)
+            reason = f"no response within {timeouts[1]:g} s" if late else "the server closed the connection"
+            raise NoResponseError(f"{self.server}: {describe_failure(error)}", reason) from None
+        except Exception as error:  # urllib3 and ssl raise many types; each means that there is no response
+            raise ClusterError(f"{self.server}: {describe_failure(error)}") from None
+        if response.status == 401:
+            self._credentials.reject(credential)
+        self._note_time(response.headers.get("Date"))
+        return response
+
+    def _new_pool(self, certificate: tuple[bytes, bytes] | None) -> "urllib3.PoolManager":
+        context = tls_context(**self._tls, certificate=certificate) if self.server.startswith("https") else None
+        return pool_manager(self.server, self._proxy, ssl_context=context, server_hostname=self._server_hostname)
+
+    def _note_time(self, date: str | None) -> None:
+        if date:
+            try:
+                from email.utils import parsedate_to_datetime
+
+                self.server_time = int(parsedate_to_datetime(date).timestamp() * SECOND)
+            except ValueError:
+                return
+            self.clock_offset = self.server_time - wall_microseconds()
+
+
+def tls_context(
+    authority: bytes = b"", certificate: tuple[bytes, bytes] | None = None, verify: bool = True
+) -> "ssl.SSLContext":
+    """Create the TLS settings of a client. Without `authority` (PEM) the system's are trusted. Raises ClusterError."""
+    import ssl
+    import tempfile
+
+    import urllib3
+
+    try:
+        context = ssl.create_default_context(cadata=authority.decode("ascii") if authority else None)
+    except (ssl.SSLError, ValueError):
+        raise ClusterError("a certificate in the kubeconfig is invalid: fetch a new kubeconfig") from None
+    # As in Go: many clusters' own authorities lack extensions of RFC 5280, and any certificate may be the trusted one.
+    context.verify_flags = (context.verify_flags | ssl.VERIFY_X509_PARTIAL_CHAIN) & ~ssl.VERIFY_X509_STRICT
+    if not verify:
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
+        urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # the kubeconfig asks for it
+    if certificate is not None:
+        with tempfile.TemporaryDirectory(prefix="quorate-") as folder:  # mode 0700; Python's ssl reads only files
+            files = Path(folder, "tls.crt"), Path(folder, "tls.key")
+            for file, content in zip(files, certificate, strict=True):
+                file.write_bytes(content)
+            try:
+                context.load_cert_chain(
+                    *files, password=""
+                )  # an encrypted key fails instead of asking for its password
+            except (ssl.SSLError, ValueError):
+                raise ClusterError("the client certificate or its key is invalid: fetch a new kubeconfig") from None
+    return context
+
+
+def pool_manager(server: str, proxy: str, **options: Any) -> "urllib3.PoolManager":
+    """Create the connection pool for a server. `proxy` "" takes that of the environment."""
+    import urllib3
+
+    options = {"maxsize": KEPT_CONNECTIONS, **{k: v for k, v in options.items() if v is not None}}
+    proxy = proxy or proxy_from_environment(server)
+    if not proxy:
+        return urllib3.PoolManager(**options)
+    if proxy.startswith("socks5"):
+        from urllib3.contrib.socks import SOCKSProxyManager
+
+        # The proxy resolves the server's name, as in Go.
+        return SOCKSProxyManager(proxy.replace("socks5://", "socks5h://", 1), **options)
+    user = urllib3.util.parse_url(proxy).auth
+    headers = urllib3.make_headers(proxy_basic_auth=unquote(user)) if user else None
+    return urllib3.ProxyManager(proxy, proxy_headers=headers, **options)
+
+
+EXPLANATIONS = (
+    ("certificate has expired", "its certificate has expired: renew it, or check your clock"),
+    ("Hostname mismatch", "its certificate is for another name: correct the server's address or set tls-server-name"),
+    (
+        "IP address mismatch",
+        "its certificate is for another address: correct the server's address or set tls-server-name",
+    ),
+    ("CERTIFICATE_VERIFY_FAILED", "its certificate is not trusted by this kubeconfig: fetch a new kubeconfig"),
+    ("CERTIFICATE_EXPIRED", "your client certificate has expired: fetch a new kubeconfig"),
+    ("CERTIFICATE_REQUIRED", "it requires a client certificate, and the kubeconfig has none"),
+    ("alert unknown ca", "it does not trust your client certificate: fetch a new kubeconfig"),
+    ("WRONG_VERSION_NUMBER", "it does not speak TLS: does the kubeconfig need http://, or another port?"),
+    ("Name or service not known", "its name cannot be resolved: is the VPN up, and is it the right context?"),
+    ("nodename nor servname", "its name cannot be resolved: is the VPN up, and is it the right context?"),
+    ("Failed to resolve", "its name cannot be resolved: is the VPN up, and is it the right context?"),
+    (
+        "Proxy URL had",
+        "the proxy has no usable address: correct proxy-url or HTTPS_PROXY (http://, https:// or socks5://)",
+    ),
+    ("Connection refused", "connection refused: is the cluster up, and is it the right --context?"),
+    ("timed out", "it does not respond in time: is the VPN up, and is it the right --context?"),
+    ("unreachable", "it cannot be reached: is the VPN up, and is it the right --context?"),
+    (
+        "closed connection without response",
+        "it closes the connection: is it restarting, or does it speak TLS (https://)?",
+    ),
+    ("Connection aborted", "it closes the connection: is it restarting, or does it speak TLS (https://)?"),
+)
+"""(text of an error, explanation), the more specific first."""
+
+
+def describe_failure(error: Exception) -> str:
+    """Explain why there was no response, and what to check."""
+    import urllib3
+
+    if isinstance(error, ClusterError):
+        return str(error)
+    text = " ".join(str(error).split())
+    if isinstance(error, urllib3.exceptions.ProxyError):
+        reason = str(error.original_error).rpartition("): ")[2]  # without the repr of the connection
+        return f"the proxy does not connect: check proxy-url and HTTPS_PROXY ({reason[:160]})"
+    explanation = next((words for sign, words in EXPLANATIONS if sign.lower() in text.lower()), "")
+    return explanation or f"the request failed: {text[:200]}"

@@ -1,0 +1,233 @@
+"""Reads a live cluster for a diagnosis. It never writes.
+
+At most MAX_REQUESTS requests are made, unless the user allows more.
+The diagnosis reports those that fail or exceed the limit, and goes on without.
+"""
+
+import re
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import orjson
+
+from quorate.kube import api_resources
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import Instant
+from quorate.sources.cluster.api_connection import (
+    CONNECT_TIMEOUT,
+    READ_TIMEOUT,
+    ApiConnection,
+    ClusterError,
+    NoResponseError,
+)
+
+Obj = dict[str, Any]
+Lines = list[str]
+Objs = list[Obj]
+
+MAX_REQUESTS = 25
+LOG_LINES = 60
+MAX_FAILED = 3
+"""After so many requests without a result, no further ones are made."""
+RETRIES, MAX_WAIT = 2, 5.0
+"""How often a request is repeated that the server wants to have later, and for how many seconds at most each time."""
+AGGREGATED_DISCOVERY = ",".join(
+    f"application/json;g=apidiscovery.k8s.io;v={version};as=APIGroupDiscoveryList" for version in ("v2", "v2beta1")
+)
+"""All groups in one response, since Kubernetes 1.26."""
+
+
+UNAUTHORIZED = (
+    "the server does not accept your credentials (401): they are missing, wrong or expired; log in again, or choose another "
+    "--context or --kubeconfig"
+)
+ANONYMOUS = (
+    "your request had no credentials that the server knows: log in again, or choose another --context or --kubeconfig"
+)
+NOT_SERVED = "not served"
+NOT_KUBERNETES = "the response is not from a Kubernetes API server: is it the login page of a proxy, or the wrong port?"
+
+
+class StatusError(Exception):
+    """A request failed. `code` is the HTTP status or that of a watch's ERROR event; 0 if the request was not sent."""
+
+    def __init__(self, message: str, code: int = 0) -> None:
+        super().__init__(message)
+        self.message, self.code = message, code
+
+
+class ClusterClient:
+    """Create it with `connect`. `source` names the cluster in messages; `namespace` is the context's.
+
+    `context` is the name of its context in the kubeconfig; "" for a pod's service account.
+    """
+
+    def __init__(self, connection: ApiConnection, source: str, namespace: str, context: str = "") -> None:
+        self.connection, self.source, self.namespace, self.context = connection, source, namespace, context
+        self.kubeconfigs: tuple[Path, ...] = ()
+        """The files that its context is from."""
+        self.context_fields: Obj = {}
+        self.requests, self.max_requests = 0, MAX_REQUESTS
+        self._failed = 0
+        self._custom: list[APIResource] | None = None
+        self.timeouts = (CONNECT_TIMEOUT, READ_TIMEOUT)
+
+    def begin(self) -> None:
+        """Begin a diagnosis: the limits apply to each."""
+        self.requests = self._failed = 0
+
+    @property
+    def now(self) -> Instant:
+        """The server's time at its last response; 0 before the first."""
+        return self.connection.server_time
+
+    @property
+    def requests_left(self) -> int:
+        return self.max_requests - self.requests
+
+    def list(self, resource: str, namespace: str = "") -> list[Obj]:
+        """Return all objects of a resource, in one namespace or in all. Raises StatusError; ClusterError without a response."""
+        kind = api_resources.by_resource(resource) or self.custom_resource(resource)
+        if kind is None:
+            raise StatusError(NOT_SERVED)
+        items = self._items(self._request(path_of(kind, namespace)))
+        for item in items:
+            # Items of a list have neither kind nor apiVersion.
+            item["kind"], item["apiVersion"] = kind.kind, kind.api_version
+            if kind.kind == "Secret":
+                item["data"] = dict.fromkeys(item.get("data") or {}, "")
+                item["metadata"].pop("annotations", None)
+                item["metadata"].pop("managedFields", None)
+        return items
+
+    def version(self) -> str:
+        """Return the server's version of Kubernetes, e.g. "1.35.2". Raises StatusError."""
+        found = re.search(rb'"gitVersion":\s*"v(\d+\.\d+\.\d+)', self._request("/version"))
+        if found is None:
+            raise StatusError("the server does not name its version")
+        return found[1].decode()
+
+    def kubelet_summary(self, node: str) -> Any:
+        """Return the statistics of a node's pods and their volumes. It takes the right to get nodes/proxy. Raises StatusError."""
+        try:
+            return orjson.loads(self._request(f"/api/v1/nodes/{node}/proxy/stats/summary"))
+        except orjson.JSONDecodeError:
+            raise StatusError("the response is not JSON") from None
+
+    def custom_resource(self, name: str) -> APIResource | None:
+        """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises StatusError."""
+        if self._custom is None:
+            self._custom = []  # asked for once, even if the server refuses
+            response = orjson.loads(self._request("/apis", {"Accept": AGGREGATED_DISCOVERY}))
+            self._custom = list(_custom_resources(response))
+        lower = name.lower()
+        return next(
+            (
+                r
+                for r in self._custom
+                if lower in (r.group_resource, r.plural, r.singular, r.kind.lower(), *r.short_names)
+            ),
+            None,
+        )
+
+    def _items(self, body: bytes) -> "Objs":
+        try:
+            content = orjson.loads(body)
+        except orjson.JSONDecodeError:
+            content = None
+        if not isinstance(content, dict) or not isinstance(content.get("items") or [], list):
+            raise ClusterError(f"{self.source}: {NOT_KUBERNETES}")
+        return content.get("items") or []
+
+    def log(self, namespace: str, pod: str, container: str, previous: bool) -> Lines:
+        """Return the last lines of a container's log. Raises Refusal."""
+        query = f"container={container}&timestamps=true&tailLines={LOG_LINES}&limitBytes=32768" + (
+            "&previous=true" if previous else ""
+        )
+        return (
+            self._request(f"/api/v1/namespaces/{namespace}/pods/{pod}/log?{query}")
+            .decode("utf-8", "replace")
+            .splitlines()
+        )
+
+    def _request(self, path: str, headers: dict[str, str] | None = None) -> bytes:
+        if self.requests_left <= 0:
+            raise StatusError(f"skipped: at most {self.max_requests} requests are made")
+        if self._failed >= MAX_FAILED:
+            raise StatusError("skipped: the server did not respond to others")
+        self.requests += 1
+        response = self._response(path, headers)
+        if response.status == 200:
+            body: bytes = response.data
+            return body
+        message = _message(response.data)
+        match response.status:
+            case 401:
+                raise ClusterError(f"{self.source}: {UNAUTHORIZED}")
+            case 403 if '"system:anonymous"' in message:
+                raise ClusterError(f"{self.source}: {ANONYMOUS}")
+            case 403:
+                raise StatusError("forbidden")
+            case 404:
+                raise StatusError(NOT_SERVED)
+            case _:
+                raise StatusError(f"{response.status} {message}".strip())
+
+    def _response(self, path: str, headers: dict[str, str] | None) -> Any:
+        """Raises StatusError if the server does not respond, and ClusterError if it never did."""
+        for left in range(RETRIES, -1, -1):
+            try:
+                response = self.connection.request("GET", path, headers=headers, timeouts=self.timeouts)
+            except NoResponseError as error:
+                self._failed += 1
+                if self._failed == MAX_FAILED == self.requests:
+                    raise
+                raise StatusError(error.reason) from None
+            wait = _wait(response)
+            if not wait:
+                break
+            if not left:
+                self._failed += 1
+                break
+            time.sleep(wait)
+        return response
+
+
+def _wait(response: Any) -> float:
+    """Return after how many seconds the server wants to have the request again; 0 if it does not say so."""
+    later = str(response.headers.get("Retry-After") or "")
+    return min(float(later), MAX_WAIT) if response.status in (429, 503) and later.isdecimal() else 0.0
+
+
+def _custom_resources(discovery: Obj) -> Iterator[APIResource]:
+    """Yield the resources of an APIGroupDiscoveryList that are not built in, each in its preferred version."""
+    for group in discovery.get("items") or ():
+        name, versions = group["metadata"].get("name") or "", group.get("versions") or ()
+        for version in versions:
+            for row in version.get("resources") or ():
+                resource = APIResource(
+                    name,
+                    version["version"],
+                    (row.get("responseKind") or {}).get("kind") or "",
+                    row["resource"],
+                    row.get("singularResource") or "",
+                    row.get("scope") != "Cluster",
+                    "",
+                    tuple(row.get("shortNames") or ()),
+                )
+                if api_resources.by_resource(resource.group_resource) is None:
+                    yield resource
+
+
+def path_of(kind: APIResource, namespace: str) -> str:
+    root = f"/apis/{kind.group}/{kind.version}" if kind.group else f"/api/{kind.version}"
+    return f"{root}/namespaces/{namespace}/{kind.plural}" if namespace and kind.namespaced else f"{root}/{kind.plural}"
+
+
+def _message(body: bytes) -> str:
+    try:
+        return str(orjson.loads(body).get("message") or "")[:200]
+    except (ValueError, AttributeError):
+        return ""

@@ -1,0 +1,233 @@
+"""Keeps a copy of a live cluster's objects: lists each resource once, then watches it. It never writes.
+
+Each resource has its own thread. A watch that ends is resumed. After a failure it lists again: the server may have come back
+with other data. A resource that is forbidden or not served is reported once and retried now and then.
+"""
+
+import threading
+from collections import Counter
+from collections.abc import Callable, Container, Iterable
+from dataclasses import dataclass, field
+from typing import TypeVar
+
+from quorate.kube import api_resources
+from quorate.kube.clock import MILLISECOND, SECOND, Instant
+from quorate.kube.indexer import Indexer, Obj, key_of
+from quorate.simulator.backoff import Backoff
+from quorate.sources.cluster.client import ClusterClient, ClusterError
+from quorate.sources.cluster.listwatch import METADATA_ONLY, ListWatch, StatusError, WatchStream
+
+T = TypeVar("T")
+OnChange = Callable[[str, Obj | None, Obj | None], None]
+"""Takes (resource, old object, new object). It is called under the lock of the objects, so it must not wait."""
+
+MAX_CONCURRENT_LISTS = 4
+"""Lists that run at the same time."""
+BACKOFF, FORBIDDEN_DELAY = Backoff(SECOND, 30 * SECOND), 300 * SECOND
+"""Until the next attempt: after failures, and for a forbidden resource."""
+BETWEEN_WATCHES = 200 * MILLISECOND
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+_SNAPSHOTS = api_resources.APIResource(
+    "snapshot.storage.k8s.io", "v1", "VolumeSnapshot", "volumesnapshots", "volumesnapshot", True, ""
+)
+ADD_ONS = {_SNAPSHOTS.group_resource: _SNAPSHOTS}
+"""Custom resources that can be read too. A cluster that does not serve one simply has no such objects."""
+
+
+@dataclass(frozen=True, slots=True)
+class Attempts:
+    """Numbers of lists and watches, by (resource, "success" or "error")."""
+
+    lists: Counter[tuple[str, str]] = field(default_factory=Counter)
+    watches: Counter[tuple[str, str]] = field(default_factory=Counter)
+
+
+class Reflector:
+    """Starts with `start`. Its threads call `log` with a line for the user when a resource fails or recovers."""
+
+    def __init__(
+        self,
+        cluster: ClusterClient,
+        resources: Iterable[str],
+        log: Callable[[str], None],
+        namespace: str = "",
+        on_change: OnChange | None = None,
+        with_managers: Container[str] = (),
+    ) -> None:
+        """`with_managers`: the resources whose managedFields are kept."""
+        self._with_managers = with_managers
+        self.log, self._on_change = log, on_change
+        self.attempts = Attempts()
+        self.unread: dict[str, str] = {}
+        """Resources that cannot be read at present, and the reason."""
+        self._source = ListWatch(cluster, namespace)
+        self._resources = [kind for resource in resources if (kind := kind_of(resource)) is not None]
+        self._unsynced = {kind.group_resource for kind in self._resources}
+        self._objects = Indexer()
+        self._lock = threading.Lock()
+        self._has_synced, self._stop = threading.Event(), threading.Event()
+        self._list_slots = threading.Semaphore(MAX_CONCURRENT_LISTS)
+        self._open: dict[str, WatchStream] = {}
+
+    def start(self) -> None:
+        """Start all threads. Raises ClusterError if the server does not respond or rejects the credentials."""
+        self._source.check_connection()
+        for kind in self._resources:
+            threading.Thread(target=self._run, args=(kind,), name=f"mirror {kind.group_resource}", daemon=True).start()
+
+    def stop(self) -> None:
+        self._stop.set()
+        self.renew_watches()
+
+    def renew_watches(self) -> None:
+        """End the open watches, so that they are resumed: after a break of the network they may be dead without an error."""
+        for watched in list(self._open.values()):
+            watched.end()
+
+    def wait_for_sync(self, timeout: float = 0) -> bool:
+        """Whether every resource has been listed or has failed. Waits for it up to `timeout` seconds."""
+        return self._has_synced.wait(timeout)
+
+    def unsynced(self) -> list[str]:
+        """Return the resources that have neither been listed nor failed yet."""
+        return sorted(self._unsynced)
+
+    def read(self, call: Callable[[Indexer], T]) -> T:
+        """Return `call(objects)`. The objects do not change meanwhile."""
+        with self._lock:
+            return call(self._objects)
+
+    def listed(self, resource: str, namespace: str) -> list[Obj] | None:
+        """Return what a request for this list would; None if the copy does not have it whole. `namespace` "": all."""
+        kind = next((kind for kind in self._resources if kind.group_resource == resource), None)
+        if kind is None or resource in METADATA_ONLY or resource in self.unread or resource in self._unsynced:
+            return None
+        if kind.namespaced and self._source.namespace not in ("", namespace):
+            return None
+        return self.read(lambda objects: [*objects.list(resource, namespace or None if kind.namespaced else None)])
+
+    def check_connection(self) -> None:
+        """Raises ClusterError if the server does not respond, rejects the credentials, or cannot read the first resource."""
+        self._source.check_connection()
+        self._source.check_storage(self._resources[0])
+
+    def now(self) -> Instant:
+        """Return the cluster's time."""
+        return self._source.now()
+
+    # -- one resource
+
+    def _run(self, kind: api_resources.APIResource) -> None:
+        version, backoff = "", BACKOFF.first
+        while not self._stop.is_set():
+            delay = BETWEEN_WATCHES
+            try:
+                if not version:
+                    version = self._list(kind)
+                for change, obj in self._watch(kind, version):
+                    version, backoff = self._apply_event(kind, change, obj), BACKOFF.first
+            except StatusError as error:
+                if error.code == 410 and version:
+                    version = ""  # the server has compacted the changes since then: list again
+                elif error.code == 404 and kind.group_resource in ADD_ONS:
+                    version, delay = "", FORBIDDEN_DELAY
+                    self._replace(kind, ())
+                    self._on_success(kind)
+                elif error.code in (403, 404, 405):
+                    version, delay = "", FORBIDDEN_DELAY
+                    self._on_failure(kind, error.message)
+                    self._replace(kind, ())
+                else:
+                    version, delay = version if error.code == 429 else "", backoff
+                    self._on_failure(kind, error.message)
+            except Exception as error:  # If this thread ended, the copy would be old and nobody would know.
+                version, delay = "", backoff
+                self._on_failure(kind, str(error) if isinstance(error, ClusterError) else repr(error))
+            if delay >= backoff:
+                backoff = BACKOFF.next_delay(backoff)
+            self._stop.wait(delay / SECOND)
+
+    def _list(self, kind: api_resources.APIResource) -> str:
+        """List a resource and return the resourceVersion from which to watch."""
+        with self._list_slots:
+            try:
+                objects, version = self._source.list(kind)
+            except (StatusError, ClusterError):
+                self.attempts.lists[kind.group_resource, "error"] += 1
+                raise
+        self.attempts.lists[kind.group_resource, "success"] += 1
+        self._replace(kind, objects)
+        self._on_success(kind)
+        return version
+
+    def _watch(self, kind: api_resources.APIResource, version: str) -> WatchStream:
+        try:
+            watched = self._source.watch(kind, version)
+        except (StatusError, ClusterError):
+            self.attempts.watches[kind.group_resource, "error"] += 1
+            raise
+        self.attempts.watches[kind.group_resource, "success"] += 1
+        self._open[kind.group_resource] = watched
+        if self._stop.is_set():
+            watched.end()
+        self._on_success(kind)
+        return watched
+
+    def _apply_event(self, kind: api_resources.APIResource, change: str, obj: Obj) -> str:
+        """Apply a watch event and return its resourceVersion."""
+        if change != "BOOKMARK":
+            new = None if change == "DELETED" else self._stored(kind, obj)
+            with self._lock:
+                old = self._objects.get(kind.group_resource, *key_of(obj))
+                if old is not None or new is not None:
+                    self._apply(kind, old, new)
+        return str(obj["metadata"]["resourceVersion"])
+
+    def _replace(self, kind: api_resources.APIResource, objects: Iterable[Obj]) -> None:
+        with self._lock:
+            old = {key_of(obj): obj for obj in self._objects.list(kind.group_resource)}
+            for obj in objects:
+                self._apply(kind, old.pop(key_of(obj), None), self._stored(kind, obj))
+            for deleted in old.values():
+                self._apply(kind, deleted, None)
+
+    def _stored(self, kind: api_resources.APIResource, obj: Obj) -> Obj:
+        # Items of a list have neither kind nor apiVersion.
+        kept = obj if kind.group_resource in self._with_managers else _trim(obj)
+        return {**kept, "kind": kind.kind, "apiVersion": kind.api_version}
+
+    def _apply(self, kind: api_resources.APIResource, old: Obj | None, new: Obj | None) -> None:
+        self._objects.apply(kind.group_resource, old, new, 0)
+        if self._on_change is not None:
+            self._on_change(kind.group_resource, old, new)
+
+    def _on_success(self, kind: api_resources.APIResource) -> None:
+        if self.unread.pop(kind.group_resource, None) is not None:
+            self.log(f"{kind.group_resource}: can be read again")
+        self._mark_synced(kind)
+
+    def _on_failure(self, kind: api_resources.APIResource, reason: str) -> None:
+        if self.unread.get(kind.group_resource) != reason:
+            self.unread[kind.group_resource] = reason
+            self.log(f"{kind.group_resource}: {reason}")
+        self._mark_synced(kind)
+
+    def _mark_synced(self, kind: api_resources.APIResource) -> None:
+        with self._lock:
+            self._unsynced.discard(kind.group_resource)
+            if not self._unsynced:
+                self._has_synced.set()
+
+
+def kind_of(resource: str) -> api_resources.APIResource | None:
+    """Return a resource that a reflector can read."""
+    return api_resources.by_resource(resource) or ADD_ONS.get(resource)
+
+
+def _trim(obj: Obj) -> Obj:
+    """Drop the metadata that no metric shows; it is the largest part of many objects."""
+    meta = dict(obj["metadata"])
+    meta.pop("managedFields", None)
+    if LAST_APPLIED in (meta.get("annotations") or {}):
+        meta["annotations"] = {k: v for k, v in meta["annotations"].items() if k != LAST_APPLIED}
+    return {**obj, "metadata": meta}

@@ -1,0 +1,1 @@
+"""Dumps of a cluster: files, folders and archives."""

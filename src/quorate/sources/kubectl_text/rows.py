@@ -1,0 +1,357 @@
+"""Rows of `kubectl get` as objects, with the fields that the columns tell."""
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+from quorate.diagnose.unseen import UNNAMED_CONTAINER, UNSEEN_EXIT_CODE
+from quorate.kube.api_resources import APIResource, by_resource
+from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.sources.kubectl_text.times import UNKNOWN, before, parse_age
+
+Obj = dict[str, Any]
+Cells = dict[str, str]
+
+
+PHASES = frozenset(("Running", "Succeeded", "Failed", "Unknown", "Pending"))
+STATES = frozenset(
+    (
+        "Running",
+        "Terminating",
+        "Completed",
+        "NotReady",
+        "ContainerCreating",
+        "PodInitializing",
+        "SchedulingGated",
+        *PHASES,
+    )
+)
+WAITING = lazy_regex(
+    r"CrashLoopBackOff|ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|ImageInspectError|RegistryUnavailable|"
+    r"SignatureValidationFailed|CreateContainer\w*Error|RunContainerError|PreStartHookError|PreCreateHookError|PostStartHookError|"
+    r"StartError|ContainerCannotRun|Error|ExitCode:\d+|Signal:\d+|OOMKilled|ContainerStatusUnknown|DeadlineExceeded"
+)
+"""Reasons of containers. Others in the column STATUS are reasons of the pod, such as Evicted."""
+
+KINDS = (
+    (("READY", "STATUS", "RESTARTS"), "pods"),
+    (("STATUS", "NODE"), "pods"),
+    (("UP-TO-DATE", "AVAILABLE", "DESIRED", "READY"), "daemonsets.apps"),
+    (("UP-TO-DATE", "AVAILABLE"), "deployments.apps"),
+    (("DESIRED", "CURRENT", "READY"), "replicasets.apps"),
+    (("STATUS", "ROLES", "VERSION"), "nodes"),
+    (("CAPACITY", "RECLAIM POLICY"), "persistentvolumes"),
+    (("STATUS", "VOLUME", "CAPACITY"), "persistentvolumeclaims"),
+    (("TYPE", "CLUSTER-IP"), "services"),
+    (("COMPLETIONS",), "jobs.batch"),
+    (("SCHEDULE", "SUSPEND"), "cronjobs.batch"),
+    (("REQUESTOR", "CONDITION"), "certificatesigningrequests.certificates.k8s.io"),
+    (("HOSTS", "ADDRESS"), "ingresses.networking.k8s.io"),
+    (("REFERENCE", "MINPODS"), "horizontalpodautoscalers.autoscaling"),
+    (("ALLOWED DISRUPTIONS",), "poddisruptionbudgets.policy"),
+    (("PROVISIONER",), "storageclasses.storage.k8s.io"),
+    (("DESIRED", "CURRENT"), "replicasets.apps"),
+    (("READY", "AGE"), "statefulsets.apps"),
+    (("STATUS", "AGE"), "namespaces"),
+)
+"""Columns that only the table of one kind has, most specific first."""
+
+
+AMBIGUOUS = frozenset((("DESIRED", "CURRENT"), ("READY", "AGE"), ("STATUS", "AGE")))
+"""Columns that old tables of other kinds have too."""
+
+
+def kind_of_table(columns: tuple[str, ...], requested: APIResource | None = None) -> APIResource | None:
+    """Return the resource whose table has these columns, else what was `requested`; None if neither tells."""
+    found = next(((needed, name) for needed, name in KINDS if all(column in columns for column in needed)), None)
+    if found is None or (requested is not None and found[0] in AMBIGUOUS):
+        return requested
+    return by_resource(found[1])
+
+
+def row_object(kind: APIResource, name: str, cells: Cells, now: Instant) -> Obj:
+    """Return the object of a row."""
+    read = READERS.get(kind.kind)
+    out: Obj = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": name}}
+    if cells.get("NAMESPACE") and kind.namespaced:
+        out["metadata"]["namespace"] = cells["NAMESPACE"]
+    created = before(now, cells.get("AGE", ""))
+    if created:
+        out["metadata"]["creationTimestamp"] = created
+    if read is not None:
+        read(out, {k: "" if v in ("<none>", "<unset>") else v for k, v in cells.items()}, now)
+    return out
+
+
+def _fraction(text: str) -> tuple[int, int]:
+    first, _, second = text.partition("/")
+    return _int(first), _int(second)
+
+
+def _int(text: str | None) -> int:
+    found = re.match(r"\d+", text or "")
+    return int(found[0]) if found is not None else 0
+
+
+def _pod(out: Obj, cells: Cells, now: Instant) -> None:
+    state = cells.get("STATUS", "")
+    ready, total = _fraction(cells.get("READY", "0/1"))
+    restarts = _int(cells.get("RESTARTS"))
+    spec: Obj = {"containers": [{"name": UNNAMED_CONTAINER}]}
+    status: Obj = {"phase": state if state in PHASES else "Running"}
+    out["spec"], out["status"] = spec, status
+    if cells.get("NODE"):
+        spec["nodeName"] = cells["NODE"]
+    if cells.get("IP"):
+        status["podIP"] = cells["IP"]
+    if state == "Terminating":
+        out["metadata"]["deletionTimestamp"] = UNKNOWN
+    if state == "Completed":
+        status["phase"] = "Succeeded"
+    if state in ("Pending", "SchedulingGated") and not cells.get("NODE"):
+        status["phase"] = "Pending"
+        status["conditions"] = [
+            {
+                "type": "PodScheduled",
+                "status": "False",
+                "reason": "SchedulingGated" if state == "SchedulingGated" else "",
+            }
+        ]
+        return
+    if state and state not in STATES and not state.startswith("Init:") and not WAITING.fullmatch(state):
+        status |= {"phase": "Failed", "reason": state}
+        return
+    is_ready = bool(total) and ready == total and status["phase"] == "Running"
+    status["conditions"] = [{"type": "PodScheduled", "status": "True"}, {"type": "Ready", "status": str(is_ready)}]
+    unready = max(1, total - ready) if not is_ready else 0
+    containers = [
+        _container(state, restarts if number == 0 else 0, is_ready=number >= unready)
+        for number in range(min(max(total, 1), 100))
+    ]
+    ago = re.search(r"\((\S+) ago\)", cells.get("RESTARTS", ""))
+    ended = before(now, ago[1]) if ago is not None else None
+    if restarts:
+        containers[0]["lastState"] = {"terminated": {"exitCode": UNSEEN_EXIT_CODE, "finishedAt": ended}}
+        if "running" in containers[0]["state"]:
+            containers[0]["state"] = {"running": {"startedAt": ended}}
+    if state.startswith("Init:"):
+        containers = [_container("PodInitializing", 0, is_ready=False)]
+        status["initContainerStatuses"] = [_container(state.removeprefix("Init:"), restarts, is_ready=False)]
+        spec["initContainers"] = [{"name": UNNAMED_CONTAINER}]
+        status["phase"] = "Pending"
+    status["containerStatuses"] = containers
+
+
+def _container(state: str, restarts: int, *, is_ready: bool) -> Obj:
+    out: Obj = {"name": UNNAMED_CONTAINER, "ready": is_ready, "restartCount": restarts, "lastState": {}}
+    code = re.fullmatch(r"ExitCode:(\d+)|Signal:(\d+)", state)
+    if is_ready or state in ("Running", "NotReady", "Terminating", "") or "/" in state:
+        out["state"] = {"running": {"startedAt": None}}
+    elif state == "OOMKilled":
+        out["state"] = {"terminated": {"reason": state, "exitCode": 137}}
+    elif state == "Error":
+        out["state"] = {"terminated": {"reason": state, "exitCode": UNSEEN_EXIT_CODE}}
+    elif state == "Completed":
+        out["state"] = {"terminated": {"reason": state, "exitCode": 0}}
+    elif code is not None:
+        out["state"] = {"terminated": {"reason": "", "exitCode": int(code[1] or 128 + int(code[2]))}}
+    else:
+        out["state"] = {"waiting": {"reason": state}}
+    return out
+
+
+def _deployment(out: Obj, cells: Cells, now: Instant) -> None:
+    ready, desired = (
+        _fraction(cells["READY"])
+        if "/" in cells.get("READY", "")
+        else (_int(cells.get("AVAILABLE")), _int(cells.get("DESIRED")))
+    )
+    available = _int(cells.get("AVAILABLE"))
+    out["spec"] = {"replicas": desired, **_template(cells)}
+    out["status"] = {
+        "readyReplicas": ready,
+        "availableReplicas": available,
+        "updatedReplicas": _int(cells.get("UP-TO-DATE")),
+    }
+
+
+def _template(cells: Cells) -> Obj:
+    """Return the selector and the containers, which `-o wide` shows."""
+    labels = dict(pair.split("=", 1) for pair in cells.get("SELECTOR", "").split(",") if "=" in pair)
+    images = cells.get("IMAGES", "").split(",")
+    containers = [
+        {"name": name, "image": image}
+        for name, image in zip(cells.get("CONTAINERS", "").split(","), images, strict=False)
+        if name
+    ]
+    out: Obj = {"selector": {"matchLabels": labels}} if labels else {}
+    return (
+        {**out, "template": {"metadata": {"labels": labels}, "spec": {"containers": containers}}} if containers else out
+    )
+
+
+def _stateful_set(out: Obj, cells: Cells, now: Instant) -> None:
+    if "DESIRED" in cells:  # up to 1.12, which did not print how many are ready
+        out["spec"], out["status"] = {"replicas": _int(cells["DESIRED"])}, {"replicas": _int(cells.get("CURRENT"))}
+        return
+    ready, desired = _fraction(cells.get("READY", ""))
+    out["spec"], out["status"] = {"replicas": desired, **_template(cells)}, {"readyReplicas": ready}
+
+
+def _replica_set(out: Obj, cells: Cells, now: Instant) -> None:
+    out["spec"] = {"replicas": _int(cells.get("DESIRED")), **_template(cells)}
+    out["status"] = {"replicas": _int(cells.get("CURRENT")), "readyReplicas": _int(cells.get("READY"))}
+
+
+def _daemon_set(out: Obj, cells: Cells, now: Instant) -> None:
+    names = (
+        ("DESIRED", "desiredNumberScheduled"),
+        ("CURRENT", "currentNumberScheduled"),
+        ("READY", "numberReady"),
+        ("UP-TO-DATE", "updatedNumberScheduled"),
+        ("AVAILABLE", "numberAvailable"),
+    )
+    out["spec"], out["status"] = _template(cells), {name: _int(cells.get(column)) for column, name in names}
+
+
+def _job(out: Obj, cells: Cells, now: Instant) -> None:
+    succeeded, completions = _fraction(cells.get("COMPLETIONS", ""))
+    out["spec"] = {"completions": completions or 1, **_template(cells)}
+    out["status"] = {"succeeded": succeeded}
+    state = cells.get("STATUS", "")
+    if state in ("Failed", "Complete") or succeeded >= (completions or 1):
+        out["status"]["conditions"] = [{"type": "Failed" if state == "Failed" else "Complete", "status": "True"}]
+        if state != "Failed" and out["metadata"].get("creationTimestamp"):
+            out["status"]["completionTime"] = out["metadata"]["creationTimestamp"]
+
+
+def _cron_job(out: Obj, cells: Cells, now: Instant) -> None:
+    out["spec"] = {"schedule": cells.get("SCHEDULE", ""), "suspend": cells.get("SUSPEND") == "True"}
+    last = before(now, cells.get("LAST SCHEDULE", ""))
+    out["status"] = {"lastScheduleTime": last} if last else {}
+
+
+def _node(out: Obj, cells: Cells, now: Instant) -> None:
+    ready, *more = cells.get("STATUS", "Unknown").split(",")
+    state = {"Ready": "True", "NotReady": "False"}.get(ready, "Unknown")
+    out["spec"] = {"unschedulable": True} if "SchedulingDisabled" in more else {}
+    out["metadata"]["labels"] = {
+        f"node-role.kubernetes.io/{role}": "" for role in cells.get("ROLES", "").split(",") if role
+    }
+    info = {"kubeletVersion": cells.get("VERSION", ""), "containerRuntimeVersion": cells.get("CONTAINER-RUNTIME", "")}
+    out["status"] = {"conditions": [{"type": "Ready", "status": state}], "nodeInfo": info}
+
+
+def _claim(out: Obj, cells: Cells, now: Instant) -> None:
+    out["spec"] = {"storageClassName": cells["STORAGECLASS"]} if cells.get("STORAGECLASS") else {}
+    if cells.get("VOLUME"):
+        out["spec"]["volumeName"] = cells["VOLUME"]
+    _phase(out, cells)
+
+
+def _volume(out: Obj, cells: Cells, now: Instant) -> None:
+    namespace, _, name = cells.get("CLAIM", "").partition("/")
+    out["spec"] = {
+        "persistentVolumeReclaimPolicy": cells.get("RECLAIM POLICY", ""),
+        "storageClassName": cells.get("STORAGECLASS", ""),
+        "capacity": {"storage": cells.get("CAPACITY", "")},
+    }
+    if name:
+        out["spec"]["claimRef"] = {"kind": "PersistentVolumeClaim", "namespace": namespace, "name": name}
+    _phase(out, cells)
+
+
+def _phase(out: Obj, cells: Cells) -> None:
+    """Set the phase. An object that is being deleted shows that in its place."""
+    state = cells.get("STATUS", "")
+    out["status"] = {"phase": "Bound" if state == "Terminating" and out["kind"] != "Namespace" else state}
+    if state == "Terminating":
+        out["metadata"]["deletionTimestamp"] = UNKNOWN
+
+
+def _namespace(out: Obj, cells: Cells, now: Instant) -> None:
+    _phase(out, cells)
+
+
+def _service(out: Obj, cells: Cells, now: Instant) -> None:
+    ports = []
+    for part in cells.get("PORT(S)", "").split(","):
+        found = re.match(r"(\d+)(?::(\d+))?/(\w+)", part)
+        if found is not None:
+            ports.append(
+                {"port": int(found[1]), "protocol": found[3], **({"nodePort": int(found[2])} if found[2] else {})}
+            )
+    out["spec"] = {"type": cells.get("TYPE", ""), "clusterIP": cells.get("CLUSTER-IP", ""), "ports": ports}
+    labels = dict(pair.split("=", 1) for pair in cells.get("SELECTOR", "").split(",") if "=" in pair)
+    if labels:
+        out["spec"]["selector"] = labels
+    if re.match(r"[\w:-]+[.:]", address := cells.get("EXTERNAL-IP", "")):
+        out["status"] = {"loadBalancer": {"ingress": [{"ip": address}]}}
+
+
+def _ingress(out: Obj, cells: Cells, now: Instant) -> None:
+    hosts = [h for h in cells.get("HOSTS", "").split(",") if h not in ("", "*")]
+    out["spec"] = {"rules": [{"host": host} for host in hosts]}
+    if cells.get("CLASS"):
+        out["spec"]["ingressClassName"] = cells["CLASS"]
+    if cells.get("ADDRESS"):
+        out["status"] = {"loadBalancer": {"ingress": [{"ip": cells["ADDRESS"]}]}}
+
+
+def _autoscaler(out: Obj, cells: Cells, now: Instant) -> None:
+    kind, _, name = cells.get("REFERENCE", "").partition("/")
+    out["spec"] = {
+        "scaleTargetRef": {"apiVersion": "apps/v1", "kind": kind, "name": name},
+        "minReplicas": _int(cells.get("MINPODS")),
+        "maxReplicas": _int(cells.get("MAXPODS")),
+    }
+    out["status"] = {"currentReplicas": _int(cells.get("REPLICAS"))}
+    if "<unknown>" in cells.get("TARGETS", "") and (parse_age(cells.get("AGE", "")) or 0) >= FIRST_METRICS:
+        measured = {"type": "ScalingActive", "status": "False", "reason": "FailedGetResourceMetric"}
+        out["status"]["conditions"] = [{**measured, "message": f"what it measures is {cells['TARGETS']}"}]
+
+
+def _budget(out: Obj, cells: Cells, now: Instant) -> None:
+    limits = (("MIN AVAILABLE", "minAvailable"), ("MAX UNAVAILABLE", "maxUnavailable"))
+    out["spec"] = {
+        name: _int(v) if v.isdecimal() else v
+        for column, name in limits
+        if (v := cells.get(column, "")) not in ("", "N/A")
+    }
+    out["status"] = {"disruptionsAllowed": _int(cells.get("ALLOWED DISRUPTIONS"))}
+
+
+def _storage_class(out: Obj, cells: Cells, now: Instant) -> None:
+    out |= {"provisioner": cells.get("PROVISIONER", ""), "volumeBindingMode": cells.get("VOLUMEBINDINGMODE", "")}
+    out["allowVolumeExpansion"] = cells.get("ALLOWVOLUMEEXPANSION") == "true"
+
+
+def _certificate_request(out: Obj, cells: Cells, now: Instant) -> None:
+    out["spec"] = {"signerName": cells.get("SIGNERNAME") or SERVING, "username": cells.get("REQUESTOR", "")}
+    conditions = [c for c in cells.get("CONDITION", "").split(",") if c not in ("Pending", "Issued")]
+    out["status"] = {"conditions": [{"type": c, "status": "True"} for c in conditions]}
+
+
+SERVING = "kubernetes.io/kubelet-serving"
+FIRST_METRICS = 5 * MINUTE
+"""So long an autoscaler may have no value yet."""
+READERS: dict[str, Callable[[Obj, Cells, Instant], None]] = {
+    "Pod": _pod,
+    "Deployment": _deployment,
+    "StatefulSet": _stateful_set,
+    "ReplicaSet": _replica_set,
+    "DaemonSet": _daemon_set,
+    "Job": _job,
+    "CronJob": _cron_job,
+    "Node": _node,
+    "PersistentVolumeClaim": _claim,
+    "PersistentVolume": _volume,
+    "Namespace": _namespace,
+    "Service": _service,
+    "HorizontalPodAutoscaler": _autoscaler,
+    "PodDisruptionBudget": _budget,
+    "StorageClass": _storage_class,
+    "Ingress": _ingress,
+    "CertificateSigningRequest": _certificate_request,
+}

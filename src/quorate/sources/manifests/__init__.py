@@ -1,0 +1,1 @@
+"""Manifests in files, folders, kustomizations and Helm charts."""

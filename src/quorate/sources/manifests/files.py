@@ -1,0 +1,85 @@
+"""Replace the text of manifest files, all or none. Their encoding, mode and owner stay, and so do symbolic links to them."""
+
+import codecs
+import os
+import stat
+import tempfile
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from quorate.system.atomic_file import move_into_place
+
+ENCODINGS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", b"": "utf-8"}
+"""By byte-order mark."""
+
+
+class ManifestFileError(Exception):
+    """A file cannot be written. The message gives its path and the reason."""
+
+
+@dataclass(frozen=True, slots=True)
+class ManifestFile:
+    """A file as it was read. `mark` is its byte-order mark."""
+
+    path: Path
+    text: str
+    mark: bytes
+
+    def encoded(self, text: str) -> bytes:
+        return self.mark + text.encode(ENCODINGS[self.mark])
+
+
+def read_for_writing(path: Path) -> ManifestFile:
+    """Raises ManifestFileError if it could not be written back as it is."""
+    try:
+        status = path.stat()
+        if not stat.S_ISREG(status.st_mode):
+            raise ManifestFileError(f"{path} is no regular file")
+        if not (status.st_mode & 0o222 and os.access(path, os.W_OK) and os.access(path.resolve().parent, os.W_OK)):
+            raise ManifestFileError(f"{path} or its folder is read-only")
+        raw = path.read_bytes()
+        mark = next(mark for mark in ENCODINGS if raw.startswith(mark))
+        return ManifestFile(path, raw[len(mark) :].decode(ENCODINGS[mark]), mark)
+    except OSError as error:
+        raise ManifestFileError(f"{path}: {error.strerror}") from None
+    except UnicodeDecodeError as error:
+        raise ManifestFileError(f"{path} is not valid {error.encoding}") from None
+
+
+def replace_texts(files: Sequence[tuple[ManifestFile, str]], others: Sequence[ManifestFile] = ()) -> None:
+    """Give the files these texts, unless one of them or of the others has changed. Raises ManifestFileError.
+
+    All texts are on disk before the first file is replaced, so a full disk changes nothing.
+    """
+    temporaries: list[Path] = []
+    written: list[str] = []
+    try:
+        for file, text in files:
+            target = file.path.resolve()
+            descriptor, name = tempfile.mkstemp(prefix=f".{target.name}.", dir=target.parent)
+            temporaries.append(Path(name))
+            with os.fdopen(descriptor, "wb") as out:
+                out.write(file.encoded(text))
+            _copy_rights(target, temporaries[-1])
+        for file in (*others, *(file for file, _ in files)):
+            if file.path.read_bytes() != file.encoded(file.text):
+                raise ManifestFileError(f"{file.path} has changed since it was read; nothing was written")
+        for (file, _), temporary in zip(files, temporaries, strict=True):
+            move_into_place(temporary, file.path.resolve())
+            written.append(str(file.path))
+    except OSError as error:
+        done = f"only {', '.join(written)} was" if written else "nothing was"
+        raise ManifestFileError(f"{file.path}: {error.strerror}; {done} written") from None
+    finally:
+        for temporary in temporaries:
+            temporary.unlink(missing_ok=True)
+
+
+def _copy_rights(source: Path, target: Path) -> None:
+    status = source.stat()
+    if os.name == "posix":
+        with suppress(PermissionError):  # only root may give a file away
+            os.chown(target, status.st_uid, status.st_gid)
+    target.chmod(stat.S_IMODE(status.st_mode))

@@ -1,0 +1,115 @@
+"""Build manifests with the user's own tools: kustomizations with kubectl or kustomize, charts with helm."""
+
+import json
+import re
+from dataclasses import dataclass
+from pathlib import Path
+from shlex import quote
+
+from quorate.kube.api_resources import built_in_resources
+from quorate.simulator.runtime.plan import Obj
+
+KUBERNETES_VERSION = "1.36.0"
+"""What charts see as .Capabilities.KubeVersion: the version that the rehearsal simulates."""
+
+
+class RenderError(Exception):
+    """A tool is missing, or it failed. The message says what to do."""
+
+
+@dataclass(frozen=True, slots=True)
+class Chart:
+    """A Helm chart and how to install it.
+
+    path       a folder, an archive (.tgz), or what else helm accepts, such as oci://...
+    values     files, as for `helm install -f`; "-" is standard input
+    settings   NAME=VALUE, as for `helm install --set`
+    release    by default the chart's name
+    stdin      what "-" stands for; None: helm reads our standard input
+    """
+
+    path: str
+    values: tuple[str, ...] = ()
+    settings: tuple[str, ...] = ()
+    release: str = ""
+    namespace: str = ""
+    stdin: bytes | None = None
+
+    @property
+    def arguments(self) -> list[str]:
+        """The arguments that helm install and helm template share."""
+        chart = re.sub(r"[-:]v?\d[^/]*$|\.tgz$", "", Path(self.path).resolve().name)
+        name = re.sub(r"[^a-z0-9.]+", "-", chart.lower()).strip("-.")  # a folder may have a name that helm refuses
+        arguments = [self.release or name, self.path]
+        for option, values in (("-f", self.values), ("--set", self.settings)):
+            arguments += [argument for value in values for argument in (option, value)]
+        return arguments + (["--namespace", self.namespace] if self.namespace else [])
+
+
+def build_kustomization(folder: str) -> str:
+    """Return what `kubectl apply -k` would apply. Raises RenderError."""
+    import shutil
+
+    tools = (["kubectl", "kustomize"], ["kustomize", "build"])
+    command = next((c for c in tools if shutil.which(c[0]) is not None), None)
+    if command is None:
+        raise RenderError(
+            f"{folder}: a kustomization, and neither kubectl nor kustomize is in PATH. Install one of them, or build it "
+            f"elsewhere: kubectl kustomize {quote(folder)} | quorate rehearse -"
+        )
+    text, error = _run([*command, "--", folder])
+    if "enable-helm" in error:
+        error = f"it has Helm charts: {' '.join(command)} --enable-helm {quote(folder)} | quorate rehearse -"
+    if error:
+        raise RenderError(f"{folder}: {' '.join(command)}: {error}")
+    return text
+
+
+def render_chart(chart: Chart, values: Obj | None = None) -> str:
+    """Return what `helm install` would create, with hooks, tests and the chart's CRDs. Raises RenderError.
+
+    values   merged into those of the chart's files, as a further file
+    """
+    import shutil
+    from tempfile import NamedTemporaryFile
+
+    if shutil.which("helm") is None:
+        command = " ".join(quote(a) for a in ("helm", "template", *chart.arguments))
+        raise RenderError(
+            f"{chart.path}: a Helm chart, and helm is not in PATH. Install it (https://helm.sh/docs/intro/install), or "
+            f"render the chart elsewhere: {command} | quorate rehearse -"
+        )
+    served = ",".join(f"{r.api_version}/{r.kind}" for r in built_in_resources())
+    options = ["--include-crds", "--kube-version", KUBERNETES_VERSION, "--api-versions", served]
+    with NamedTemporaryFile("w", suffix=".json") as file:
+        if values:
+            json.dump(values, file)
+            file.flush()
+            options += ["-f", file.name]
+        text, error = _run(["helm", "template", *chart.arguments, *options], chart.stdin)
+    if "missing in charts/" in error:
+        missing = error.rpartition("directory: ")[2]
+        raise RenderError(
+            f"{chart.path}: charts that it needs are missing ({missing}): helm dependency build {quote(chart.path)}"
+        )
+    if error:
+        raise RenderError(f"{chart.path}: helm template: {error}")
+    return text
+
+
+def show_values(chart: Chart) -> str:
+    """Return the chart's own values.yaml; "" if helm does not find it."""
+    return _run(["helm", "show", "values", chart.path])[0]
+
+
+def _run(command: list[str], stdin: bytes | None = None) -> tuple[str, str]:
+    """Return (output, ""), or ("", the error on one line). Without `stdin` the program reads our standard input."""
+    import subprocess
+
+    done = subprocess.run(command, capture_output=True, check=False, input=stdin)
+    if done.returncode == 0:
+        return done.stdout.decode("utf-8", "replace"), ""
+    lines = done.stderr.decode("utf-8", "replace").strip().splitlines()
+    start = next((i for i, line in enumerate(lines) if line.lower().startswith("error:")), 0)
+    error = " ".join(" ".join(lines[start:]).split())
+    return "", error.removeprefix("error: ").removeprefix("Error: ") or f"exit code {done.returncode}"

@@ -1,0 +1,176 @@
+"""`quorate watch test`: reads rules and expectations, deploys the workload, plays the drills on all cores, writes unit tests."""
+
+import re
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+from quorate.drills.deploy import DeployedWorld, deploy
+from quorate.drills.ports import RehearsalError
+from quorate.monitoring.objectives import read_objectives
+from quorate.monitoring.promtool import Promtool, PromtoolError
+from quorate.monitoring.slo.objective import ObjectiveError
+from quorate.monitoring.slo.rules import all_groups
+from quorate.rehearse.rehearsing import prepare
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.reader import Manifest
+from quorate.sources.rule_files import RuleFileError, read_rules
+from quorate.system.parallel import ParallelMap, WorkerError
+from quorate.watch.alert_tests import built_in, expectations, unit_tests
+from quorate.watch.alert_tests.drills import HEALTHY, alert_drills
+from quorate.watch.alert_tests.expectations import AlertTestError, Expectation
+from quorate.watch.alert_tests.rule import AlertRule, alert_rules, definitions_of
+from quorate.watch.alert_tests.suite import Result, Suite, run_suite
+
+OURS = "quorate watch rules"
+
+
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """Which rules to play in which drills.
+
+    rules       files and folders; none: Quorate's own
+    with_ours   whether Quorate's own are played beside them
+    objectives  files of objectives, whose rules are among Quorate's own
+    expect      a file of expectations
+    only        patterns for the names of alerts; none: all
+    drills      names; none: all
+    is_strict   whether an alert that fires in no drill fails
+    """
+
+    rules: Sequence[str] = ()
+    with_ours: bool = False
+    objectives: Sequence[Path] = ()
+    expect: Path | None = None
+    only: Sequence[str] = ()
+    drills: Sequence[str] = ()
+    is_strict: bool = False
+
+
+def check_manifests(paths: Sequence[str], selection: Selection) -> None:
+    """Raise AlertTestError for a file of rules in the place of manifests, which would test Quorate's rules instead."""
+    for path in () if selection.rules else filter(lambda path: Path(path).is_file(), paths):
+        if not re.search(rb"\bkind\W+(StatefulSet|Deployment)", Path(path).read_bytes()):
+            with suppress(RuleFileError):
+                read_rules([path])
+                raise AlertTestError(f"{path} has rules, and no workload: write --rules {path}")
+
+
+def untested_rules(manifests: Sequence[Manifest], selection: Selection) -> str:
+    """Return a warning if the manifests bring rules of their own, whose owner would take the verdict to be about them; else ""."""
+    own = next((m.obj for m in manifests if not m.skipped and m.obj.get("kind") == "PrometheusRule"), None)
+    if own is None or selection.rules:
+        return ""
+    return (
+        f"these were Quorate's rules, not PrometheusRule {own['metadata'].get('name')} of the manifests: "
+        "give it with --rules, e.g. helm template ... | quorate watch test --rules - --chart ..."
+    )
+
+
+def read_suite(selection: Selection, *, is_built_in: bool = True) -> Suite:
+    """Read and check all that is to be tested. Raises AlertTestError, also if promtool is missing."""
+    try:
+        documents: list[tuple[str, Sequence[Obj]]] = []
+        if selection.with_ours or selection.objectives or not selection.rules:
+            documents.append((OURS, all_groups(read_objectives(selection.objectives))))
+        documents += [(document.source, document.groups) for document in read_rules(selection.rules)]
+        Promtool().check(documents)
+    except (ObjectiveError, PromtoolError, RuleFileError) as error:
+        raise AlertTestError(str(error)) from None
+    definitions = definitions_of(documents)
+    rules = alert_rules(definitions)
+    if not rules:
+        raise AlertTestError(f"{', '.join(selection.rules)}: there are only recording rules, and no alert to test")
+    for name in selection.drills:
+        expectations.check_drill(name, "--drill")
+    drills = tuple(d for d in alert_drills() if not selection.drills or d.name in (HEALTHY, *selection.drills))
+    expected = _expected(rules, selection, is_built_in)
+    return Suite(definitions, _named(rules, selection.only), expected, drills, selection.is_strict)
+
+
+def _named(rules: tuple[AlertRule, ...], patterns: Sequence[str]) -> tuple[AlertRule, ...]:
+    for pattern in patterns:
+        if not any(fnmatchcase(rule.name, pattern) for rule in rules):
+            expectations.check_names([pattern], [rule.name for rule in rules], "--only")
+    return tuple(rule for rule in rules if not patterns or any(fnmatchcase(rule.name, p) for p in patterns))
+
+
+def _expected(rules: Sequence[AlertRule], selection: Selection, is_built_in: bool) -> dict[int, Expectation]:
+    """The file counts before the annotations. Quorate's own expectations are not about other workloads and objectives."""
+    stated: dict[str, Expectation] = {}
+    if selection.expect is not None:
+        try:
+            text = selection.expect.read_text("utf-8", "replace")
+        except OSError as error:
+            raise AlertTestError(f"{selection.expect}: {error.strerror}") from None
+        stated = expectations.parse_expectations(text, str(selection.expect))
+        expectations.check_names(stated, [n for rule in rules for n in (rule.name, rule.title)], str(selection.expect))
+    ours = expectations.our_expectations() if is_built_in else {}
+    out = {}
+    for rule in rules:
+        expected = stated.get(rule.title) or stated.get(rule.name) or expectations.annotated(rule)
+        if expected is None and rule.definition.source == OURS and "slo" not in rule.definition.labels:
+            expected = ours.get(rule.name) or ours.get(f"{rule.name} ({rule.severity})")
+        if expected is not None:
+            out[rule.position] = expected
+    return out
+
+
+def play_suite(
+    suite: Suite,
+    manifests: Sequence[Manifest] | None = None,
+    workloads: Sequence[str] = (),
+    on_progress: Callable[[str], None] = lambda text: None,
+) -> Result:
+    """Play it against these workloads of the manifests, by default all; None: the built-in one. Raises AlertTestError."""
+    on_progress("deploying the workload")
+    try:
+        given = [Manifest("built-in", obj) for obj in built_in.objects()] if manifests is None else manifests
+        prepared = prepare(given)
+        deployed = deploy(replace(prepared.factory, monitored=True)(prepared.manifests), prepared.manifests)
+        engine = Promtool(lambda done, total: on_progress(f"Prometheus evaluates the rules: {done} of {total} runs"))
+        with ParallelMap() as mapper:
+            return run_suite(
+                suite,
+                deployed,
+                _indexes(deployed, workloads),
+                is_built_in=manifests is None,
+                engine=engine,
+                mapper=mapper,
+                on_progress=on_progress,
+            )
+    except (PromtoolError, RehearsalError, WorkerError) as error:
+        raise AlertTestError(str(error)) from None
+
+
+def _indexes(deployed: DeployedWorld, names: Sequence[str]) -> list[int]:
+    titles = [workload.title for workload in deployed.workloads]
+    known = [(title, title.rpartition("/")[2]) for title in titles]
+    if unknown := [name for name in names if not any(name in own for own in known)]:
+        raise AlertTestError(f"--workload: there is no {unknown[0]} (there are {', '.join(titles)})")
+    return [index for index, own in enumerate(known) if not names or not set(names).isdisjoint(own)]
+
+
+def check_folder(folder: Path) -> None:
+    """Raise AlertTestError if unit tests cannot go there, or could replace a file that an earlier run has not written."""
+    if folder.exists() and not folder.is_dir():
+        raise AlertTestError(f"--unit-tests {folder}: it is no folder")
+    for file in (folder / unit_tests.RULES, *sorted(folder.glob(f"*{unit_tests.SUFFIX}"))):
+        if file.is_file() and not file.read_bytes().startswith(unit_tests.HEADER.encode()):
+            raise AlertTestError(f"--unit-tests: {file} is no earlier output: choose another folder")
+
+
+def write_unit_tests(result: Result, folder: Path) -> int:
+    """Write the rules and their tests, and return the number of tests. Raises AlertTestError."""
+    try:
+        files = unit_tests.unit_tests(result, Promtool())
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, text in files.items():
+            (folder / name).write_text(text, "utf-8")
+    except PromtoolError as error:
+        raise AlertTestError(str(error)) from None
+    except OSError as error:
+        raise AlertTestError(f"--unit-tests {folder}: {error.strerror}") from None
+    return len(files) - 1

@@ -1,0 +1,147 @@
+"""What `quorate watch` remembers, in SQLite: the timeline, the past states of workloads, and their outages."""
+
+import os
+import sqlite3
+import threading
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+
+from quorate.kube.clock import Instant
+from quorate.system.file_lock import try_lock
+
+VERSION = 1
+SCHEMA = """
+    create table if not exists entries (at integer not null, workload text not null, kind text not null, text text not null);
+    create index if not exists entries_by_time on entries (at);
+    create index if not exists entries_by_workload on entries (workload, at);
+    create table if not exists states (
+        workload text not null, at integer not null, state blob, primary key (workload, at)
+    );
+    create table if not exists outages (
+        workload text not null, start integer not null, until integer not null, planned integer not null,
+        primary key (workload, start)
+    ) without rowid;
+"""
+
+EntryRow = tuple[Instant, str, str, str]
+"""(time, workload, kind, text)."""
+OutageRow = tuple[Instant, Instant, bool]
+"""(start, end, whether it was planned)."""
+
+
+class HistoryError(Exception):
+    """The history cannot be opened, read or written. The message has one line."""
+
+
+class History:
+    """Every thread may use it. One process writes a file at a time; others may open it with `writes=False`. Raises HistoryError."""
+
+    def __init__(self, path: Path, *, writes: bool = True) -> None:
+        self.path, self._lock, self._file_lock = path, threading.Lock(), -1
+        self._connection: sqlite3.Connection | None = None
+        try:
+            self._open(writes)
+        except (OSError, sqlite3.Error, HistoryError) as error:
+            self.close()
+            reason = error.strerror if isinstance(error, OSError) else error
+            raise HistoryError(f"cannot use {path}: {reason}; name another folder with --data-dir") from None
+
+    def _open(self, writes: bool) -> None:
+        if writes:
+            self.path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+            self._file_lock = os.open(self.path.with_suffix(".lock"), os.O_CREAT | os.O_RDWR, 0o600)
+            if not try_lock(self._file_lock):
+                raise HistoryError("another quorate watch writes it")
+            self.path.touch(mode=0o600)  # It quotes logs.
+        is_there = self.path.exists()
+        self._connection = connection = sqlite3.connect(self.path if is_there else ":memory:", check_same_thread=False)
+        if connection.execute("pragma user_version").fetchone()[0] > VERSION:
+            raise HistoryError("a newer version of quorate has written it")
+        if writes or not is_there:
+            connection.executescript(
+                f"pragma journal_mode = wal; pragma synchronous = normal; {SCHEMA} pragma user_version = {VERSION};"
+            )
+
+    def close(self) -> None:
+        with self._lock:
+            if self._connection is not None:
+                self._connection.close()
+            if self._file_lock >= 0:
+                os.close(self._file_lock)
+                self._file_lock = -1
+
+    @contextmanager
+    def _transaction(self) -> Iterator[sqlite3.Connection]:
+        assert self._connection is not None
+        try:
+            with self._lock, self._connection:
+                yield self._connection
+        except sqlite3.Error as error:
+            raise HistoryError(f"{self.path}: {error}") from None
+
+    def write(
+        self,
+        now: Instant,
+        entries: Iterable[EntryRow],
+        states: Mapping[str, bytes | None],
+        outages: Mapping[str, tuple[Instant, Iterable[OutageRow]]],
+    ) -> None:
+        """`states`: JSON, or None if deleted. `outages` replace those of the workload that start at the instant or later."""
+        with self._transaction() as db:
+            db.executemany("insert into entries values (?, ?, ?, ?)", entries)
+            db.executemany("replace into states values (?, ?, ?)", ((id, now, state) for id, state in states.items()))
+            for id, (start, rows) in outages.items():
+                db.execute("delete from outages where workload = ? and start >= ?", (id, start))
+                db.executemany("insert into outages values (?, ?, ?, ?)", ((id, *row) for row in rows))
+
+    def forget(self, states_before: Instant, outages_before: Instant) -> None:
+        """Delete what is older, except the state in which each workload was then."""
+        with self._transaction() as db:
+            db.execute("delete from entries where at < ?", (states_before,))
+            db.execute("delete from outages where until < ?", (outages_before,))
+            db.execute(
+                "delete from states where at < (select max(at) from states s where s.workload = states.workload and s.at <= ?)",
+                (states_before,),
+            )
+            db.execute("delete from states where state is null and at < ?", (states_before,))
+
+    def forget_after(self, now: Instant) -> None:
+        """Delete the future: a simulated cluster was set back."""
+        with self._transaction() as db:
+            for table, column in (("entries", "at"), ("states", "at"), ("outages", "start")):
+                db.execute(f"delete from {table} where {column} > ?", (now,))
+            db.execute("update outages set until = ? where until > ?", (now, now))
+
+    def entries(self, before: Instant | None, workload: str, limit: int) -> list[EntryRow]:
+        """Return the newest first. Those of one instant are not split."""
+        where = "at < :before" + (" and workload = :workload" if workload else "")
+        oldest = f"select min(at) from (select at from entries where {where} order by at desc limit :limit)"
+        values = {"before": 2**62 if before is None else before, "workload": workload, "limit": limit}
+        with self._transaction() as db:
+            return db.execute(
+                f"select * from entries where {where} and at >= ({oldest}) order by at desc, rowid desc", values
+            ).fetchall()
+
+    def first_time(self) -> Instant | None:
+        with self._transaction() as db:
+            first: Instant | None = db.execute("select min(at) from states").fetchone()[0]
+        return first
+
+    def states_at(self, at: Instant) -> dict[str, bytes]:
+        with self._transaction() as db:
+            rows = db.execute(
+                "select workload, max(at), state from states where at <= ? group by workload", (at,)
+            ).fetchall()
+        return {id: state for id, _, state in rows if state is not None}
+
+    def states_of(self, workload: str) -> Sequence[tuple[Instant, bytes | None]]:
+        with self._transaction() as db:
+            return db.execute("select at, state from states where workload = ? order by at", (workload,)).fetchall()
+
+    def outages(self) -> dict[str, list[OutageRow]]:
+        found: dict[str, list[OutageRow]] = {}
+        with self._transaction() as db:
+            for id, start, end, planned in db.execute("select * from outages order by workload, start"):
+                found.setdefault(id, []).append((start, end, bool(planned)))
+        return found

@@ -1,0 +1,208 @@
+"""Send the alerts of a watched cluster, with their diagnosis, to the destinations of `--notify`.
+
+update, receive -> the deciding thread (Tracker) -> the outbox -> a Sender for each destination
+                     `-> diagnosing threads
+"""
+
+import contextlib
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+
+import orjson
+
+from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
+from quorate.diagnose.target import TargetError
+from quorate.kube.clock import SECOND, Instant, monotonic_microseconds, wall_microseconds
+from quorate.sources.cluster.client import ClusterError
+from quorate.watch.notify.delivering import Sender
+from quorate.watch.notify.destinations import Destination
+from quorate.watch.notify.incident import load_incident
+from quorate.watch.notify.outbox import Outbox
+from quorate.watch.notify.received import parse_webhook
+from quorate.watch.notify.receiving import Inbox
+from quorate.watch.notify.subjects import Inquiry, finding_of, request_of
+from quorate.watch.notify.tracker import Outcome, Tracker
+from quorate.watch.problem import in_context
+from quorate.watch.workload import Alert, Problem, Workload
+
+TICK, EXPIRY_INTERVAL, FIRST_UPDATE_WAIT, CLOSE_WAIT = 1.0, 60.0, 15.0, 2.0
+"""Seconds."""
+STALLED = 2 * SECOND
+"""If the cluster's clock stands for so long, the wall clock takes over: alerts matter most when the cluster does not respond."""
+MAX_UPDATES, MAX_DIAGNOSES = 64, 2
+
+
+class Notifier:
+    """Every thread may call it.
+
+    cluster_label   the value of the label `cluster` in alerts, if that is not `cluster`
+    context         kubectl's name of the cluster, for the commands of a remedy
+    """
+
+    def __init__(
+        self,
+        destinations: Sequence[Destination],
+        diagnose: Callable[[DiagnosisRequest], DiagnosisResult],
+        database: Path,
+        cluster: str,
+        page_url: str,
+        log: Callable[[str], None],
+        cluster_label: str = "",
+        context: str = "",
+    ) -> None:
+        """Raises OSError if the database cannot be used."""
+        self._diagnose, self._log, self._context = diagnose, log, context
+        self._outbox = Outbox(database)
+        self._inbox = Inbox(self._outbox, cluster_label or cluster)
+        unique = {destination.key: destination for destination in destinations}
+        self._senders = [Sender(destination, self._outbox, self._now, log) for destination in unique.values()]
+        if unique and (dropped := self._outbox.keep_only(list(unique))):
+            log(f"{dropped} notifications were dropped: their destination is no longer given")
+        incidents, stored = {}, self._outbox.read("notify_incidents")
+        for subject, body in stored.items():
+            with contextlib.suppress(ValueError):
+                incidents[subject] = load_incident(body)
+        self._unsaved: dict[str, bytes | None] = dict.fromkeys(stored.keys() - incidents.keys())
+        self._tracker = Tracker(incidents, cluster, page_url)
+        self._lock = threading.Lock()
+        self._workloads: dict[str, Workload] = {}
+        self._updates: deque[tuple[dict[str, Workload | None], Instant]] = deque()
+        self._findings: deque[tuple[Inquiry, Problem | None]] = deque()
+        self._clock = (wall_microseconds(), monotonic_microseconds())
+        self._diagnoses, self._error = 0, ""
+        self._wake, self._has_workloads, self._closing = threading.Event(), threading.Event(), threading.Event()
+        self._thread = threading.Thread(target=self._run, name="notify-decide", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+        for sender in self._senders:
+            sender.thread.start()
+
+    def close(self) -> None:
+        """Decide on what has arrived, and give the deliveries a moment. The others are made after the next start."""
+        self._closing.set()
+        self._has_workloads.set()
+        self._wake.set()
+        if self._thread.is_alive():
+            self._thread.join()
+        for sender in self._senders:
+            sender.stop()
+        deadline = time.monotonic() + CLOSE_WAIT
+        for sender in self._senders:
+            if sender.thread.is_alive():
+                sender.thread.join(max(0, deadline - time.monotonic()))
+        self._outbox.close()
+
+    def update(self, changed: Sequence[Workload], removed: Sequence[str], now: Instant) -> None:
+        """Take the changes of workloads, at first all of them, and the cluster's time. Never waits for I/O."""
+        with self._lock:
+            for subject in removed:
+                self._workloads.pop(subject, None)
+            self._workloads |= {workload.id: workload for workload in changed}
+            if now != self._clock[0]:
+                self._clock = (now, monotonic_microseconds())
+            earlier = self._updates.pop()[0] if len(self._updates) >= MAX_UPDATES else {}
+            self._updates.append(({**earlier, **dict.fromkeys(removed), **{w.id: w for w in changed}}, now))
+        self._has_workloads.set()
+        self._wake.set()
+
+    def receive(self, body: bytes) -> None:
+        """Take a webhook of Alertmanager, and return when it is stored. Raises ValueError for bad input, OSError for the disk."""
+        webhook = parse_webhook(body, wall_microseconds())
+        self._has_workloads.wait(FIRST_UPDATE_WAIT)  # they say whose pod or claim an alert is about
+        with self._lock:
+            workloads = list(self._workloads.values())
+        self._inbox.add(webhook, workloads, self._now())
+        self._wake.set()
+
+    def received(self) -> Mapping[str, tuple[Alert, ...]]:
+        """Return Alertmanager's firing alerts by workload id. It is the same object until a webhook arrives."""
+        return self._inbox.alerts
+
+    def warnings(self) -> tuple[str, ...]:
+        return tuple(filter(None, (*(sender.warning for sender in self._senders), self._error, *self._inbox.warnings)))
+
+    def _now(self) -> Instant:
+        now, seen_at = self._clock
+        return now + max(0, monotonic_microseconds() - seen_at - STALLED)
+
+    def _run(self) -> None:
+        self._has_workloads.wait(FIRST_UPDATE_WAIT)
+        expired_at = -EXPIRY_INTERVAL
+        while True:
+            is_last = self._closing.is_set()
+            self._wake.clear()
+            try:
+                self._decide()
+                if time.monotonic() - expired_at >= EXPIRY_INTERVAL:
+                    expired_at = time.monotonic()
+                    self._inbox.expire()
+            except Exception as error:  # this thread must outlive it, or nobody is paged again
+                self._set_error(f"notifications: {type(error).__name__}: {error}")
+            if is_last:
+                return
+            self._wake.wait(TICK)
+
+    def _decide(self) -> None:
+        with self._lock:
+            updates, self._updates = self._updates, deque()
+        if not self._senders:
+            return
+        for changes, now in updates:
+            self._tracker.update(filter(None, changes.values()), (s for s, w in changes.items() if w is None), now)
+            self._send(self._tracker.step(now))
+        if news := self._inbox.take():
+            self._tracker.set_received(*news)
+        with self._lock:
+            # A later time than that of the workloads would end waits that they have not lasted.
+            now = updates[-1][1] if updates else self._now()
+            if self._updates and not updates:
+                return
+        while self._findings:
+            self._tracker.set_finding(*self._findings.popleft(), now)
+            self._diagnoses -= 1
+        self._send(self._tracker.step(now))
+        # One thread is kept free for pages.
+        while self._diagnoses < MAX_DIAGNOSES and (
+            inquiry := self._tracker.next_inquiry(pages_only=self._diagnoses > 0)
+        ):
+            self._diagnoses += 1
+            threading.Thread(target=self._inquire, args=(inquiry,), name="notify-diagnose", daemon=True).start()
+
+    def _send(self, outcome: Outcome) -> None:
+        self._unsaved |= {
+            subject: orjson.dumps(incident) if incident else None for subject, incident in outcome.incidents.items()
+        }
+        shares = [(s, [n for n in outcome.notifications if n["route"] in s.destination.routes]) for s in self._senders]
+        if self._unsaved:
+            rows = [(sender.destination.key, n["id"], orjson.dumps(n)) for sender, share in shares for n in share]
+            try:
+                self._outbox.write("notify_incidents", self._unsaved, rows)
+                self._unsaved, self._error = {}, ""
+            except OSError as error:
+                self._set_error(f"notifications are sent, but not stored, so a restart may repeat them: {error}")
+        for sender, share in shares:
+            if share:
+                sender.add(share)
+
+    def _inquire(self, inquiry: Inquiry) -> None:
+        finding = None
+        try:
+            if (request := request_of(inquiry)) is not None:
+                found = finding_of(self._diagnose(request), inquiry)
+                finding = found and in_context(found, self._context)
+        except Exception as error:
+            kind = "" if isinstance(error, ClusterError | TargetError) else f"{type(error).__name__}: "
+            if not self._closing.is_set():
+                self._log(f"{inquiry.subject} was not diagnosed: {kind}{error}")
+        finally:
+            self._findings.append((inquiry, finding))
+            self._wake.set()
+
+    def _set_error(self, error: str) -> None:
+        if error != self._error:
+            self._log(error)
+        self._error = error

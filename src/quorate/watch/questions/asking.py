@@ -1,0 +1,62 @@
+"""Questions about a failure, for a program that has to stay responsive: each is played in a child process."""
+
+import pickle
+from collections.abc import Callable
+from dataclasses import replace
+
+import orjson
+
+from quorate.kube.clock import Instant
+from quorate.simulator.runtime.plan import Obj
+from quorate.system.child_process import ChildError, ChildProcess
+from quorate.watch.what_if import Answer, Question, QuestionError
+
+OF_NAMESPACES = (
+    "pods",
+    "statefulsets.apps",
+    "deployments.apps",
+    "persistentvolumeclaims",
+    "poddisruptionbudgets.policy",
+)
+RESOURCES = (*OF_NAMESPACES, "nodes", "persistentvolumes", "csidrivers.storage.k8s.io")
+"""What a copy is made of. Only pods and nodes are necessary. Leave out the key of a resource that could not be read."""
+TIME_LIMIT = 60.0
+"""In seconds."""
+
+
+class WhatIf:
+    """Answers questions, one at a time. Every thread may call it.
+
+    read        returns the live objects by resource, which must not change afterwards, and the cluster's time
+    namespace   the only one that `read` knows; "" for all
+    """
+
+    def __init__(
+        self, read: Callable[[], tuple[dict[str, list[Obj]], Instant]], namespace: str = "", seconds: float = TIME_LIMIT
+    ) -> None:
+        self._read, self._namespace, self._seconds = read, namespace, seconds
+        self._child = ChildProcess("quorate.watch.questions.child")
+
+    def __call__(self, question: Question) -> Answer:
+        """Raises QuestionError."""
+        objects, now = self._read()
+        # Other threads get their turn between two objects.
+        encoded = {r: [orjson.dumps(obj) for obj in objects[r]] for r in (*RESOURCES, "configmaps") if r in objects}
+        try:
+            output = self._child.run(pickle.dumps((question, encoded, now)), self._seconds)
+        except ChildError as error:
+            raise QuestionError(f"the question could not be played: {error}. Try quorate watch what-if") from None
+        result: Answer | QuestionError = pickle.loads(output)
+        if isinstance(result, QuestionError):
+            raise result
+        return of_one_namespace(result, self._namespace) if self._namespace else result
+
+    def close(self) -> None:
+        """End the question that is being played."""
+        self._child.close()
+
+
+def of_one_namespace(answer: Answer, namespace: str) -> Answer:
+    """Return the answer with the caution that other namespaces were not read."""
+    caution = f"Only namespace {namespace} was read: pods of others take no room in the copy, and block no drain."
+    return replace(answer, assumed=(*answer.assumed, caution))

@@ -1,0 +1,295 @@
+"""Watch a live cluster: `quorate watch`. It only reads the cluster."""
+
+import hashlib
+import sys
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant, wall_microseconds
+from quorate.kube.indexer import key_of
+from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
+from quorate.monitoring.slo.windows import LONGEST
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.server.running import state_folder
+from quorate.sources.cluster.client import ClusterClient, ClusterError, StatusError
+from quorate.sources.cluster.reflector import Reflector
+from quorate.watch import monitor
+from quorate.watch.config_maps import ConfigMapReader
+from quorate.watch.diagnoser import Diagnoser
+from quorate.watch.groups import DEPLOYMENTS, SETS
+from quorate.watch.history import History, HistoryError
+from quorate.watch.live_overview import LiveOverview, StateWriter
+from quorate.watch.monitor import Change, Monitor, Step
+from quorate.watch.outages import Outage
+from quorate.watch.overview import Cluster, Entry
+from quorate.watch.questions.asking import RESOURCES as FOR_QUESTIONS
+from quorate.watch.service import ready_changed_at
+from quorate.watch.what_if import QuestionError
+
+FOR_DIAGNOSES = (
+    "events",
+    "replicasets.apps",
+    "controllerrevisions.apps",
+    "persistentvolumes",
+    "storageclasses.storage.k8s.io",
+)
+"""Lists that nearly every diagnosis needs. Others are requested when they are."""
+NEEDED = (SETS, "pods")
+INTERVAL, HEARTBEAT, PATIENCE, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
+"""In seconds: between steps; between signs of life of the server; how late a change or a sign may be; for the first lists."""
+SET_BACK = 2 * MINUTE
+"""If the cluster's clock goes back by more, the watching begins again. Less may be a slow response, and is waited out."""
+MAX_NAMED = 5
+
+
+@dataclass(frozen=True, slots=True)
+class WatchOptions:
+    """`namespace` "": all. `data_dir` None: the user's folder for this cluster. Without `writes` it is only read."""
+
+    namespace: str = ""
+    objectives: Sequence[Objective] = ()
+    period: Duration = DEFAULT_PERIOD
+    data_dir: Path | None = None
+    keep: Duration = 24 * HOUR
+    tested: str = ""
+    test_failed: bool = False
+    writes: bool = True
+
+
+class Watcher:
+    """Reads the cluster on construction; then call `step` every INTERVAL, and `close`. Raises ClusterError, HistoryError."""
+
+    def __init__(self, cluster: ClusterClient, options: WatchOptions, log: Callable[[str], None]) -> None:
+        self.name, self.context, self._options = cluster.context or cluster.source, cluster.context, options
+        self.namespace = options.namespace
+        self.more_warnings: list[Callable[[], Sequence[str]]] = []
+        self._changes: deque[Change] = deque()
+        self._results: deque[tuple[str, Diagnosis]] = deque()
+        self._stop, self._history_error, self._unreachable = threading.Event(), "", ""
+        self._resources = tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *FOR_QUESTIONS)))
+        self._config_maps = ConfigMapReader(cluster)
+        self.reflector = Reflector(
+            cluster, self._resources, lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
+        )
+        self.diagnoser = Diagnoser(cluster, self.reflector, lambda *result: self._results.append(result), log)
+        with ExitStack() as stack:
+            stack.callback(self.reflector.stop)
+            self._read(cluster)
+            self._config_maps.read(PATIENCE)
+            self.data_dir = options.data_dir or state_folder() / "watch" / _identity(cluster, options.namespace)
+            self._history = History(self.data_dir / "history.db", writes=options.writes)
+            stack.callback(self._history.close)
+            self._begin()
+            self._stack = stack.pop_all()
+        self.diagnoser.start()
+        threading.Thread(target=self._config_maps.run, args=(self._stop,), name="config maps", daemon=True).start()
+        threading.Thread(target=self._check_server, name="heartbeat", daemon=True).start()
+
+    def _read(self, cluster: ClusterClient) -> None:
+        self.reflector.start()
+        if not self.reflector.wait_for_sync(LIST_TIMEOUT):
+            raise ClusterError(f"{cluster.source}: not listed in time: {', '.join(self.reflector.unsynced())}")
+        if problem := self._unread():
+            advice = "; if you may read one namespace only, name it with -n" if not self._options.namespace else ""
+            raise ClusterError(f"{cluster.source}: {problem}{advice if 'forbidden' in problem else ''}")
+
+    def _begin(self) -> None:
+        self.now = now = self.reflector.now()
+        self.monitor = Monitor(self._options.objectives, self._outages_until(now), self._options.period)
+        self.overview = LiveOverview(self._history, self._cluster)
+        self._writer = StateWriter(self._history, now, 5 * MINUTE)
+        self._first, self._forgotten_at = self._history.first_time(), 0
+        self._answered = time.monotonic()
+        self._times = deque([(self._answered, now)])
+        """The last steps: (the real time, the cluster's)."""
+        self._notes: list[Entry] = []
+        self._has_begun = False
+        self._was_stale = False
+
+    def _outages_until(self, now: Instant) -> dict[str, list[Outage]]:
+        if self._options.writes:
+            self._history.forget_after(now)
+        return {id: [Outage(*row) for row in rows] for id, rows in self._history.outages().items()}
+
+    def _begin_again(self, now: Instant) -> Step:
+        """Return a first step with the present objects. Else no alert could begin until the clock has caught up."""
+        known: dict[str, list[Outage]] = {}
+        with suppress(HistoryError):
+            known = self._outages_until(now)
+            self._writer = StateWriter(self._history, now, 5 * MINUTE)
+        objects, self.monitor = self.monitor.objects, Monitor(self._options.objectives, known, self._options.period)
+        self._notes.append(Entry(now, "", "watch", "the clock of the cluster was set back"))
+        self.now, self._first, self._forgotten_at = now, min(self._first or now, now), 0
+        self._times = deque([(time.monotonic(), now)])
+        self._results.clear()
+        present = [(resource, None, obj) for resource in monitor.RESOURCES for obj in objects.list(resource)]
+        step = self.monitor.step(_latest([*present, *self._take_changes()]), now, now)
+        step.removed = sorted({w.id for w in self.overview.workloads()} - {w.id for w in step.changed})
+        return step
+
+    def close(self) -> None:
+        self._stop.set()
+        self.diagnoser.stop()
+        self._stack.close()
+
+    def step(self) -> Step:
+        """Apply what has happened since the last step. While the cluster cannot be read, everything stays as it was."""
+        arrived, clock = (
+            len(self._changes),
+            self.reflector.now(),
+        )  # In this order: none of them is later than the clock.
+        self.now = now = max(self.now, clock)
+        if not self._has_begun:  # The history has states from this time on, not from the construction.
+            self._has_begun, self._first = True, self._first or now
+            self._notes.append(Entry(now, "", "watch", "the watching begins"))
+        problem = self.problem()
+        if problem or self._was_stale:
+            self._changes.extendleft(reversed(_latest(self._take_changes())))
+            self._results.clear()
+        if bool(problem) != self._was_stale:
+            self._notes.append(Entry(now, "", "watch", problem or "the cluster can be read again"))
+            self._was_stale = bool(problem)
+        if problem:
+            step = Step()
+        elif clock < now - SET_BACK:
+            step = self._begin_again(clock)
+        else:
+            while self._config_maps.results:
+                self.monitor.take_config_maps(*self._config_maps.results.popleft())
+            while self._results:
+                self.monitor.take_diagnosis(*self._results.popleft(), self.context)
+            step = self.monitor.step(self._take_changes(arrived), self._times[0][1], now)
+            self._times.append((time.monotonic(), now))
+            while self._times[1][0] < self._times[-1][0] - PATIENCE:
+                self._times.popleft()
+        step.entries[:0], self._notes = self._notes, []
+        self._remember(step, self.now)
+        self.overview.publish(step)
+        self.diagnoser.update(step)
+        return step
+
+    def first_step(self, patience: float) -> Step:
+        """Step until what is in trouble has been diagnosed, for `patience` seconds at most. Return all of it as one step."""
+        end, entries, is_last = time.monotonic() + patience, self.step().entries, False
+        while not is_last:
+            is_last = time.monotonic() >= end or not self.diagnoser.is_behind()
+            time.sleep(0 if is_last else INTERVAL / 4)
+            entries += self.step().entries
+        return Step(self.overview.workloads(), entries=entries)
+
+    def problem(self) -> str:
+        """Return why the workloads cannot be read; "" if they can."""
+        if time.monotonic() - self._answered > PATIENCE:
+            return self._unreachable or "the cluster does not respond"
+        return self._unread()
+
+    def absence(self) -> str:
+        """Return a sentence if the watched namespace does not exist; "" if it does, or may."""
+        is_known = self.namespace and "namespaces" not in self.reflector.unread
+        is_absent = is_known and self.monitor.objects.get("namespaces", "", self.namespace) is None
+        return f"there is no namespace {self.namespace}: see kubectl get namespaces" if is_absent else ""
+
+    def objects(self) -> tuple[dict[str, list[Obj]], Instant]:
+        """Return the objects for a copy by resource, and the cluster's time. Every thread may call it. Raises QuestionError."""
+        if problem := self.problem():
+            raise QuestionError(f"there is no present state to copy: {problem}")
+        readable = [resource for resource in FOR_QUESTIONS if resource not in self.reflector.unread]
+        found = self.reflector.read(lambda objects: {r: [*objects.list(r)] for r in readable})
+        return {
+            **found,
+            "configmaps": [c for of_set in self.monitor.config_maps.copy().values() for c in of_set],
+        }, self.now
+
+    def _unread(self) -> str:
+        unread = self.reflector.unread.copy()
+        return next((f"cannot read {resource}: {unread[resource]}" for resource in NEEDED if resource in unread), "")
+
+    def _take_changes(self, at_most: int = sys.maxsize) -> list[Change]:
+        return [self._changes.popleft() for _ in range(min(at_most, len(self._changes)))]
+
+    def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        if resource == SETS:
+            self._config_maps.on_change(old, new)
+        if resource in monitor.RESOURCES:
+            self._changes.append((resource, old, new))
+
+    def _check_server(self) -> None:
+        """A watch that is silent may be dead. So something is requested."""
+        answered = wall_microseconds()  # Unlike the monotonic clock, it goes on while a laptop sleeps.
+        while not self._stop.wait(HEARTBEAT):
+            try:
+                self.reflector.check_connection()
+            except Exception as error:
+                self._unreachable = str(error)
+                continue
+            if abs(wall_microseconds() - answered) > PATIENCE * SECOND:
+                self.reflector.renew_watches()
+            self._answered, answered, self._unreachable = time.monotonic(), wall_microseconds(), ""
+
+    def _remember(self, step: Step, now: Instant) -> None:
+        if not self._options.writes:
+            return
+        try:
+            self._writer.write(step, now)
+            if now - self._forgotten_at >= HOUR:
+                self._forgotten_at = now
+                self._history.forget(now - self._options.keep, now - LONGEST)
+                self._history_error = ""
+        except Exception as error:  # A full disk must not end the paging.
+            self._history_error = f"the history has gaps: {error}"
+
+    def _cluster(self) -> Cluster:
+        (real, last), problem = self._times[-1], self.problem()
+        unread = {} if problem else self.reflector.unread.copy()
+        warnings = [
+            problem,
+            self.absence(),
+            self._history_error,
+            *(line for more in self.more_warnings for line in more()),
+        ]
+        if unmatched := self.monitor.unmatched(self.namespace):
+            warnings.append(f"objectives name StatefulSets that do not exist: {_some(unmatched)}")
+        if failures := self.monitor.failures.copy():
+            warnings.append(f"cannot judge {_some([f'{what} ({error})' for what, error in failures.items()])}")
+        for reason in sorted(set(unread.values())):
+            warnings.append(f"cannot read {', '.join(sorted(r for r in unread if unread[r] == reason))}: {reason}")
+        is_stale = bool(problem) or time.monotonic() - real > PATIENCE
+        kept_since = max(self._first or self.now, self.now - self._options.keep)
+        return Cluster(
+            self.name,
+            self._options.namespace,
+            self.now,
+            kept_since,
+            last if is_stale else None,
+            tuple(filter(None, warnings)),
+            self._options.tested,
+            self._options.test_failed,
+        )
+
+
+def _latest(changes: Iterable[Change]) -> list[Change]:
+    """Keep the last change of each object: a list that was refused for a while has "deleted" all of them in between.
+
+    A new list has its pods by name; an outage is timed by the order in which they have changed.
+    """
+    last = {(resource, key_of(new or old or {})): (resource, old, new) for resource, old, new in changes}
+    return sorted(last.values(), key=lambda c: (c[0] == "pods" and c[2] and ready_changed_at(c[2])) or sys.maxsize)
+
+
+def _some(names: Sequence[str]) -> str:
+    return ", ".join(names[:MAX_NAMED]) + (f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else "")
+
+
+def _identity(cluster: ClusterClient, namespace: str) -> str:
+    """Return a name for the folder of a cluster. Addresses and contexts get used again; the namespace kube-system does not."""
+    key = cluster.source
+    with suppress(StatusError, StopIteration):
+        meta = next(n["metadata"] for n in cluster.list("namespaces") if n["metadata"]["name"] == "kube-system")
+        key = f"{meta.get('uid')} {meta.get('creationTimestamp')}"
+    return hashlib.sha256(key.encode()).hexdigest()[:16] + (f"-{namespace}" if namespace else "")

@@ -1,0 +1,87 @@
+"""Markdown and HTML are complete and well formed, and text from objects is escaped."""
+
+import re
+from dataclasses import replace
+from html.parser import HTMLParser
+
+import pytest
+from scenarios.catalogue import SCENARIOS
+from scenarios.cluster import NAMESPACE
+from scenarios.record import recorded
+from scenarios.scenario import Scenario
+
+from quorate.diagnose.diagnosing import evidence_of_dump
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.report import render
+from quorate.diagnose.target import parse_target, resolve
+
+SOME = SCENARIOS[::5]
+EVIL = "<script>alert(1)</script> | *x* `y` [z](http://evil) &amp;"
+
+
+def answer(case: Scenario) -> Diagnosis:
+    path, target = recorded(case)
+    evidence = evidence_of_dump([path])
+    parsed = parse_target([target], NAMESPACE)
+    assert parsed is not None
+    return diagnose(evidence, resolve(evidence, parsed)[0])
+
+
+class Page(HTMLParser):
+    """Parse a page and check that every element is closed."""
+
+    VOID = ("meta", "br", "hr")
+
+    def __init__(self, text: str) -> None:
+        super().__init__()
+        self.open: list[str] = []
+        self.seen: set[str] = set()
+        self.text = ""
+        self.feed(text)
+        assert not self.open
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        self.seen.add(tag)
+        assert not {name for name, _ in attrs} & {"src", "href", "onclick"}, "the page needs nothing from elsewhere"
+        if tag not in self.VOID:
+            self.open.append(tag)
+
+    def handle_endtag(self, tag: str) -> None:
+        assert self.open.pop() == tag
+
+    def handle_data(self, data: str) -> None:
+        self.text += data
+
+
+@pytest.mark.parametrize("case", SOME, ids=lambda c: c.id)
+def test_html(case: Scenario) -> None:
+    found = answer(case)
+    page = Page(render([found], "html", source="a dump"))
+    assert found.headline in page.text and "a dump" in page.text
+    for finding in found.findings:
+        assert finding.sentence in page.text and all(c in page.text for c in finding.advice.commands)
+    assert found.playbook is None or all(step.instruction in page.text for step in found.playbook.steps)
+
+
+@pytest.mark.parametrize("case", SOME, ids=lambda c: c.id)
+def test_markdown(case: Scenario) -> None:
+    found = answer(case)
+    text = render([found], "markdown", source="a dump")
+    assert text.startswith("# Diagnosis of a dump\n") and text.endswith("\n") and "\n\n\n" not in text
+    assert text.count("```") % 2 == 0
+    for block in re.findall(r"(?:^\|.*\n)+", text, re.M):
+        columns = {len(re.findall(r"(?<!\\)\|", row)) for row in block.splitlines()}
+        assert len(columns) == 1, block
+    for finding in found.findings:
+        assert f"`{finding.cause}`" in text and all(c in text for c in finding.advice.commands)
+
+
+def test_text_of_objects_is_escaped() -> None:
+    found = answer(SCENARIOS[0])
+    first = replace(found.findings[0], sentence=EVIL, title=EVIL)
+    evil = replace(found, headline=EVIL, findings=(first,), remarks=(EVIL,))
+    page = Page(render([evil], "html", source=EVIL))
+    assert "script" not in page.seen and page.text.count(EVIL) >= 4
+    text = render([evil], "markdown", source=EVIL)
+    assert "<script" not in text and "](http" not in text.replace("\\](http", "")

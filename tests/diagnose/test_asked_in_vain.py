@@ -1,0 +1,161 @@
+"""What is asked for in vain by a setting: a feature that is off, a server in a mesh, a login, a variable, a node with a GPU."""
+
+from typing import Any
+
+import pytest
+
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.finding import Finding
+from quorate.diagnose.node_fit import meant_nodes
+from quorate.diagnose.unexpanded import unexpanded
+from quorate.model.events import instant
+from quorate.model.evidence import Evidence, collect
+from quorate.simulator.scheduler.reasons import UNTOLERATED
+
+Obj = dict[str, Any]
+READ = frozenset({"statefulsets.apps", "pods"})
+AT = instant("2026-03-02T10:10:00Z") or 0
+
+
+def workload(name: str, image: str = "registry.example.com/web:2", **container: Any) -> tuple[Obj, Obj]:
+    """A StatefulSet with a ready pod."""
+    spec = {"containers": [{"name": name, "image": image, **container}], "volumes": container.pop("volumes", [])}
+    meta = {"namespace": "shop", "creationTimestamp": "2026-03-01T10:00:00Z", "labels": {"app": name}}
+    template = {"metadata": {"labels": {"app": name}}, "spec": spec}
+    group = {
+        "apiVersion": "apps/v1",
+        "kind": "StatefulSet",
+        "metadata": {**meta, "name": name, "uid": name, "generation": 1},
+        "spec": {"replicas": 1, "selector": {"matchLabels": {"app": name}}, "template": template},
+        "status": {
+            "replicas": 1,
+            "readyReplicas": 1,
+            "availableReplicas": 1,
+            "updatedReplicas": 1,
+            "observedGeneration": 1,
+        },
+    }
+    owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": name, "controller": True}
+    state = {
+        "name": name,
+        "ready": True,
+        "restartCount": 0,
+        "state": {"running": {"startedAt": "2026-03-01T10:00:05Z"}},
+    }
+    pod = {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {**meta, "name": f"{name}-1", "uid": f"{name}-1", "ownerReferences": [owner]},
+        "spec": {**spec, "nodeName": "node-1"},
+        "status": {
+            "phase": "Running",
+            "conditions": [{"type": "Ready", "status": "True"}],
+            "containerStatuses": [state],
+        },
+    }
+    return group, pod
+
+
+def findings(name: str, lines: list[str], *objects: Obj) -> tuple[Finding, ...]:
+    logs = {("shop", f"{name}-1", name, False): lines}
+    target = next(o for o in objects if o["metadata"]["name"] == name)
+    return diagnose(Evidence(collect(objects), AT, read=READ, logs=logs), target).findings
+
+
+def causes(name: str, lines: list[str], *objects: Obj) -> list[str]:
+    return [f.cause for f in findings(name, lines, *objects)]
+
+
+def at(minute: int, text: str) -> str:
+    return f"2026-03-02T10:0{minute}:00Z {text}"
+
+
+@pytest.mark.parametrize(("setting", "found"), [("false", True), ("true", False)])
+def test_a_setting_switches_off_what_is_asked_for(setting: str, found: bool) -> None:
+    """The setting is named only if it is off."""
+    group, pod = workload("forum", env=[{"name": "ENABLE_REGISTRATION", "value": setting}])
+    lines = [at(i, "ERROR POST /register: registration is disabled") for i in range(8)]
+    assert ("switched-off" in causes("forum", lines, group, pod)) is found
+
+
+def test_what_a_program_says_of_itself_at_its_start_is_no_trouble() -> None:
+    group, pod = workload("forum", env=[{"name": "ENABLE_REGISTRATION", "value": "false"}])
+    lines = [at(0, "INFO registration is disabled"), *(at(i, "INFO GET /topics 200") for i in range(9))]
+    assert "switched-off" not in causes("forum", lines, group, pod)
+
+
+@pytest.mark.parametrize(("mode", "found"), [("STRICT", True), ("PERMISSIVE", False)])
+def test_a_client_outside_of_the_mesh_is_reset(mode: str, found: bool) -> None:
+    client, server = workload("web"), workload("prices")
+    server[1]["spec"] = {**server[1]["spec"], "containers": [*server[1]["spec"]["containers"], {"name": "istio-proxy"}]}
+    policy = {
+        "apiVersion": "security.istio.io/v1",
+        "kind": "PeerAuthentication",
+        "metadata": {"name": "default", "namespace": "shop"},
+        "spec": {"mtls": {"mode": mode}},
+    }
+    lines = [
+        at(i, "ERROR cannot load prices: read tcp 10.1.0.4:40112->10.1.0.9:80: connection reset by peer")
+        for i in range(8)
+    ]
+    assert ("mesh-sidecar-missing" in causes("web", lines, *client, *server, policy)) is found
+
+
+def test_a_password_of_another_server_is_named_with_the_right_one() -> None:
+    def password(name: str, variable: str) -> list[Obj]:
+        return [{"name": variable, "valueFrom": {"secretKeyRef": {"name": name, "key": "password"}}}]
+
+    servers = [
+        workload(n, "mongo:7", env=password(n, "MONGO_INITDB_ROOT_PASSWORD")) for n in ("accounts-db", "stock-db")
+    ]
+    address = {"name": "DB_HOST", "value": "accounts-db:27017"}
+    client = workload("accounts", env=[address, *password("stock-db", "DB_PASSWORD")])
+    service = {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": "accounts-db", "namespace": "shop", "uid": "service"},
+        "spec": {"selector": {"app": "accounts-db"}, "clusterIP": "10.96.0.9", "ports": [{"port": 27017}]},
+    }
+    lines = [at(i, "ERROR accounts-db:27017: MongoServerError: Authentication failed.") for i in range(8)]
+    first = findings("accounts", lines, *client, *(o for s in servers for o in s), service)[0]
+    assert first.cause == "login-refused"
+    assert "Take DB_PASSWORD from Secret accounts-db, key password" in first.advice.summary
+
+
+def test_a_command_refers_to_a_variable_that_is_not_set() -> None:
+    """In small letters it is a command of the shell."""
+    command = ["redis-server", "--requirepass", "$(CACHE_PASS)", "--name", "$(hostname)", "$(CACHE_PASSWORD)"]
+    container = {"name": "cache", "command": command, "env": [{"name": "CACHE_PASSWORD", "value": "x"}]}
+    found = list(unexpanded(Evidence(collect([]), AT), "shop", container))
+    assert [(u.name, u.meant, u.index) for u in found] == [("CACHE_PASS", "CACHE_PASSWORD", 2)]
+
+
+def test_the_node_with_a_gpu_is_meant_for_pods_that_request_one_although_it_has_a_taint() -> None:
+    def node(name: str, gpus: str, *taints: Obj) -> Obj:
+        allocatable = {"cpu": "8", "memory": "32Gi", "pods": "110", "nvidia.com/gpu": gpus}
+        meta = {"name": name, "uid": name}
+        return {
+            "apiVersion": "v1",
+            "kind": "Node",
+            "metadata": meta,
+            "spec": {"taints": [*taints]},
+            "status": {"allocatable": allocatable},
+        }
+
+    taint = {"key": "pool", "value": "gpu", "effect": "NoSchedule"}
+    _, pod = workload("captions", resources={"requests": {"nvidia.com/gpu": "1"}, "limits": {"nvidia.com/gpu": "1"}})
+    pod["spec"].pop("nodeName")
+    nodes = [node("plain", "0"), node("with-gpu", "2", taint)]
+    (fit,) = meant_nodes(Evidence(collect([pod, *nodes]), AT), pod)
+    assert (fit.name, fit.reasons) == ("with-gpu", {UNTOLERATED})
+
+
+@pytest.mark.parametrize(("beside", "found"), [("oauth2-proxy", True), ("shop-exporter", False)])
+def test_only_a_proxy_expects_the_application_beside_it(beside: str, found: bool) -> None:
+    """An exporter that reaches nobody is not the way to the application."""
+    group, pod = workload("web", ports=[{"containerPort": 8080}])
+    pod["spec"] = {**pod["spec"], "containers": [*pod["spec"]["containers"], {"name": beside, "image": f"{beside}:7"}]}
+    line = at(5, "ERROR cannot forward: dial tcp 127.0.0.1:8000: connect: connection refused")
+    logs = {("shop", "web-1", beside, False): [line] * 8}
+    evidence = Evidence(collect([group, pod]), AT, read=READ, logs=logs)
+    assert ("sidecar-port-wrong" in [f.cause for f in diagnose(evidence, group).findings]) is found

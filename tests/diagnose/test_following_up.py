@@ -1,0 +1,51 @@
+"""With its few requests, a live diagnosis finds what a whole dump shows."""
+
+from typing import Any
+
+import pytest
+from scenarios.recorded_cluster import CASES, RecordedCluster, questions_about
+
+from quorate.diagnose.diagnosing import diagnose_cluster
+
+FAR_AWAY = {
+    "the log of a server that is ready": "app-cache-full",
+    "the log of a server's server": "app-error-passed-on",
+    "the log of another member": "replica-without-wal",
+    "the log of a device plugin": "gpu-plugin-sees-none",
+    "the log of a storage driver": "volume-driver-down",
+    "a Job that was never started": "app-migration-suspended",
+    "an address in a ConfigMap": "zero-set-in-config",
+    "the log of an init container that runs": "proxy-as-init-container",
+    "a DaemonSet without pods": "daemon-set-on-no-node",
+    "the autoscalers of a workload": "own-autoscalers-fight",
+    "a policy": "policy-without-dns",
+    "the events of a node": "node-conntrack-full",
+    "what makes a Secret": "cert-issuer-missing",
+    "a custom resource with warnings": "helm-release-fails",
+    "an Ingress": "ingress-certificate-missing",
+    "a service account": "wal-without-cloud-identity",
+}
+
+
+@pytest.mark.parametrize("where", FAR_AWAY)
+def test_the_cause_is_found_in(where: str) -> None:
+    questions = list(questions_about(CASES / f"{FAR_AWAY[where]}.json"))
+    assert questions and all(q.from_dump() for q in questions)
+    assert [q.live() for q in questions] == [q.from_dump() for q in questions]
+
+
+def test_the_limit_is_kept_and_told_and_can_be_raised() -> None:
+    question = next(questions_about(CASES / "kube-proxy-down-on-a-node.json"))
+    cluster: Any = RecordedCluster(question.evidence)
+    result = diagnose_cluster(cluster, question.request)
+    assert result.requests == len(set(cluster.requested)) == 25
+    (remark,) = result.evidence.remarks
+    assert remark.startswith("not read (limit of 25 requests): the log of ") and remark.endswith("--requests 75")
+    assert question.live(75) == question.from_dump() != ""
+
+
+def test_what_was_listed_in_one_namespace_is_not_known_in_another() -> None:
+    question = next(questions_about(CASES / "ok-policy.json"))
+    cluster: Any = RecordedCluster(question.evidence)
+    evidence = diagnose_cluster(cluster, question.request).evidence
+    assert evidence.was_read("services", question.request.namespace) and not evidence.was_read("services", "another")

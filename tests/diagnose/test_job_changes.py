@@ -1,0 +1,80 @@
+"""The template of a Job is immutable, so advice must not change it in place."""
+
+import json
+import shlex
+from typing import Any
+
+import pytest
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.finding import Advice
+from quorate.diagnose.job_changes import for_job, for_pod
+from quorate.model.evidence import Evidence, collect
+
+SET = "kubectl set image job/load -n shop main=load:2"
+PATCH = """kubectl patch job/load -n shop -p '{"spec": {"template": {"spec": {"dnsPolicy": "ClusterFirst"}}}}'"""
+
+
+def advised(command: str, *, of_cron_job: bool = False, state: str = "waiting") -> tuple[str, ...]:
+    owners = [{"apiVersion": "batch/v1", "kind": "CronJob", "name": "nightly", "uid": "c", "controller": True}]
+    meta = {"name": "load", "namespace": "shop", "uid": "j", "ownerReferences": owners if of_cron_job else []}
+    spec = {"nodeName": "node-1", "containers": [{"name": "main", "image": "load:1"}]}
+    job: dict[str, Any] = {
+        "apiVersion": "batch/v1",
+        "kind": "Job",
+        "metadata": meta,
+        "spec": {"template": {"spec": spec}},
+        "status": {"active": 1},
+    }
+    owner = {"apiVersion": "batch/v1", "kind": "Job", "name": "load", "uid": "j", "controller": True}
+    status = {"name": "main", "state": {state: {"reason": "ImagePullBackOff", "startedAt": "2026-03-01T12:00:00Z"}}}
+    pod = {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "load-x", "namespace": "shop", "ownerReferences": [owner]},
+        "spec": spec,
+        "status": {"phase": "Running", "containerStatuses": [status]},
+    }
+    evidence = Evidence(collect([job, pod]), 0)
+    return for_job(Case(evidence, evidence.list("jobs.batch")[0]), Advice("Correct it", (command,))).commands
+
+
+@pytest.mark.parametrize("command", [SET, PATCH, "kubectl rollout restart job/load -n shop"])
+def test_a_job_of_its_own_is_created_again(command: str) -> None:
+    (changed,) = advised(command)
+    first, *steps, last = changed.split(" | ")
+    assert (first, last) == ("kubectl get job/load -n shop -o yaml", "kubectl replace --force -f -")
+    assert all(" --local -f - " in step for step in steps) and '"selector":null' in steps[-1]
+
+
+def test_the_change_goes_to_the_cron_job_and_ends_a_run_that_cannot_start() -> None:
+    assert advised(SET, of_cron_job=True) == (
+        "kubectl set image cronjob/nightly -n shop main=load:2",
+        "kubectl delete job/load -n shop",
+    )
+
+
+def test_a_run_that_is_at_work_is_left_alone() -> None:
+    (changed,) = advised(PATCH, of_cron_job=True, state="running")
+    patch = json.loads(shlex.split(changed)[-1])
+    assert patch == {"spec": {"jobTemplate": {"spec": {"template": {"spec": {"dnsPolicy": "ClusterFirst"}}}}}}
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["kubectl set env job/load -n shop --list", """kubectl patch job/load -n shop -p '{"spec":{"suspend":false}}'"""],
+)
+def test_what_a_job_accepts_stays(command: str) -> None:
+    assert advised(command) == (command,)
+
+
+def test_a_pod_of_its_own_is_created_again_after_its_grace_period() -> None:
+    spec = {"terminationGracePeriodSeconds": 90, "containers": [{"name": "main"}]}
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "tool", "namespace": "shop"}, "spec": spec}
+    evidence = Evidence(collect([pod]), 0)
+    commands = ("kubectl set image pod/tool -n shop main=tool:2", "kubectl set env pod/tool -n shop -c main A=b")
+    assert for_pod(Case(evidence, evidence.list("pods")[0]), Advice("Correct it", commands)).commands == (
+        commands[0],
+        "kubectl get pod/tool -n shop -o yaml | kubectl set env --local -f - -c main A=b -o yaml | "
+        "kubectl replace --force --grace-period=90 -f -",
+    )

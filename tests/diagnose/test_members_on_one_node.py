@@ -1,0 +1,61 @@
+"""Two members whose volumes are on one node: a claim is only given up if it cannot hold data."""
+
+from typing import Any
+
+import pytest
+from scenarios.cluster import NAMESPACE, ScenarioCluster
+
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.target import parse_target, resolve
+from quorate.kube.clock import MINUTE
+
+Obj = dict[str, Any]
+
+
+def disk(name: str) -> Obj:
+    here = {"key": "kubernetes.io/hostname", "operator": "In", "values": ["node-0"]}
+    return {
+        "capacity": {"storage": "10Gi"},
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "local",
+        "local": {"path": f"/{name}"},
+        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [here]}]}},
+    }
+
+
+@pytest.mark.parametrize("restored", [False, True])
+def test_only_an_empty_claim_is_deleted(restored: bool) -> None:
+    play = ScenarioCluster(1)
+    play.client.create(
+        "storageclasses.storage.k8s.io",
+        {
+            "metadata": {"name": "local"},
+            "provisioner": "kubernetes.io/no-provisioner",
+            "volumeBindingMode": "Immediate",
+        },
+    )
+    for name in ("disk-0", "disk-1"):
+        play.client.create("persistentvolumes", {"metadata": {"name": name}, "spec": disk(name)})
+    apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}}
+    claim = {
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "local",
+        "resources": {"requests": {"storage": "1Gi"}},
+    }
+    name = play.statefulset(
+        replicas=2,
+        wait=False,
+        volumeClaimTemplates=[{"metadata": {"name": "data"}, "spec": claim}],
+        pod={"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}},
+    )
+    play.run(2 * MINUTE)
+    if restored:
+        labels = {"velero.io/restore-name": "after-the-flood"}
+        play.client.patch("persistentvolumeclaims", NAMESPACE, f"data-{name}-1", {"metadata": {"labels": labels}})
+    evidence = play.evidence()
+    target = parse_target([f"statefulset/{name}"], NAMESPACE)
+    assert target is not None
+    first = diagnose(evidence, resolve(evidence, target)[0]).first
+    assert first is not None and first.cause == "anti-affinity", first
+    deletions = [c for c in first.advice.commands if "delete pvc" in c]
+    assert deletions == ([] if restored else [f"kubectl delete pvc data-{name}-1 -n {NAMESPACE} --wait=false"])

@@ -1,0 +1,110 @@
+"""A diagnosis says what the evidence holds: not less, not more, and nothing that is over."""
+
+from pathlib import Path
+
+import pytest
+from scenarios.catalogue import SCENARIOS
+from scenarios.cluster import NAMESPACE, ScenarioCluster
+from tests.diagnose.small_cluster import NOW, Cluster, runs, waits
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_dump
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.engine import diagnose_case
+from quorate.diagnose.fixing.choose import choose
+from quorate.diagnose.target import parse_target, resolve
+from quorate.kube.times import parse_time
+
+
+def _table(folder: Path, *rows: str) -> list[Diagnosis]:
+    lines = [f"{a:24}{b:8}{c:20}0          9d" for a, b, c in map(str.split, rows)]
+    head = f"{'NAME':24}{'READY':8}{'STATUS':20}RESTARTS   AGE"
+    (folder / "paste.txt").write_text("\n".join(["$ kubectl get pods -n shop", head, *lines, ""]))
+    return list(diagnose_dump([folder], DiagnosisRequest((), "shop"), parse_time(NOW)).diagnoses)
+
+
+@pytest.mark.parametrize(
+    ("other", "is_blamed"),
+    [
+        ("web-6d4b75cb6d-b9q4z 1/1 Running", False),
+        ("web-7f4b75cb6d-b9q4z 1/1 Running", False),
+        ("api-6d4b75cb6d-b9q4z 1/1 Running", True),
+    ],
+)
+def test_an_evicted_pod_is_over_once_it_is_replaced(other: str, is_blamed: bool, tmp_path: Path) -> None:
+    found = _table(tmp_path, "web-6d4b75cb6d-x7k2p 0/1 Evicted", other)
+    assert any(d.verdict != "healthy" for d in found) == is_blamed
+    assert any(f.cause == "evicted" for d in found for f in d.findings)
+
+
+def test_the_lowest_members_do_not_tell_the_size_of_a_set(tmp_path: Path) -> None:
+    (found,) = _table(tmp_path, "db-0 1/1 Running", "db-1 0/1 CrashLoopBackOff")
+    assert found.blast_radius.text() == "1 of the 2 seen ready, and it may have more members"
+
+
+@pytest.mark.parametrize(
+    ("kind", "cause"), [("podAffinity", "pod-affinity-unmatched"), ("podAntiAffinity", "anti-affinity")]
+)
+def test_the_pod_tells_which_affinity_an_old_scheduler_means(kind: str, cause: str, tmp_path: Path) -> None:
+    cluster = Cluster()
+    cluster.objects.clear()
+    term = {"topologyKey": "zone", "labelSelector": {"matchLabels": {"app": "cache"}}}
+    spec = runs(pod={"affinity": {kind: {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}})
+    cluster.unscheduled(cluster.members("db", spec)[0], "3 node(s) didn't match pod affinity/anti-affinity")
+    found = cluster.first(tmp_path, "sts/db")
+    assert found is not None and found.cause == cause
+
+
+def _certificate(cluster: Cluster) -> None:
+    cluster.add("Secret", "issued", {})
+    made = cluster.add("Certificate", "front", {"secretName": "issued", "dnsNames": ["*.shop.example"]})
+    made["apiVersion"] = "cert-manager.io/v1"
+
+
+@pytest.mark.parametrize(("host", "is_meant"), [("www.shop.example", True), ("www.other.example", False)])
+def test_an_ingress_is_led_to_the_secret_of_the_certificate_for_its_host(
+    host: str, is_meant: bool, tmp_path: Path
+) -> None:
+    cluster = Cluster()
+    _certificate(cluster)
+    cluster.add("Ingress", "www", {"tls": [{"hosts": [host], "secretName": "www-tls"}]})
+    found = cluster.first(tmp_path, "ingress/www")
+    assert found is not None and found.cause == "ingress-certificate-missing"
+    assert ('"issued"' in found.advice.commands[0]) == is_meant
+
+
+def test_a_pod_names_the_certificate_instead_of_its_secret(tmp_path: Path) -> None:
+    cluster = Cluster()
+    _certificate(cluster)
+    (pod,) = cluster.members("db", runs(envFrom=[{"secretRef": {"name": "front"}}]))
+    cluster.fail(pod, waits("CreateContainerConfigError", 'secret "front" not found'))
+    found = cluster.first(tmp_path, "sts/db")
+    assert found is not None and found.sentence.endswith("Certificate/front writes Secret issued")
+
+
+def _staged(name: str) -> tuple[ScenarioCluster, str]:
+    cluster = ScenarioCluster(2)
+    return cluster, next(s for s in SCENARIOS if s.cause == name).faulty_variant(cluster)
+
+
+def _case(cluster: ScenarioCluster, target: str) -> Case:
+    evidence, parsed = cluster.evidence(), parse_target([target], NAMESPACE)
+    assert parsed is not None
+    return Case(evidence, resolve(evidence, parsed)[0])
+
+
+@pytest.mark.parametrize("cause", ["crash-out-of-memory", "volume-full", "limit-range-refused"])
+def test_the_fix_that_is_offered_has_all_its_values(cause: str) -> None:
+    case = _case(*_staged(cause))
+    finding = diagnose_case(case).findings[0]
+    to_set = finding.advice.remedies[0].to_set
+    assert to_set
+    assert choose(case, finding, {s.partition("=")[0]: s.partition("=")[2] for s in to_set}).steps
+
+
+def test_a_service_account_that_exists_by_now_is_not_to_be_created() -> None:
+    cluster, target = _staged("service-account-missing")
+    name = _case(cluster, target).template["spec"]["serviceAccountName"]
+    cluster.create("serviceaccounts", "v1", "ServiceAccount", name, None)
+    found = diagnose_case(_case(cluster, target))
+    assert (found.verdict, found.findings[0].advice.commands) == ("progressing", ())

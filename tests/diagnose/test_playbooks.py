@@ -1,0 +1,238 @@
+# tables, laid out as they are read
+"""Playbooks: every step and rule runs, the windows are those of the documents, and errors name the line."""
+
+import json
+import re
+import tarfile
+from pathlib import Path
+
+import pytest
+from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.record import ABOUT, FOLDER
+
+from quorate.cli.main import main
+from quorate.diagnose import checks, symptoms
+from quorate.diagnose.case import Case
+from quorate.diagnose.diagnosing import evidence_of_dump
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.playbook import Playbook, PlaybookError, built_in, built_in_names
+from quorate.diagnose.playbook_file import parse, parse_folder
+from quorate.diagnose.target import parse_target, resolve
+from quorate.kube.clock import HOUR, MINUTE
+from quorate.model.evidence import Evidence, collect
+
+GENERATION = ("KubeStatefulSetGenerationMismatch", "KubeDeploymentGenerationMismatch")
+
+
+def answer(dump: str, book: Playbook | None = None) -> Diagnosis:
+    """Diagnose the first recorded dump whose name starts with `dump`."""
+    path = min(p for p in FOLDER.glob("*.tar.xz") if f"{p.name}.".startswith(f"{dump}."))
+    with tarfile.open(path) as archive:
+        member = archive.extractfile(ABOUT)
+        assert member is not None
+        target = parse_target([member.read().decode()], NAMESPACE)
+    assert target is not None
+    evidence = evidence_of_dump([path])
+    return diagnose(evidence, resolve(evidence, target)[0], book)
+
+
+@pytest.mark.parametrize("name", built_in_names())
+def test_every_step_and_rule_runs(name: str) -> None:
+    book = built_in(name)
+    run = answer("crash-application.application", book).playbook
+    assert run is not None and run.name == name
+    assert [s.instruction for s in run.steps] == [s.instruction for s in book.steps]
+    assert all(s.read and s.lines for s in run.steps)
+    assert [r.id for r in run.rules] == [r.id for r in book.rules]
+    assert {r.result for r in run.rules} <= {"correlated", "not correlated", "no evidence"}
+    assert all(r.message for r in run.rules)
+
+
+def windows(name: str) -> dict[str, int]:
+    return {rule.id: rule.within // MINUTE for rule in built_in(name).rules}
+
+
+def test_the_windows_are_the_documents() -> None:
+    assert windows("KubeStatefulSetGenerationMismatch") == {
+        "update-or-rollback": 30,
+        "pod-creation-failures": 30,
+        "volume-binding": 10,
+        "persistent-or-transient": 60,
+        "quota": 30,
+        "node-capacity": 30,
+    }
+    assert len(built_in("KubeDeploymentGenerationMismatch").rules) == 8
+    assert all(built_in(name).widen_within == HOUR and built_in(name).widen_checks for name in GENERATION)
+    assert [rule.id for rule in built_in("stateful-failure-modes").rules] == [f"F{n}" for n in range(1, 11)]
+
+
+@pytest.mark.parametrize(
+    ("dump", "name", "rule", "result"),
+    [
+        ("quota-exceeded", "KubeStatefulSetGenerationMismatch", "pod-creation-failures", "correlated"),
+        ("quota-exceeded", "KubeStatefulSetGenerationMismatch", "quota", "correlated"),
+        ("storage-class-missing", "KubeStatefulSetGenerationMismatch", "volume-binding", "correlated"),
+        ("storage-class-missing", "stateful-failure-modes", "F1", "correlated"),
+        ("crash-application.application", "KubeStatefulSetGenerationMismatch", "volume-binding", "not correlated"),
+        ("crash-application.application", "stateful-failure-modes", "F8", "no evidence"),
+        ("node-lost", "stateful-failure-modes", "F9", "correlated"),
+        ("headless-service-missing", "stateful-failure-modes", "F4", "no evidence"),
+    ],
+)
+def test_rules(dump: str, name: str, rule: str, result: str) -> None:
+    run = answer(dump, built_in(name)).playbook
+    assert run is not None
+    (found,) = [r for r in run.rules if r.id == rule]
+    assert found.result == result, found
+    assert dump != "headless-service-missing" or found.message == "the onset is not known; seen: there is no Service db"
+
+
+SYMPTOMS = {
+    "insufficient-cpu.cpu": "pod-pending",
+    "terminating-stuck": "pod-terminating",
+    "partition-forgotten": "KubeStatefulSetUpdateNotRolledOut",
+    "volume-multi-attach": "KubeContainerWaiting",
+    "headless-service-missing": "peers-unreachable",
+    "crash-application.application": "KubePodCrashLooping",
+}
+"""The six symptoms of the debug guide, and the playbooks that they choose."""
+
+
+@pytest.mark.parametrize("dump", SYMPTOMS)
+def test_symptoms_choose_the_playbook(dump: str) -> None:
+    run = answer(dump).playbook
+    assert run is not None and run.name == SYMPTOMS[dump]
+
+
+def test_windows_are_widened_if_no_rule_correlates() -> None:
+    text = "name: n\nrules: [{id: far, says: s, checks: [history], within: 1s}]\nwiden: {within: 6h, says: looked wider, checks: [nodes]}"
+    run = answer("node-lost", parse(text, "n.yaml")).playbook
+    assert run is not None
+    assert run.rules[0].widened and run.rules[0].within == 6 * HOUR
+    assert run.widened.startswith("looked wider | ")
+
+
+def test_control_plane_check_reads_the_pods_of_the_manager() -> None:
+    """The playbook of Deployments needs the health and logs of the controller manager's pod."""
+    cluster = ScenarioCluster(1)
+    db = cluster.statefulset("db")
+    stopped = {"running": None, "terminated": {"exitCode": 1, "finishedAt": "2026-01-01T00:00:10Z"}}
+    manager = {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {"name": "kube-controller-manager-cp", "namespace": "kube-system", "uid": "m"},
+        "spec": {"containers": []},
+        "status": {"phase": "Running", "containerStatuses": [{"name": "m", "restartCount": 7, "lastState": stopped}]},
+    }
+    evidence = cluster.evidence()
+    objects = [o for r in ("pods", "statefulsets.apps") for o in evidence.list(r)]
+    with_manager = Evidence(collect([*objects, manager]), evidence.now)
+    obj = with_manager.get("statefulsets.apps", NAMESPACE, db)
+    assert obj is not None
+    observation = checks.check_named("control-plane")(Case(with_manager, obj))
+    assert "kube-controller-manager-cp: Running, not ready, restarted 7 times" in observation.lines
+    assert "its log: kubectl logs -n kube-system kube-controller-manager-cp --tail=100" in observation.lines
+    assert [s.message for s in observation.signals] == ["kube-controller-manager-cp ended with code 1"]
+
+
+# -- files of users
+
+
+GOOD = """name: mine
+alerts: [MineDown]
+kinds: [StatefulSet]
+symptoms: [crashing]
+steps:
+  - does: Look at the pods
+    checks: [pods, crashes]
+rules:
+  - says: It began with an update
+    checks: history
+    within: 15m
+    causes: [crash-application]
+"""
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("[pods, crashes]", "[pods, crahses]", ":7: no such check: crahses (did you mean crashes?)"),
+        ("within: 15m", "within: 15 minutes", ":11: within: "),
+        (
+            "causes: [crash-application]",
+            "causes: [crash-aplication]",
+            ":12: no such cause: crash-aplication (did you mean crash-application",
+        ),
+        ("kinds: [StatefulSet]", "kinds: [Statefulset]", ":3: no such kind: Statefulset (did you mean StatefulSet"),
+        ("symptoms: [crashing]", "symptoms: [crashloop]", ":4: no such symptom: crashloop ("),
+        ("steps:", "step:", ":5: a playbook has no step (did you mean steps?)"),
+        ("  - does: Look at the pods\n    checks", "  - checks", ":6: a step needs does"),
+        ("    checks: history\n", "", ":9: a rule needs checks"),
+        ("name: mine\n", "", ":1: a playbook needs name"),
+        ("alerts: [MineDown]", "alerts: {a: b}", ":2: alerts must be a list"),
+        ("alerts: [MineDown]", "alerts: [", ":4: not YAML: "),
+        (
+            "  - does: Look at the pods\n    checks: [pods, crashes]",
+            "  - pods",
+            ":6: a step is a mapping with does, checks",
+        ),
+        ("name: mine", "name: [mine]", ":1: name must be a text"),
+        (GOOD, "just a text", ": a playbook is a mapping with name, title,"),
+        (GOOD, "name: empty", ":1: a playbook needs steps"),
+    ],
+)
+def test_a_bad_playbook_is_refused_with_its_line(
+    old: str, new: str, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert old in GOOD and parse(GOOD, "good.yaml").name == "mine"
+    with pytest.raises(PlaybookError) as error:
+        parse(GOOD.replace(old, new), "bad.yaml")
+    assert str(error.value).startswith(f"bad.yaml{message}") and "\n" not in str(error.value)
+    (tmp_path / "bad.yaml").write_text(GOOD.replace(old, new))
+    for words in (["diagnose", "--dump", "x", "--playbooks", str(tmp_path)], ["playbooks", "--verify", str(tmp_path)]):
+        with pytest.raises(SystemExit) as ended:
+            main(words)
+        assert ended.value.code == 2 and capsys.readouterr().err == f"quorate: {tmp_path}/{error.value}\n"
+
+
+def test_own_playbooks_go_first(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (tmp_path / "mine.yaml").write_text(GOOD)
+    (tmp_path / "alert.json").write_text(
+        '{"labels": {"alertname": "MineDown", "namespace": "prod", "statefulset": "db"}}'
+    )
+    dump = ["--dump", str(FOLDER / "crash-application.application.tar.xz")]
+    for words in (["sts/db"], ["sts/db", "--playbook", "mine"], ["--alert", str(tmp_path / "alert.json")]):
+        with pytest.raises(SystemExit):
+            main(["diagnose", *words, *dump, "--playbooks", str(tmp_path), "-o", "json"])
+        played = json.loads(capsys.readouterr().out)["diagnoses"][0]["playbook"]
+        assert played["name"] == "mine" and played["steps"][0]["does"] == "Look at the pods"
+        assert played["rules"][0]["id"] == "1" and played["rules"][0]["within"] == "15m0s"
+
+
+def test_the_list(capsys: pytest.CaptureFixture[str]) -> None:
+    def output(*words: str) -> str:
+        with pytest.raises(SystemExit) as ended:
+            main(["playbooks", *words])
+        assert not ended.value.code
+        return capsys.readouterr().out
+
+    assert [b["name"] for b in json.loads(output("-o", "json"))] == list(built_in_names())
+    assert [line.split()[0] for line in output().splitlines()] == list(built_in_names())
+    assert {c["name"] for c in json.loads(output("--checks", "-o", "json"))} == set(checks.names())
+    assert "The claims of the pods" in output("--checks")
+    assert parse(output("KubePodNotReady"), "x").name == "KubePodNotReady"
+    with pytest.raises(SystemExit):
+        main(["playbooks", "KubePodNotRedy"])
+    assert capsys.readouterr().err == "quorate: no such playbook: KubePodNotRedy (did you mean KubePodNotReady?)\n"
+
+
+def test_symptoms_of_playbooks_exist() -> None:
+    assert {s for name in built_in_names() for s in built_in(name).symptoms} <= set(symptoms.SYMPTOMS)
+
+
+def test_the_page_s_example_can_be_used() -> None:
+    page = (Path(__file__).parents[2] / "docs" / "diagnose.md").read_text(encoding="utf-8")
+    files = [("docs/diagnose.md", t.encode()) for t in re.findall(r"^```yaml\n(.*?)^```", page, re.M | re.S)]
+    (book,), (phrase,) = parse_folder(files)
+    assert book.alerts == ("KafkaBrokerDown",) and phrase.kind == "login-denied"

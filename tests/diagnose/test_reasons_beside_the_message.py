@@ -1,0 +1,160 @@
+"""The reason often stands in another object or field than the message. Each test has a look-alike without that reason."""
+
+from pathlib import Path
+
+import pytest
+from tests.diagnose.small_cluster import EARLIER, LONG_AGO, NOW, Cluster, Obj, runs, waits
+
+from quorate.diagnose.finding import Finding
+
+both = pytest.mark.parametrize("is_so", [True, False])
+
+
+def found(cluster: Cluster, folder: Path, ask: str = "sts/db") -> Finding:
+    finding = cluster.first(folder, ask)
+    assert finding is not None
+    return finding
+
+
+@both
+@pytest.mark.parametrize("node", ["n0", "n1"])
+def test_a_volume_that_is_not_detached(tmp_path: Path, node: str, is_so: bool) -> None:
+    cluster = Cluster()
+    cluster.claim("books")
+    (pod,) = cluster.members("db", runs(claim="books"))
+    cluster.fail(pod, waits("ContainerCreating"))
+    cluster.event(pod, "FailedAttachVolume", "Multi-Attach error for volume pv-books" if node == "n1" else "timed out")
+    spec = {"attacher": "disks.example", "nodeName": node, "source": {"persistentVolumeName": "pv-books"}}
+    kept = cluster.add("VolumeAttachment", "csi-1", spec, {"detachError": {"message": "disk is busy"}})
+    kept.update(
+        apiVersion="storage.k8s.io/v1", metadata={"name": "csi-1", "deletionTimestamp": EARLIER if is_so else NOW}
+    )
+    assert (f"from {node}: disk is busy" in found(cluster, tmp_path).sentence) is is_so
+
+
+@pytest.mark.parametrize(("path", "is_so"), [("/minio/health/cluster", True), ("/minio/health/ready", False)])
+def test_a_probe_of_the_whole_group(tmp_path: Path, path: str, is_so: bool) -> None:
+    cluster = Cluster()
+    for pod in cluster.members("db", runs(readinessProbe={"httpGet": {"path": path, "port": 9000}}), 3):
+        cluster.fail(pod, {"running": {"startedAt": LONG_AGO}})
+    assert ("whole group" in found(cluster, tmp_path).sentence) is is_so
+
+
+@pytest.mark.parametrize("code", [1, 135])
+@pytest.mark.parametrize(
+    ("offered", "limits", "is_so"), [("1Gi", {}, True), ("0", {}, False), ("1Gi", {"hugepages-2Mi": "64Mi"}, False)]
+)
+def test_a_bus_error(tmp_path: Path, code: int, offered: str, limits: Obj, is_so: bool) -> None:
+    cluster = Cluster()
+    cluster.nodes[0]["status"]["allocatable"]["hugepages-2Mi"] = offered
+    cluster.crash(cluster.members("db", runs(resources={"limits": limits}))[0], "Bus error", exitCode=code)
+    assert ("huge pages" in found(cluster, tmp_path).sentence) is is_so
+
+
+@both
+def test_a_rule_split_in_two(tmp_path: Path, is_so: bool) -> None:
+    cluster = Cluster()
+    cluster.members("db", runs())
+    http = {"http": {"paths": [{"path": "/", "backend": {"service": {"name": "db"}}}]}}
+    cluster.add("Ingress", "door", {"rules": [{"host": "a.example"}, http if is_so else {"host": "b.example", **http}]})
+    finding = cluster.first(tmp_path, "ingress/door")
+    assert (finding is not None and '"/spec/rules/1/host", "value": "a.example"' in finding.advice.commands[0]) is is_so
+
+
+@both
+@pytest.mark.parametrize("kind", ["CronJob", "ReplicaSet"])
+def test_another_workload_has_filled_the_nodes(tmp_path: Path, kind: str, is_so: bool) -> None:
+    cluster, spec = Cluster(), runs(resources={"requests": {"cpu": "1200m"}})
+    owner = cluster.add(kind, "sweep", {})
+    for i in range(9):
+        name = f"sweep-{i if is_so else 0}"
+        job = cluster.add("Job", name, {}, owner=owner) if kind == "CronJob" else owner
+        job["apiVersion"] = "batch/v1" if kind == "CronJob" else "apps/v1"
+        pod = cluster.pod(f"sweep-{i}-x", spec, job, {}, i % 3)
+        pod["metadata"]["creationTimestamp"] = EARLIER if is_so and i > 1 else LONG_AGO
+    cluster.unscheduled(cluster.members("db", runs(resources={"requests": {"cpu": "500m"}}))[0], "3 Insufficient cpu")
+    finding = found(cluster, tmp_path)
+    assert (f"{kind}/sweep" in finding.sentence) is is_so
+    assert any("--requests" in c for c in finding.advice.commands) is not is_so
+
+
+def test_a_smaller_request_leaves_room_on_an_empty_node(tmp_path: Path) -> None:
+    cluster = Cluster()
+    cluster.unscheduled(cluster.members("db", runs(resources={"requests": {"cpu": "6"}}))[0], "3 Insufficient cpu")
+    assert "--requests=cpu=3600m" in " ".join(found(cluster, tmp_path).advice.commands)
+
+
+@pytest.mark.parametrize(("image", "cause"), [("dev/till:1", "image-not-found"), ("acme/till:1", "registry-refused")])
+def test_a_repository_that_may_not_exist(tmp_path: Path, image: str, cause: str) -> None:
+    cluster = Cluster()
+    answer = "pull access denied, repository does not exist or may require authorization"
+    cluster.fail(cluster.members("db", runs(image))[0], waits("ErrImagePull", answer))
+    finding = found(cluster, tmp_path)
+    assert finding.cause == cause and "push it" in finding.advice.summary
+    assert cause == "image-not-found" or finding.confidence < 0.8
+
+
+def test_a_variable_of_a_container_that_is_not_there(tmp_path: Path) -> None:
+    cluster = Cluster()
+    env = [{"name": "CORES", "valueFrom": {"resourceFieldRef": {"containerName": "old", "resource": "limits.cpu"}}}]
+    cluster.fail(
+        cluster.members("db", runs(env=env))[0], waits("CreateContainerConfigError", "container old not found")
+    )
+    change, deletion = found(cluster, tmp_path).advice.commands
+    assert 'env/0/valueFrom/resourceFieldRef/containerName", "value": "main"' in change
+    assert deletion == "kubectl delete pod db-0 -n shop"
+
+
+@pytest.mark.parametrize(("unready_at", "is_problem"), [("11:59:14", False), ("11:59:30", True)])
+def test_a_pod_that_is_no_later_than_its_peers(tmp_path: Path, unready_at: str, is_problem: bool) -> None:
+    cluster = Cluster()
+    peer, new = cluster.members("db", runs(), 2)
+    peer["metadata"]["creationTimestamp"] = "2026-03-01T11:18:30Z"
+    new["metadata"]["creationTimestamp"] = "2026-03-01T11:59:08Z"
+    cluster.fail(new, {"running": {"startedAt": "2026-03-01T11:59:10Z"}})
+    new["status"]["conditions"][0]["lastTransitionTime"] = f"2026-03-01T{unready_at}Z"
+    assert (cluster.first(tmp_path, "sts/db") is not None) is is_problem
+
+
+@both
+def test_the_pod_of_a_deleted_claim_goes_only_if_no_volume_is_left(tmp_path: Path, is_so: bool) -> None:
+    cluster = Cluster()
+    cluster.claim("other")
+    if not is_so:
+        cluster.objects.remove(cluster.claim("data-db-0"))
+    (pod,) = cluster.members("db", runs(claim="data-db-0"), volumeClaimTemplates=[{"metadata": {"name": "data"}}])
+    cluster.unscheduled(pod, 'persistentvolumeclaim "data-db-0" not found')
+    assert ("kubectl delete pod db-0 -n shop" in found(cluster, tmp_path).advice.commands) is is_so
+
+
+@both
+def test_the_host_ports_of_a_load_balancer_of_k3s(tmp_path: Path, is_so: bool) -> None:
+    cluster = Cluster()
+    (pod,) = cluster.members("db", runs("rancher/klipper-lb:v0.4.9" if is_so else "shop:1", ports=[{"hostPort": 53}]))
+    cluster.unscheduled(pod, "3 node(s) didn't have free ports for the requested pod ports")
+    assert ("Use a Service" in found(cluster, tmp_path).advice.summary) is not is_so
+
+
+@pytest.mark.parametrize(
+    ("line", "shown"), [('secrets "till" already exists', "secret: secrets"), ("secrets4me", "secret: ***")]
+)
+def test_the_word_secrets_is_no_password(tmp_path: Path, line: str, shown: str) -> None:
+    cluster = Cluster()
+    cluster.crash(cluster.members("db", runs())[0], f"error: cannot store the secret: {line}")
+    assert shown in found(cluster, tmp_path).sentence
+
+
+@both
+def test_a_lock_on_a_file_server(tmp_path: Path, is_so: bool) -> None:
+    cluster = Cluster()
+    cluster.claim("books", csi={"driver": "nfs.csi.k8s.io" if is_so else "disks.example"})
+    cluster.crash(cluster.members("db", runs(claim="books"))[0], "Failed to acquire lock on file .lock in /data")
+    assert ("file server" in found(cluster, tmp_path).advice.summary) is is_so
+
+
+@pytest.mark.parametrize(("policy", "is_so"), [("OrderedReady", True), ("Parallel", False)])
+def test_a_correction_by_hand_names_the_pod_that_blocks_it(tmp_path: Path, policy: str, is_so: bool) -> None:
+    cluster = Cluster()
+    (pod,) = cluster.members("db", runs(), podManagementPolicy=policy)
+    cluster.fail(pod, waits("CreateContainerConfigError", "container has runAsNonRoot and image will run as root"))
+    assert ("delete db-0" in found(cluster, tmp_path).advice.summary) is is_so

@@ -1,0 +1,23 @@
+"""The command that checks an unreachable registry works while that registry is down."""
+
+import pytest
+from scenarios.cluster import ScenarioCluster
+
+from quorate.diagnose.engine import diagnose
+from quorate.kube.clock import MINUTE
+from quorate.kube.images import registry
+
+
+@pytest.mark.parametrize(
+    ("image", "host"), [("redis:8", "registry-1.docker.io"), ("quay.io/a/b:1", "quay.io"), ("local:5000/a", "local")]
+)
+def test_its_own_image_comes_from_another_registry(image: str, host: str) -> None:
+    cluster = ScenarioCluster(3)
+    cluster.inject("registry-down", registry=registry(image))
+    name = cluster.deployment(container={"image": image}, wait=False)
+    cluster.run(5 * MINUTE)
+    diagnosis = diagnose(cluster.evidence(), cluster.get("deployments.apps", name))
+    assert diagnosis.first is not None and diagnosis.first.cause == "registry-unreachable"
+    (command,) = diagnosis.first.advice.commands
+    assert command.endswith(f" -- nslookup {host}")
+    assert registry(command.partition("--image=")[2].split()[0]) != registry(image)

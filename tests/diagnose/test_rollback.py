@@ -1,0 +1,100 @@
+"""When a diagnosis advises to go back to an earlier revision, and to which one."""
+
+import pytest
+from scenarios.cluster import NAMESPACE, ScenarioCluster
+
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.engine import diagnose
+from quorate.kube.clock import HOUR, MINUTE
+
+STS = "statefulsets.apps"
+
+
+@pytest.fixture
+def cluster() -> ScenarioCluster:
+    return ScenarioCluster(3)
+
+
+def diagnosis_of(cluster: ScenarioCluster, name: str) -> Diagnosis:
+    return diagnose(cluster.evidence(), cluster.get(STS, name))
+
+
+def undo_commands(diagnosis: Diagnosis) -> set[str]:
+    return {c for f in diagnosis.findings for c in f.advice.commands if "rollout undo" in c}
+
+
+def test_after_a_rollback_the_abandoned_revision_is_not_advised(cluster: ScenarioCluster) -> None:
+    name = cluster.statefulset()
+    good = cluster.get(STS, name)["spec"]["template"]
+    cluster.set_image(STS, name, "registry.example.com/app:slow")
+    cluster.run(10 * MINUTE)
+    cluster.edit(STS, name, lambda o: o["spec"].update(template=good))
+    cluster.run(10 * MINUTE)
+    cluster.inject("pod-crashing", pod=f"{name}-1", namespace=NAMESPACE)
+    cluster.run(10 * MINUTE)
+    diagnosis = diagnosis_of(cluster, name)
+    assert diagnosis.first is not None and diagnosis.first.cause == "crash-application"
+    assert not undo_commands(diagnosis)
+    assert not any(f.advice.remedies for f in diagnosis.findings), "--fix would refuse"
+
+
+def test_the_last_healthy_revision_is_advised_not_the_one_before_the_newest(cluster: ScenarioCluster) -> None:
+    """After a second bad update, `kubectl rollout undo` alone would go back to the first one."""
+    name = cluster.statefulset()
+    cluster.run(HOUR)
+    for fault in ("ImagePullBackOff", "CrashLoopBackOff"):
+        cluster.annotate_template(STS, name, fault=fault)
+        cluster.run(5 * MINUTE)
+        cluster.client.delete("pods", NAMESPACE, f"{name}-2")
+        cluster.run(5 * MINUTE)
+    diagnosis = diagnosis_of(cluster, name)
+    assert undo_commands(diagnosis) == {f"kubectl rollout undo statefulset/{name} -n {NAMESPACE} --to-revision=1"}
+
+
+def test_a_rollback_that_only_removes_a_field_has_its_time(cluster: ScenarioCluster) -> None:
+    """The writer that removes the field owns none afterwards, so the managedFields of the StatefulSet do not have the time."""
+    name = cluster.statefulset()
+    cluster.run(3 * HOUR)
+    patched = cluster.world.client(manager="kubectl-patch")
+    for value, duration in (("NeverReady", 10 * MINUTE), (None, 5 * MINUTE)):
+        template = {"metadata": {"annotations": {"sim.quorate.dev/fault": value}}}
+        patched.patch(STS, NAMESPACE, name, {"spec": {"template": template}})
+        patched = cluster.world.client(manager="kubectl-rollout")
+        cluster.run(duration)
+    diagnosis = diagnosis_of(cluster, name)
+    assert diagnosis.first is not None and diagnosis.first.cause == "broken-rollback"
+    assert diagnosis.first.confidence > 0.9 and not diagnosis.first.evidence_against
+    assert diagnosis.onset is not None and 14 * MINUTE < diagnosis.at - diagnosis.onset < 16 * MINUTE
+    assert any("changed 10m after the pod" in e.message for e in diagnosis.first.evidence_for)
+    assert not undo_commands(diagnosis)
+
+
+def test_a_first_revision_that_was_never_healthy_is_not_advised(cluster: ScenarioCluster) -> None:
+    name = cluster.statefulset(annotations={"fault": "ImagePullBackOff"})
+    cluster.annotate_template(STS, name, fault="CrashLoopBackOff")
+    cluster.run(MINUTE)
+    cluster.client.delete("pods", NAMESPACE, f"{name}-0")
+    cluster.run(5 * MINUTE)
+    diagnosis = diagnosis_of(cluster, name)
+    assert diagnosis.first is not None and diagnosis.first.cause == "crash-application"
+    assert not undo_commands(diagnosis)
+
+
+def test_an_update_is_not_blamed_if_pods_that_it_did_not_touch_fail_too(cluster: ScenarioCluster) -> None:
+    name = cluster.statefulset()
+    cluster.run(HOUR)
+    cluster.annotate_template(STS, name, fault="CrashLoopBackOff")
+    cluster.run(5 * MINUTE)
+
+    def update_rule() -> tuple[str, str]:
+        book = diagnosis_of(cluster, name).playbook
+        assert book is not None
+        return next((r.result, r.message) for r in book.rules if r.summary == "It began with an update")
+
+    assert update_rule()[0] == "correlated"
+    cluster.inject("pod-crashing", pod=f"{name}-0", namespace=NAMESPACE)
+    cluster.run(5 * MINUTE)
+    result, message = update_rule()
+    assert result == "not correlated" and f"{name}-0 is not of the newest revision" in message
+    crash = diagnosis_of(cluster, name).first
+    assert crash is not None and not any("newest revision" in e.message for e in crash.evidence_for)

@@ -1,0 +1,26 @@
+"""Members that come back without their data can outvote the one that has it."""
+
+from pathlib import Path
+
+import pytest
+
+from quorate.diagnose.dump_evidence import evidence_of_dump
+from quorate.diagnose.engine import diagnose
+from quorate.model.evidence import Evidence, collect
+
+CLAIMS = "persistentvolumeclaims"
+
+
+@pytest.mark.parametrize(("read", "kept", "scales"), [(True, True, True), (True, False, False), (False, False, False)])
+def test_a_group_is_scaled_back_only_to_members_with_data(read: bool, kept: bool, scales: bool) -> None:
+    dump = evidence_of_dump([Path(__file__).parent / "cases/etcd-scaled-to-one.tar.xz"])
+    [etcd] = dump.list("statefulsets.apps")
+    kinds = ("statefulsets.apps", "pods", "services", "events", "configmaps")
+    objects = [o for kind in kinds for o in dump.list(kind)]
+    for number in range(3 if kept else 1):
+        metadata = {"name": f"data-etcd-{number}", "namespace": "vault-store", "uid": f"claim-{number}"}
+        objects.append({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": {}})
+    known = frozenset({*kinds, CLAIMS} if read else kinds)
+    findings = diagnose(Evidence(collect(objects), dump.now, logs=dump.logs, read=known), etcd).findings
+    advice = next(f.advice for f in findings if f.cause == "scaled-below-members")
+    assert advice is not None and any("kubectl scale" in c for c in advice.commands) == scales

@@ -1,0 +1,56 @@
+"""What a diagnosis says about a set that quorate is changing. The scenario `change-unfinished` covers a paused rollout."""
+
+import pytest
+from scenarios.cluster import NAMESPACE, ScenarioCluster
+from tests.diagnose.test_readers import diagnose_live
+
+from quorate.diagnose.diagnosis import Diagnosis
+from quorate.diagnose.engine import diagnose
+from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.target import Target, TargetError
+from quorate.diagnose.unfinished_change import LABEL
+from quorate.kube.clock import MINUTE
+
+
+def begun(kind: str, **annotations: str) -> Diagnosis:
+    """Diagnose a set with a record, after its last member has got a template with these annotations."""
+    cluster = ScenarioCluster(2)
+    name = cluster.statefulset(updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": 2}})
+    cluster.create(
+        "configmaps", "v1", "ConfigMap", f"quorate-change-{name}", {}, metadata={"labels": {LABEL: kind}}, data={}
+    )
+    if annotations:
+        cluster.annotate_template("statefulsets.apps", name, **annotations)
+    cluster.run(10 * MINUTE)
+    evidence = cluster.evidence()
+    obj = evidence.get("statefulsets.apps", NAMESPACE, name)
+    assert obj is not None
+    return diagnose(evidence, obj)
+
+
+def test_a_resize_of_a_healthy_set_is_told() -> None:
+    found = begun("resize")
+    assert found.exit_code == 0
+    [finding] = found.findings
+    assert "a resize of StatefulSet/db is under way or was interrupted" in finding.sentence
+    assert finding.advice.commands == ("quorate resize statefulset/db -n prod",)
+
+
+def test_a_bad_rollout_is_aborted_and_not_undone_by_hand() -> None:
+    found = begun("rollout", fault="ImagePullBackOff")
+    assert found.first is not None and found.first.cause == "image-not-found"
+    assert found.first.advice.commands == ("quorate rollout abort statefulset/db -n prod",)
+    assert not any("rollout undo" in c or "partition" in c for f in found.findings for c in f.advice.commands)
+
+
+def test_a_set_that_an_interrupted_resize_has_deleted() -> None:
+    cluster = ScenarioCluster(2)
+    name = cluster.statefulset()
+    meta = {"labels": {LABEL: "resize"}}
+    cluster.create("configmaps", "v1", "ConfigMap", f"quorate-change-{name}", {}, metadata=meta, data={})
+    cluster.client.delete("statefulsets.apps", NAMESPACE, name, propagation="Orphan")
+    cluster.run(MINUTE)
+    with pytest.raises(TargetError, match=f"quorate resize statefulset/{name} -n {NAMESPACE}$"):
+        diagnose_live(cluster, DiagnosisRequest(((Target("StatefulSet", name, NAMESPACE), None),), NAMESPACE))
+    found = diagnose_live(cluster, DiagnosisRequest((), NAMESPACE))
+    assert {f.cause for d in found.diagnoses for f in d.findings} == {"change-unfinished"}

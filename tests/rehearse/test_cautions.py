@@ -1,0 +1,118 @@
+"""Warnings about the manifests themselves."""
+
+import io
+
+import pytest
+import yaml
+from rich.console import Console
+
+from quorate.drills.application_spec import NO_JUDGEMENT
+from quorate.drills.applications import application_specs
+from quorate.drills.manifests import Manifest
+from quorate.rehearse.cautions import cautions
+from quorate.rehearse.report.terminal import print_report
+
+
+def warnings_for(etcd) -> list[str]:
+    docs = etcd.docs()
+    given = [Manifest(f"a.yaml:{i + 1}", d) for i, d in enumerate(docs)]
+    specs = application_specs([d for d in docs if d["kind"] == "StatefulSet"], docs, NO_JUDGEMENT)
+    return list(cautions(given, [w for s in specs for w in s.workloads]))
+
+
+def test_the_good_example_has_no_warnings(etcd) -> None:
+    assert warnings_for(etcd) == []
+
+
+def headed(etcd) -> None:
+    etcd.service["spec"]["clusterIP"] = "10.96.0.7"
+
+
+@pytest.mark.parametrize(
+    ("spoil", "expected"),
+    [
+        (
+            lambda e: e.service["spec"].pop("publishNotReadyAddresses"),
+            "a.yaml:1: Service etcd publishes only ready members (no publishNotReadyAddresses)",
+        ),
+        (headed, "a.yaml:1: Service etcd is not headless (clusterIP: None)"),
+        (
+            lambda e: e.budget["spec"]["selector"]["matchLabels"].update(tier="db"),
+            "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests",
+        ),
+        (
+            lambda e: e.budget["metadata"].update(namespace="other"),
+            "a.yaml:2: PodDisruptionBudget etcd selects none of the pods in these manifests",
+        ),
+        (
+            lambda e: e.more.append({**e.budget, "metadata": {"name": "again"}}),
+            "a.yaml:4: the pods of etcd have 2 PodDisruptionBudgets, again and etcd: no pod with more than one can be evicted",
+        ),
+        (
+            lambda e: e.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0].update(
+                labelSelector={"matchExpressions": [{"key": "app", "operator": "In", "values": ["etcd"]}]}
+            ),
+            "a.yaml:3: podAntiAffinity of etcd over kubernetes.io/hostname selects none of the pods in these manifests",
+        ),
+        (
+            lambda e: e.pod["topologySpreadConstraints"][0].pop("labelSelector"),
+            "a.yaml:3: topologySpreadConstraints of etcd over topology.kubernetes.io/zone selects none",
+        ),
+        (
+            lambda e: e.spec.pop("podManagementPolicy"),
+            "a.yaml:3: the configuration of etcd-0 names all members, but OrderedReady creates etcd-1 only when etcd-0 is ready",
+        ),
+    ],
+)
+def test_each_problem_gives_one_warning(etcd, spoil, expected: str) -> None:
+    spoil(etcd)
+    (warning,) = warnings_for(etcd)
+    assert warning.startswith(expected)
+
+
+def test_rules_about_other_pods_are_fine(etcd) -> None:
+    etcd.more.append(
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p", "labels": {"noisy": "yes"}}, "spec": {}}
+    )
+    terms = etcd.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+    terms.append({"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"noisy": "yes"}}})
+    terms.append(
+        {"topologyKey": "kubernetes.io/hostname", "namespaces": ["x"], "labelSelector": {"matchLabels": {"a": "b"}}}
+    )
+    assert warnings_for(etcd) == []
+
+
+def test_rules_that_select_no_pods_do_not_spread_members(etcd, rehearse) -> None:
+    for term in etcd.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]:
+        term["labelSelector"] = {"matchLabels": {"app": "etcd"}}
+    del etcd.pod["topologySpreadConstraints"]
+    report = rehearse(etcd, "node-crash", prove=True)
+    assert report.outcomes[0].verdict == "fail" and [p.fix.id for p in report.fix_evaluation.fixes] == ["spread"]
+    assert report.warnings[0].endswith("selects none of the pods in these manifests")
+
+
+def test_members_that_look_for_each_other_need_the_governing_service(etcd) -> None:
+    """Whatever the names are that a script in the image makes. Without any Service the manifests are a part of something."""
+    etcd.container.update({"image": "zookeeper:3.9", "command": ["start"], "args": [], "env": []})
+    etcd.service["metadata"]["name"] = "clients"
+    assert any("Service etcd is not in these manifests" in w for w in warnings_for(etcd))
+    etcd.container["image"] = "nginx:1.27"
+    assert not any("Service etcd" in w for w in warnings_for(etcd))
+    etcd.container["image"], etcd.service = "zookeeper:3.9", {}
+    assert not any("Service etcd" in w for w in warnings_for(etcd))
+
+
+def test_a_missing_governing_service_is_the_thing_to_do(etcd, rehearse) -> None:
+    service, etcd.service = etcd.service, {}
+    report = rehearse(etcd, "pod-delete")
+    (warning,) = report.warnings
+    assert warning.startswith(
+        "a.yaml:2: Service etcd is not in these manifests: without it the names of etcd's members"
+    )
+    text = io.StringIO()
+    print_report(report, Console(file=text, width=120))
+    assert text.getvalue().endswith("To do: add Service etcd (see the warning). The drills assume that it exists.\n")
+    added = yaml.safe_load(warning.partition("Add: ")[2])
+    assert added["spec"].items() <= {**service["spec"]}.items()
+    etcd.service = added
+    assert rehearse(etcd, "pod-delete").warnings == ()

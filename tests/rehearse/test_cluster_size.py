@@ -1,0 +1,98 @@
+"""The simulated cluster has room for all pods at once, disks included."""
+
+import copy
+import json
+from typing import Any
+
+import pytest
+
+from quorate.kube.clock import MINUTE
+from quorate.kube.node_labels import HOSTNAME
+
+Obj = dict[str, Any]
+LOCAL = {
+    "apiVersion": "storage.k8s.io/v1",
+    "kind": "StorageClass",
+    "metadata": {"name": "disks"},
+    "provisioner": "kubernetes.io/no-provisioner",
+    "volumeBindingMode": "WaitForFirstConsumer",
+}
+
+
+def workload(kind: str, requests: Obj, **spec: Any) -> Obj:
+    labels = {"app": kind.lower()}
+    container = {"name": "main", "image": "example.org/a:1", "resources": {"requests": requests}}
+    template = {"metadata": {"labels": labels}, "spec": {"containers": [container]}}
+    spec = {"selector": {"matchLabels": labels}, "template": template, **spec}
+    return {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": kind.lower()}, "spec": spec}
+
+
+def named(etcd, name: str) -> list[Obj]:
+    """The example once more, under another name."""
+    documents: list[Obj] = json.loads(json.dumps(etcd.docs()).replace("etcd", name))
+    return documents
+
+
+def recovers(report) -> list[bool]:
+    return [o.recovery is not None for o in report.outcomes]
+
+
+def test_many_sets_of_large_pods(etcd, rehearse) -> None:
+    etcd.container["resources"] = {"requests": {"cpu": "3", "memory": "12Gi"}}
+    report = rehearse([d for i in range(5) for d in named(etcd, f"db{i}")], "node-crash")
+    assert recovers(report) == [True] * 5
+
+
+@pytest.mark.parametrize("kind", ["Deployment", "DaemonSet"])
+def test_other_workloads_need_room_too(etcd, rehearse, kind: str) -> None:
+    other = workload(kind, {"cpu": "3"}, **({"replicas": 12} if kind == "Deployment" else {}))
+    etcd.container["resources"] = {"requests": {"cpu": "3"}}
+    assert recovers(rehearse([other, *etcd.docs()], "node-crash")) == [True]
+
+
+@pytest.mark.parametrize("on_host", [{"hostNetwork": True}, {}])
+def test_pods_with_the_same_port_of_the_node(etcd, rehearse, on_host: Obj) -> None:
+    etcd.pod.update(on_host)
+    etcd.container["ports"] = [{"containerPort": 2379, **({} if on_host else {"hostPort": 2379})}]
+    assert recovers(rehearse([*named(etcd, "elm"), *named(etcd, "oak")], "node-crash")) == [True, True]
+
+
+def test_a_rule_that_spreads_one_set_does_not_spread_another(etcd, rehearse) -> None:
+    spread = named(etcd, "elm")
+    etcd.without_spread().without_probe().spec["podManagementPolicy"] = "OrderedReady"
+    report = rehearse([*spread, *named(etcd, "oak")], "node-crash")
+    assert "oak-0, oak-1 and oak-2 down" in next(o.why for o in report.outcomes if o.workload == "oak")
+
+
+def test_as_many_zones_as_anti_affinity_requires(etcd, rehearse) -> None:
+    etcd.spec["replicas"] = 5
+    (term,) = etcd.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+    term["topologyKey"] = "topology.kubernetes.io/zone"
+    report = rehearse(etcd, "pod-delete")
+    assert report.warnings == ("the cluster is assumed to have 5 zones, as anti-affinity keeps 5 pods apart",)
+
+
+def test_local_disks_stay_on_their_node(etcd, rehearse) -> None:
+    """Each node has disks, but a member finds its data only on its own."""
+    etcd.spec["volumeClaimTemplates"][0]["spec"]["storageClassName"] = "disks"
+    report = rehearse([LOCAL, *etcd.docs()], "node-drain", "pod-delete")
+    drained, deleted = (o.recovery for o in report.outcomes)
+    assert deleted < MINUTE < 5 * MINUTE < drained, "a member waits for the end of its node's maintenance"
+    assert report.warnings == ("each node is assumed to have disks of StorageClass disks for 2 members",)
+
+
+def test_volumes_of_the_manifests_are_used(etcd, rehearse) -> None:
+    def volume(number: int, **source: Any) -> Obj:
+        spec = {"capacity": {"storage": "8Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "disks", **source}
+        return {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": f"disk-{number}"}, "spec": spec}
+
+    def on(host: str) -> Obj:
+        expression = {"key": HOSTNAME, "operator": "In", "values": [host]}
+        return {"required": {"nodeSelectorTerms": [{"matchExpressions": [expression]}]}}
+
+    etcd.spec["volumeClaimTemplates"][0]["spec"]["storageClassName"] = "disks"
+    local = [volume(i, local={"path": "/d"}, nodeAffinity=on(f"metal-{i}")) for i in range(3)]
+    assert rehearse([LOCAL, *local, *copy.deepcopy(etcd).docs()], "pod-delete").warnings == ()
+    report = rehearse([*(volume(i, hostPath={"path": "/d"}) for i in range(3)), *etcd.docs()], "pod-delete")
+    (warning,) = report.warnings
+    assert "PersistentVolume disk-0 (and 2 more) is a folder of whichever node runs the pod" in warning

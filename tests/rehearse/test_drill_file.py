@@ -1,0 +1,123 @@
+"""The file format of drills: errors with their line, and the schema for editors."""
+
+from pathlib import Path
+
+import fastjsonschema
+import pytest
+import yaml
+
+from quorate.drills.drill import drills
+from quorate.drills.drill_file import DrillFileError, drill_schema, parse_drill
+from quorate.drills.steps import definitions
+from quorate.drills.steps.arguments import MEMBERS
+
+
+def test_a_step_may_be_a_name_or_have_one_value_or_several() -> None:
+    drill = parse_drill(
+        "planned: true\nsteps:\n- drain: {nodes: [leader, 2], within: 5m}\n- sleep: 1m\n- uncordon\n", "a.yaml", "a"
+    )
+    assert [(step.name, step.arguments) for step in drill.steps] == [
+        ("drain", {"nodes": ["leader", 2], "within": "5m"}),
+        ("sleep", {"duration": "1m"}),
+        ("uncordon", {}),
+    ]
+    assert [step.text for step in drill.steps] == ["drain leader, 2", "sleep 1m", "uncordon"]
+    assert (drill.name, drill.planned, drill.default) == ("a", True, True)
+
+
+@pytest.mark.parametrize(
+    ("text", "error"),
+    [
+        ("steps:\n- sleep: 1m\n- drian: leader\n", "a.yaml:3: there is no step drian: did you mean drain?"),
+        ("steps:\n- drain:\n    nodes: leader\n    in: 5m\n", "a.yaml:4: drain has no argument in"),
+        (
+            "steps:\n- sleep: 1m\n- delete-pod:\n    of: boss\n",
+            "a.yaml:4: delete-pod: of: expected members: leader, foll",
+        ),
+        (
+            "steps:\n- sleep: ten\n",
+            "a.yaml:2: sleep: duration: expected a duration such as 90s, 10m or 1h30m, not 'ten'",
+        ),
+        ("about: x\nsteps:\n- scale\n", "a.yaml:3: scale needs by: a number"),
+        (
+            "steps:\n- sleep: 1m\n  uncordon:\n",
+            "a.yaml:2: a step has one name, not 2: sleep, uncordon. Begin each with -",
+        ),
+        ("steps:\n- uncordon: now\n", "a.yaml:2: uncordon takes no arguments"),
+        ("steps:\n- random:\n    of:\n    - [sleep: 1m]\n    - [slep: 1m]\n", "a.yaml:5: there is no step slep"),
+        ("steps:\n- revert\n", "a.yaml:2: revert needs an update before it"),
+        ("about: 5\nsteps: [uncordon]\n", "a.yaml:1: about must be text"),
+        ("steps: [uncordon]\nplaned: true\n", "a.yaml:2: a drill has no field planed: did you mean planned?"),
+        ("about: x\n", "a.yaml:1: a drill needs steps"),
+        ("- a\n", "a.yaml:1: a drill has the fields about, planned, default, rank, steps"),
+        ("steps: [\n", "a.yaml:2: "),
+        ("", "a.yaml:1: a drill has the fields"),
+    ],
+)
+def test_errors_say_where_and_what_is_allowed(text: str, error: str) -> None:
+    with pytest.raises(DrillFileError) as caught:
+        parse_drill(text, "a.yaml", "a")
+    assert str(caught.value).startswith(error)
+
+
+def test_every_mistake_is_reported() -> None:
+    text = (
+        "planed: true\nabout: 5\nsteps:\n- drian: leader\n- drain: {nodes: boss, in: 5m}\n- uncordon\n- random:\n    of:\n"
+        "    - [slep: 1m]\n    - [scale]\n"
+    )
+    with pytest.raises(DrillFileError) as caught:
+        parse_drill(text, "a.yaml", "a")
+    assert [line.split(": ")[:2] for line in str(caught.value).splitlines()] == [
+        ["a.yaml:1", "a drill has no field planed"],
+        ["a.yaml:2", "about must be text"],
+        ["a.yaml:4", "there is no step drian"],
+        ["a.yaml:5", "drain"],
+        ["a.yaml:5", "drain has no argument in (there are nodes, within, maintenance)"],
+        ["a.yaml:9", "there is no step slep"],
+        ["a.yaml:10", "scale needs by"],
+    ]
+
+
+def test_the_schema_accepts_our_drills_and_refuses_what_the_reader_refuses() -> None:
+    check = fastjsonschema.compile(drill_schema())
+    from importlib import resources
+
+    for drill in drills():
+        text = (resources.files("quorate.drills") / "drills" / f"{drill.name}.yaml").read_text()
+        check(yaml.safe_load(text))
+    for bad in ({}, {"steps": ["scale"]}, {"steps": [{"sleep": "ten"}]}, {"steps": [{"drain": {"nodes": "boss"}}]}):
+        with pytest.raises(fastjsonschema.JsonSchemaException):
+            check(bad)
+
+
+def test_every_step_is_described() -> None:
+    assert all(d.about.endswith(".") and len(d.about) < 140 for d in definitions().values())
+
+
+@pytest.mark.parametrize(
+    ("value", "valid"),
+    [
+        ("all", True),
+        (3, True),
+        ("50%", True),
+        (["leader", "follower"], True),
+        (0, False),
+        (True, False),
+        ([], False),
+        ("0%", False),
+    ],
+)
+def test_members(value: object, valid: bool) -> None:
+    assert MEMBERS.is_valid(value) is valid
+
+
+def test_the_page_describes_every_drill_and_every_step() -> None:
+    page = (Path(__file__).parents[2] / "docs" / "drills.md").read_text()
+    for drill in drills():
+        row = f"| `{drill.name}`{' *' if drill.default else ''} | {drill.about.rstrip('.')} | {'yes' if drill.planned else 'no'} |"
+        assert row in page
+    for definition in definitions().values():
+        names = [
+            f"`{a.name}`" + (f" ({a.default})" if a.default and not a.required else "") for a in definition.arguments
+        ]
+        assert f"| `{definition.name}` | {', '.join(names)} | {definition.about.rstrip('.')} |" in page

@@ -1,0 +1,132 @@
+"""Without a StatefulSet, the message has a command for what was found."""
+
+import copy
+from typing import Any
+
+import pytest
+
+from quorate.drills.cluster_options import ClusterOptions
+from quorate.drills.manifests import Manifest
+from quorate.drills.ports import RehearsalError
+from quorate.rehearse.nothing_to_rehearse import nothing_to_rehearse
+
+CLAIM = {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "files"}}]}
+
+
+def message(source: str, api_version: str, kind: str, *, spec: Any = None, **meta: Any) -> str:
+    obj = {"apiVersion": api_version, "kind": kind, "metadata": {"name": "a", **meta}, "spec": spec or {}}
+    return nothing_to_rehearse([Manifest(source, obj)])
+
+
+def test_sets_without_replicas_can_be_given_some(rehearse, etcd) -> None:
+    etcd.spec["replicas"] = 0
+    with pytest.raises(RehearsalError, match=r"StatefulSet etcd has 0 replicas\. .*, add --replicas 3$"):
+        rehearse(etcd, "pod-delete")
+    assert rehearse(etcd, "pod-delete", cluster=ClusterOptions(replicas={"": 3})).workloads[0].replicas == 3
+    other = copy.deepcopy(etcd.set)
+    other["metadata"]["name"] = "other"
+    with pytest.raises(RehearsalError, match=r", add --replicas etcd=3$"):
+        rehearse([*etcd.docs(), other], "pod-delete")
+
+
+def test_deployments_without_replicas_can_be_given_one(rehearse) -> None:
+    container = {"name": "main", "image": "postgres:16"}
+    template = {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [container]}}
+    spec = {"replicas": 0, "selector": {"matchLabels": {"app": "db"}}, "template": template}
+    database = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "db"}, "spec": spec}
+    with pytest.raises(RehearsalError, match=r"Deployment db has 0 replicas\. .* with one, add --replicas 1$"):
+        rehearse([database], "pod-delete")
+    assert rehearse([database], "pod-delete", cluster=ClusterOptions(replicas={"": 1})).workloads[0].replicas == 1
+
+
+def test_a_web_application() -> None:
+    text = message("a.yaml:1", "apps/v1", "Deployment")
+    assert "runs no software that is known to hold data (if it does, say which: quorate.dev/judged-as)" in text
+
+
+def test_custom_resources_lead_to_what_their_operator_made() -> None:
+    text = message("a.yaml:1", "example.org/v1", "Queue", namespace="prod")
+    assert "an operator makes the pods of Queue a" in text
+    assert "quorate rehearse --from-cluster -n prod" in text
+    assert "kubectl get sts,deploy,pod,pvc,pdb,svc,cm -n prod -o yaml | quorate rehearse -" in text
+
+
+def custom(api_version: str, kind: str, name: str, spec: Any = None, **meta: Any) -> Manifest:
+    return Manifest(
+        "a.yaml:1", {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, **meta}, "spec": spec}
+    )
+
+
+KAFKA = "kafka.strimzi.io/v1beta2"
+WEB = custom("apps/v1", "Deployment", "web", {"replicas": 2})
+
+
+@pytest.mark.parametrize(
+    ("manifests", "title", "command"),
+    [
+        (
+            [
+                custom(KAFKA, "KafkaTopic", "orders"),
+                custom(KAFKA, "KafkaNodePool", "broker"),
+                custom(KAFKA, "Kafka", "main"),
+            ],
+            "Kafka main",
+            "kubectl get kafka.kafka.strimzi.io -A",
+        ),
+        (
+            [WEB, custom("postgresql.cnpg.io/v1", "Cluster", "pg", {"instances": 3}, namespace="db")],
+            "Cluster pg",
+            "quorate rehearse --from-cluster -n db,",
+        ),
+        (
+            [
+                custom(
+                    "argoproj.io/v1alpha1",
+                    "Application",
+                    "pg",
+                    {"destination": {"namespace": "db"}},
+                    namespace="argocd",
+                )
+            ],
+            "Application pg",
+            "quorate rehearse --from-cluster -n db,",
+        ),
+        (
+            [custom("helm.toolkit.fluxcd.io/v2", "HelmRelease", "pg", {"targetNamespace": "db"}, namespace="flux")],
+            "HelmRelease pg",
+            "quorate rehearse --from-cluster -n db,",
+        ),
+    ],
+)
+def test_the_custom_resource_with_members_is_named(manifests: list[Manifest], title: str, command: str) -> None:
+    text = nothing_to_rehearse(manifests)
+    assert f"an operator makes the pods of {title}." in text and command in text
+    assert text.endswith("-o yaml | quorate rehearse -")
+
+
+def test_custom_resources_without_pods_have_no_members() -> None:
+    found = [
+        custom("monitoring.coreos.com/v1", "ServiceMonitor", "a"),
+        custom("cert-manager.io/v1", "Certificate", "a"),
+    ]
+    assert "contain no StatefulSet with replicas (found: Certificate, ServiceMonitor)" in nothing_to_rehearse(found)
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"), [("Job", {"template": {"spec": CLAIM}}), ("Pod", CLAIM), ("DaemonSet", {"template": None})]
+)
+def test_other_workloads_can_be_played_by_hand(kind: str, spec: Any) -> None:
+    text = message("k8s/a.yaml:1", "v1" if kind == "Pod" else "apps/v1", kind, spec=spec)
+    assert f"{kind} a is no StatefulSet" in text and ("the claim files" in text) == (kind != "DaemonSet")
+    assert "kubectl apply -f k8s/a.yaml && quorate fault inject node-down node-0" in text
+
+
+@pytest.mark.parametrize(
+    ("skipped", "expected"),
+    [
+        ("", "these manifests contain no StatefulSet with replicas."),
+        ("values.yaml:1", "quorate rehearse --chart CHART -f values.yaml"),
+    ],
+)
+def test_no_objects_at_all(skipped: str, expected: str) -> None:
+    assert expected in nothing_to_rehearse([], skipped)

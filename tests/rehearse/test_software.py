@@ -1,0 +1,181 @@
+"""Small manifests of real software: what a deleted pod, a killed process and a lost machine cost.
+
+The times are those that were measured on real servers; docs/software.md names them. A test compares the catalogue with the measured
+figures; this one plays the whole way from the manifest to the verdict.
+"""
+
+import re
+
+import pytest
+
+from quorate.drills.application_spec import Judgement
+from quorate.drills.drill import drill_named
+from quorate.rehearse.rehearsing import rehearse_manifests
+from quorate.sources.manifests.reader import manifests_in
+
+MANIFEST = """
+apiVersion: v1
+kind: Service
+metadata: {{name: db}}
+spec: {{clusterIP: None, publishNotReadyAddresses: true, selector: {{app: db}}, ports: [{{port: 7000}}]}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {{name: config}}
+data:
+  server.conf: |
+    {config}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{name: db}}
+spec:
+  serviceName: db
+  replicas: {replicas}
+  podManagementPolicy: Parallel
+  selector: {{matchLabels: {{app: db}}}}
+  template:
+    metadata: {{labels: {{app: db}}}}
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - {{topologyKey: kubernetes.io/hostname, labelSelector: {{matchLabels: {{app: db}}}}}}
+      containers:
+      - name: db
+        image: {image}
+        command: [sh, -c, '{command}']
+        readinessProbe: {{exec: {{command: [sh, -c, '{probe}']}}}}
+        envFrom: [{{configMapRef: {{name: config}}}}]
+        volumeMounts: [{{name: data, mountPath: /data}}]
+  volumeClaimTemplates:
+  - metadata: {{name: data}}
+    spec: {{accessModes: [ReadWriteOnce], resources: {{requests: {{storage: 1Gi}}}}}}
+"""
+DRILLS = ("pod-delete", "leader-killed", "node-crash")
+SENTINEL = "redis-server /c & exec redis-sentinel /c"
+NEVER = 900
+"""Seconds after which an operator declares the lost machine out of service: until then nobody takes over."""
+
+
+@pytest.mark.parametrize(
+    ("image", "replicas", "command", "config", "outages"),
+    [
+        ("etcd", 3, "etcd", "x", ((0, 0.3), (1, 1.9), (1, 1.9))),
+        ("etcd", 3, "etcd --election-timeout=5000", "x", ((0, 0.3), (5, 9.5), (5, 9.5))),
+        ("zookeeper", 3, "zk", "x", ((0.8, 1.3), (0.5, 0.8), (10.5, 11))),
+        ("patroni", 2, "patroni", "ttl: 30", ((2.6, 2.9), (10, 31), (24, 32))),
+        ("redis", 3, SENTINEL, "sentinel down-after-milliseconds m 30000", ((30, 32), (10, 32), (30, 32))),
+        ("mariadb-galera", 3, "mysqld", "x", ((0, 0.4), (5.5, 10.4), (5.5, 6.5))),
+        ("nats", 3, "nats-server", "jetstream {{}}", ((0, 0.4), (4, 8.2), (4, 8))),
+        ("rabbitmq", 3, "rabbitmq-server", "x", ((0, 0.2), (0.1, 0.5), (5.5, 9.6))),
+        ("mongo", 3, "mongod --replSet rs0", "x", ((0, 2), (10, 12), (10, 12))),
+        ("postgres", 1, "postgres", "x", ((10, 30), (5, 30), (NEVER, NEVER + 60))),
+        ("mysql", 3, "echo super-read-only", "x", ((10, 30), (5, 30), (NEVER, NEVER + 60))),
+        ("cassandra", 3, "cassandra", "x", ((0, 0), (0, 0), (0, 0))),
+    ],
+)
+def test_time_without_writes(
+    image: str, replicas: int, command: str, config: str, outages: tuple[tuple[float, float], ...]
+) -> None:
+    text = MANIFEST.format(image=image, replicas=replicas, command=command, config=config.format(), probe="ping")
+    drills = [drill for name in DRILLS if (drill := drill_named(name)) is not None]
+    report = rehearse_manifests(manifests_in(text), drills, seed=1, prove=False, jobs=1)
+    assert report.workloads[0].is_known and len(report.outcomes) == len(DRILLS)
+    for outcome, (low, high) in zip(report.outcomes, outages, strict=True):
+        assert low <= outcome.longest_outage / 1e6 <= high + 0.2, (outcome.drill, outcome.why)
+        assert outcome.lost_writes == 0
+
+
+@pytest.mark.parametrize(
+    ("replicas", "drill", "why"),
+    [
+        (
+            6,
+            "node-crash",
+            r"no writes to one of 3 shards for 2\d(\.\d)?s, until a copy took over: db-0 down .*lost power\)",
+        ),
+        (6, "leader-killed", r"no writes to one of 3 shards for 11s, until it was back: db-0 down \(starting\)"),
+        (
+            3,
+            "node-crash",
+            r"no writes for 1\dm(\d+s)?: db-0 down \(node-\d lost power\); without a member of each shard all stop",
+        ),
+    ],
+)
+def test_a_shard_of_redis_cluster_fails_over_by_itself(replicas: int, drill: str, why: str) -> None:
+    text = MANIFEST.format(
+        image="redis",
+        replicas=replicas,
+        command="redis-server --cluster-enabled yes --appendonly yes",
+        config="x",
+        probe="ping",
+    )
+    found = drill_named(drill)
+    assert found is not None
+    report = rehearse_manifests(manifests_in(text), [found], seed=1, prove=False, jobs=1)
+    assert re.fullmatch(why, report.outcomes[0].why), report.outcomes[0].why
+
+
+@pytest.mark.parametrize(
+    ("on_boot", "drill", "verdict", "why"),
+    [
+        ("on", "pod-delete", "pass", "another member took over"),
+        ("off", "pod-delete", "fail", "START GROUP_REPLICATION"),
+        ("on", "restart-all", "fail", "wait for a person: start the group with group_replication_bootstrap_group=ON"),
+    ],
+)
+def test_what_group_replication_leaves_to_a_person(on_boot: str, drill: str, verdict: str, why: str) -> None:
+    config = f"group_replication_start_on_boot={on_boot}"
+    text = MANIFEST.format(image="mysql", replicas=3, command="mysqld", config=config, probe="mysqladmin ping")
+    found = drill_named(drill)
+    assert found is not None
+    report = rehearse_manifests(manifests_in(text), [found], seed=1, prove=False, jobs=1)
+    assert report.outcomes[0].verdict == verdict and why in report.outcomes[0].why
+    waits = "a restarted member waits for a person" in report.workloads[0].judged_as
+    assert waits == (on_boot == "off")
+
+
+@pytest.mark.parametrize(
+    ("image", "replicas", "command", "verdict", "why"),
+    [
+        ("etcd", 3, "etcd", "pass", "it came back by itself after 1.*s, with all data"),
+        ("postgres", 1, "postgres", "pass", "it came back by itself after 1.*s, with all data"),
+        ("memcached", 2, "memcached", "pass", "the others went on without it for 1.*s"),
+        ("mariadb-galera", 3, "mysqld", "fail", "wait for a person: start the member first whose grastate.dat"),
+        ("vault", 3, 'echo storage "raft"', "fail", "wait for a person: unseal it"),
+    ],
+)
+def test_a_restart_of_all_members_is_judged_by_how_they_come_back(
+    image: str, replicas: int, command: str, verdict: str, why: str
+) -> None:
+    text = MANIFEST.format(image=image, replicas=replicas, command=command, config="x", probe="ping")
+    drill = drill_named("restart-all")
+    assert drill is not None
+    (outcome,) = rehearse_manifests(manifests_in(text), [drill], seed=1, prove=False, jobs=1).outcomes
+    assert outcome.verdict == verdict and re.search(why, outcome.why), outcome.why
+
+
+@pytest.mark.parametrize(
+    ("config", "settings", "verdict"),
+    [("x", {}, "pass"), ("default_queue_type = classic", {}, "fail"), ("x", {"copies": "1"}, "fail")],
+)
+def test_classic_queues_are_away_with_their_member(config: str, settings: dict[str, str], verdict: str) -> None:
+    text = MANIFEST.format(image="rabbitmq", replicas=3, command="rabbitmq-server", config=config, probe="ping")
+    found = drill_named("pod-delete")
+    assert found is not None
+    judgement = Judgement(settings=settings)
+    report = rehearse_manifests(manifests_in(text), [found], seed=1, prove=False, jobs=1, judgement=judgement)
+    assert report.outcomes[0].verdict == verdict
+    assert ("Assumed: quorum queues" in report.workloads[0].judged_as) == (verdict == "pass")
+    assert (" to part of the data " in report.outcomes[0].why) == (verdict == "fail")
+
+
+@pytest.mark.parametrize(("script", "verdict"), [("", "fail"), ("redis-cli cluster meet $FIRST 6379 & ", "pass")])
+def test_a_redis_cluster_does_not_find_itself_at_new_addresses(script: str, verdict: str) -> None:
+    command = f"{script}redis-server --cluster-enabled yes --appendonly yes"
+    text = MANIFEST.format(image="redis", replicas=6, command=command, config="x", probe="ping")
+    found = drill_named("restart-all")
+    assert found is not None
+    (outcome,) = rehearse_manifests(manifests_in(text), [found], seed=1, prove=False, jobs=1).outcomes
+    assert outcome.verdict == verdict and ("cluster meet ADDRESS" in outcome.why) == (verdict == "fail"), outcome.why

@@ -1,0 +1,288 @@
+"""Verdicts and their reasons."""
+
+import pytest
+
+from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec
+from quorate.drills.applications import application_specs
+from quorate.drills.drill import Drill
+from quorate.drills.drill_runner import DrillLog
+from quorate.drills.models.history import GroupReport
+from quorate.drills.unavailability import Unavailability, UnavailableMember, deletion_cause, describe, join_words, worst
+from quorate.drills.verdict import judge
+from quorate.kube.clock import MILLISECOND, MINUTE, SECOND
+
+
+def spec(
+    image: str = "etcd", replicas: int = 3, claims: bool = True, command: str = "stolon-keeper"
+) -> ApplicationSpec:
+    """An application with one StatefulSet db."""
+    templates = [{"metadata": {"name": "data"}}] if claims else []
+    container = {"image": image, "command": [command]}
+    stateful_set = {
+        "kind": "StatefulSet",
+        "metadata": {"name": "db"},
+        "spec": {
+            "replicas": replicas,
+            "volumeClaimTemplates": templates,
+            "template": {"spec": {"containers": [container]}},
+        },
+    }
+    (found,) = application_specs([stateful_set], [stateful_set], NO_JUDGEMENT)
+    return found
+
+
+def sentinel() -> ApplicationSpec:
+    return spec("redis", command="redis-server --sentinel")
+
+
+def judged(outage=0, *, planned=True, lost=0, newest=0, away=(), of=None, **log):
+    outages = ((10 * SECOND, 10 * SECOND + outage),) if outage else ()
+    report = GroupReport(1.0, outages, outage, 0, lost, 0, (), newest, "two leaders" if newest > 100 else "lag")
+    unavailabilities = [Unavailability(10 * SECOND, tuple(away))]
+    return judge(of or spec(), Drill("x", "", planned, ()), DrillLog(**log), report, 0, unavailabilities)
+
+
+@pytest.mark.parametrize(
+    ("outage", "planned", "verdict"),
+    [
+        (0, True, "pass"),
+        (5 * SECOND, True, "pass"),
+        (5 * SECOND + 1, True, "fail"),
+        (5 * SECOND, False, "pass"),
+        (5 * SECOND + 1, False, "degraded"),
+        (MINUTE - 1, False, "degraded"),
+        (MINUTE, False, "fail"),
+    ],
+)
+def test_how_long_an_outage_may_last(outage: int, planned: bool, verdict: str) -> None:
+    assert judged(outage, planned=planned).verdict == verdict
+
+
+@pytest.mark.parametrize(
+    ("of", "outage", "verdict"),
+    [
+        (spec(replicas=1), 20 * SECOND, "degraded"),
+        (spec("postgres", 1), 20 * SECOND, "degraded"),
+        (spec("nginx", 1), 20 * SECOND, "degraded"),
+        (spec("postgres", 1), 2 * MINUTE, "fail"),
+    ],
+)
+def test_planned_work_on_software_without_a_takeover_costs_a_restart(of, outage: int, verdict: str) -> None:
+    assert judged(outage, of=of).verdict == verdict
+
+
+A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
+
+
+@pytest.mark.parametrize(
+    ("outcome", "verdict", "why"),
+    [
+        (judged(), "pass", "it accepted writes throughout"),
+        (judged(of=spec("nginx")), "pass", "it served throughout"),
+        (judged(1234 * MILLISECOND), "pass", "another member took over after 1.2s"),
+        (judged(1, of=spec(replicas=1)), "pass", "it served again after 100ms"),
+        (judged(refused_evictions=["x"]), "pass", "the budget delayed evictions until they were safe"),
+        (judged(notes=["a", "b"]), "pass", "it accepted writes throughout; a"),
+        (judged(manual_steps=["help"]), "degraded", "help"),
+        (judged(timeouts=["stuck"], manual_steps=["help"]), "fail", "stuck"),
+        (
+            judged(9 * SECOND, away=(A, B), timeouts=["stuck"]),
+            "fail",
+            "no writes for 9s: db-0 and db-1 down (evicted); 2 of 3 must serve; then stuck",
+        ),
+        (
+            judged(95 * SECOND, away=(A, B, C)),
+            "fail",
+            "no writes for 1m35s: db-0, db-1 and db-2 down (evicted); 2 of 3 must serve",
+        ),
+        (
+            judged(9 * SECOND, away=(A,)),
+            "fail",
+            "no writes for 9s, until another member took over: db-0 down (evicted)",
+        ),
+        (judged(9 * SECOND), "fail", "no writes for 9s; 2 of 3 must serve"),
+        (
+            judged(9 * SECOND, away=(A,), of=spec(replicas=1)),
+            "degraded",
+            "no writes for 9s: db-0 down (evicted); a single server: nobody takes over",
+        ),
+        (judged(9 * SECOND, away=(A,), of=spec("nginx", 1)), "degraded", "nothing served for 9s: db-0 down (evicted)"),
+        (
+            judged(9 * SECOND, away=(A, B), of=spec("x")),
+            "degraded",
+            "2 of 3 members at once did not run for 9s: db-0 and db-1 down (evicted); whether it works with the others is not known",
+        ),
+        (
+            judged(95 * SECOND, away=(A, B, C), of=spec("x")),
+            "fail",
+            "no member ran for 1m35s: db-0, db-1 and db-2 down (evicted)",
+        ),
+        (judged(lost=7, timeouts=["stuck"]), "fail", "7 acknowledged writes were lost with the volumes"),
+        (
+            judged(lost=7, of=spec(claims=False)),
+            "fail",
+            "7 acknowledged writes were lost with the pods, since they have no volumes",
+        ),
+        (
+            judged(lost=7, of=spec("x")),
+            "fail",
+            "data were lost with the volumes; whether other members have a copy is not known",
+        ),
+        (judged(newest=2), "degraded", "the newest writes were lost (2 at 100 a second): copies lag behind"),
+        (
+            judged(newest=6001),
+            "fail",
+            "the newest writes were lost (6001 at 100 a second): two members took writes at once",
+        ),
+        (
+            judged(2 * MINUTE, newest=6001, away=(A, B)),
+            "fail",
+            "no writes for 2m: db-0 and db-1 down (evicted); 2 of 3 must serve; "
+            "the newest writes were lost (6001 at 100 a second): two members took writes at once",
+        ),
+        (judged(newest=6001, of=spec("nginx")), "pass", "it served throughout"),
+        (
+            judged(2 * MINUTE, of=sentinel(), away=(A, B)),
+            "fail",
+            "no writes for 2m: db-0 and db-1 down (evicted); a takeover needs 2 of 3",
+        ),
+        (
+            judged(31 * SECOND, of=sentinel(), away=(A,)),
+            "fail",
+            "no writes for 31s, until another member took over: db-0 down (evicted)",
+        ),
+        (
+            judged(30 * SECOND, of=spec("stolon"), away=(A, B, C)),
+            "fail",
+            "no writes for 30s: db-0, db-1 and db-2 down (evicted); one of 3 is enough",
+        ),
+        (
+            judged(30 * SECOND, of=spec("stolon"), away=(A,)),
+            "degraded",
+            "no writes for 30s, until another member took over: db-0 down (evicted)",
+        ),
+        (
+            judged(30 * SECOND, of=spec("couchbase"), away=(A,)),
+            "degraded",
+            "no writes to part of the data for 30s, until it was back: db-0 down (evicted)",
+        ),
+        (
+            judged(9 * SECOND, of=spec("rethinkdb"), away=(A,)),
+            "fail",
+            "no writes to part of the data for 9s: db-0 down (evicted); 3 of 3 must serve for all data (each piece has one copy)",
+        ),
+        (judged(skipped="no need"), "skipped", "no need"),
+    ],
+)
+def test_why(outcome, verdict: str, why: str) -> None:
+    assert (outcome.verdict, outcome.why) == (verdict, why)
+
+
+def test_it_says_that_nobody_could_have_taken_over() -> None:
+    report = GroupReport(1.0, (), 0, 0, 0, 0, (), undecided=2 * MINUTE)
+    outcome = judge(sentinel(), Drill("x", "", True, ()), DrillLog(), report, 0, [])
+    assert outcome.why == "it accepted writes throughout; for 2m nobody could have taken over: that needs 2 of 3"
+
+
+@pytest.mark.parametrize(
+    ("outage", "verdict", "why"),
+    [
+        (0, "pass", "it served throughout"),
+        (15 * SECOND, "pass", "the others went on without it for 15s: nobody sees its pages"),
+        (20 * MINUTE, "degraded", "the others went on without it for 20m: nobody sees its pages; db-0 down (evicted)"),
+    ],
+)
+def test_the_others_go_on_without_a_helper(outage: int, verdict: str, why: str) -> None:
+    outcome = judged(outage, of=spec("provectuslabs/kafka-ui", 1), away=(A,))
+    assert (outcome.verdict, outcome.why) == (verdict, why)
+
+
+def test_the_facts_are_all_there() -> None:
+    outcome = judged(timeouts=["a"], manual_steps=["b"], refused_evictions=["c"], notes=["d"])
+    assert outcome.facts == ("a", "b", "c", "d")
+
+
+def test_what_is_not_known_is_no_outage() -> None:
+    outcome = judged(9 * SECOND, away=(A, B), of=spec("x"))
+    assert (outcome.availability, outcome.total_outage, outcome.longest_outage) == (1.0, 0, 0)
+
+
+def on(name, node, zone):
+    return UnavailableMember(name, "power", node, zone)
+
+
+@pytest.mark.parametrize(
+    ("away", "description"),
+    [
+        ((), ""),
+        ((on("a", "n1", "z1"),), "a down (n1 lost power)"),
+        ((on("a", "n1", "z1"), on("b", "n1", "z1")), "a and b down (n1 lost power)"),
+        ((on("a", "n1", "z1"), on("b", "n2", "z1")), "a and b down (z1 lost power)"),
+        ((on("a", "n1", "z1"), on("b", "n2", "z2")), "a and b down (z1 and z2 lost power)"),
+        ((on("a", "n1", ""), on("b", "n2", "")), "a and b down (n1 and n2 lost power)"),
+        (
+            (UnavailableMember("a", "evicted"), UnavailableMember("b", "deleted"), UnavailableMember("c", "evicted")),
+            "a and c down (evicted) and b down (deleted)",
+        ),
+    ],
+)
+def test_describe(away, description: str) -> None:
+    assert describe(away) == description
+
+
+@pytest.mark.parametrize(
+    ("words", "text"),
+    [
+        ([], ""),
+        (["a"], "a"),
+        (["a", "b"], "a and b"),
+        (["a", "b", "c"], "a, b and c"),
+        ("abcdefgh", "a, b, c and 5 more"),
+    ],
+)
+def test_join_words(words, text: str) -> None:
+    assert join_words(words) == text
+
+
+def test_worst_is_the_first_with_most_unavailable_members() -> None:
+    moments = [
+        Unavailability(1, (A, B, C)),
+        Unavailability(5, (A,)),
+        Unavailability(6, (A, B)),
+        Unavailability(7, (B, C)),
+        Unavailability(9, (A, B, C)),
+    ]
+    assert worst(moments, 5, 9) is moments[2]
+    assert worst(moments, 2, 3) is None
+
+
+def pod(revision="old", **conditions):
+    return {
+        "metadata": {"name": "db-2", "labels": {"controller-revision-hash": revision}},
+        "status": {"conditions": [{"type": k, "status": "True", "reason": v} for k, v in conditions.items()]},
+    }
+
+
+def owner(replicas=3, update="old", generation=1, observed=1, start=0):
+    return {
+        "metadata": {"generation": generation},
+        "spec": {"replicas": replicas, "ordinals": {"start": start}},
+        "status": {"updateRevision": update, "observedGeneration": observed},
+    }
+
+
+@pytest.mark.parametrize(
+    ("gone", "of", "cause"),
+    [
+        (pod(), owner(), "deleted"),
+        (pod(), None, "deleted"),
+        (pod(DisruptionTarget="EvictionByEvictionAPI"), owner(update="new"), "evicted"),
+        (pod(DisruptionTarget="DeletionByTaintManager"), owner(update="new"), "deleted"),
+        (pod(), owner(update="new"), "replaced by the update"),
+        (pod(), owner(generation=2), "replaced by the update"),
+        (pod(), owner(replicas=2, generation=2), "removed by the scale-down"),
+        (pod(), owner(replicas=2, start=1), "deleted"),
+    ],
+)
+def test_deletion_cause(gone, of, cause: str) -> None:
+    assert deletion_cause(gone, of) == cause

@@ -1,0 +1,96 @@
+"""The short ways for usual values give the same results as the rules themselves, whatever was validated before."""
+
+import ipaddress
+import re
+from typing import Any
+
+from hypothesis import given
+from hypothesis import strategies as st
+
+from quorate.kube import names
+from quorate.kube.decode_scalars import SCALARS, FastPathError
+from quorate.kube.times import micro_time_text, parse_time
+from quorate.simulator.apiserver.defaults import default
+from quorate.simulator.apiserver.validation import claim_specs, persistentvolume, pod, texts, workloads
+from quorate.simulator.apiserver.validation.endpointslice import special_errors
+
+Obj = dict[str, Any]
+NAMES = st.sampled_from(["", "a", "web-0-scratch", "a.b", "A", "a" * 250])
+CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+OCTETS = st.sampled_from(["0", "1", "00", "01", "99", "127", "169", "199", "224", "249", "254", "255", "256", "", "٣"])
+
+
+@given(st.lists(st.tuples(st.sampled_from(["web-0", "a" * 250]), NAMES, NAMES, NAMES), min_size=2), st.booleans())
+def test_pods_of_a_template(pods: list[tuple[str, str, str, str]], has_ephemeral: bool) -> None:
+    for name, hostname, node, claim in [("web-0", "a", "a", "a"), *pods]:
+        volumes: list[Obj] = [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}]
+        if has_ephemeral:
+            volumes.append({"name": "scratch", "ephemeral": {"volumeClaimTemplate": {"spec": CLAIM}}})
+        container = {"name": "c", "image": "i", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+        spec = {"containers": [container], "volumes": volumes, "hostname": hostname, "nodeName": node}
+        obj = default("pods", {"metadata": {"name": name}, "spec": spec})
+        assert pod.validate(obj) == pod._spec(obj["spec"], name)
+
+
+@given(st.lists(st.tuples(NAMES, NAMES), min_size=2))
+def test_claims_and_volumes_of_a_template(cases: list[tuple[str, str]]) -> None:
+    for name, storage_class in [("a", "a"), *cases]:
+        claim = {**CLAIM, "volumeName": name, "storageClassName": storage_class}
+        assert claim_specs.claim_spec(claim, "spec") == claim_specs._claim_spec(claim, "spec")
+        volume = {
+            "accessModes": ["ReadWriteOnce"],
+            "capacity": {"storage": "1Gi"},
+            "claimRef": {"name": name},
+            "csi": {"driver": "d", "volumeHandle": name},
+            "storageClassName": storage_class,
+        }
+        assert persistentvolume.validate({"spec": volume}) == persistentvolume._spec(volume)
+
+
+COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas", "observedGeneration")
+
+
+@given(st.dictionaries(st.sampled_from(COUNTS), st.integers(-1, 3)))
+def test_counts_of_a_status(status: Obj) -> None:
+    errors = workloads.not_negative_counts(status, *COUNTS) + workloads.not_greater(
+        status, "replicas", "", *COUNTS[1:4]
+    )
+    errors += workloads.not_greater(status, "readyReplicas", "", "availableReplicas")
+    assert workloads.has_plausible_counts(status) == (not errors)
+
+
+@given(st.text("aZ0-_.\né", max_size=6))
+def test_names_are_judged_by_the_expressions_in_their_messages(text: str) -> None:
+    for rule in (
+        names.qualified_name_errors,
+        names.label_value_errors,
+        names.dns1123_label_errors,
+        names.dns1123_subdomain_errors,
+        names.dns1035_label_errors,
+    ):
+        expression = rule("?")[0].partition("used for validation is '")[2].removesuffix("')")
+        assert bool(rule(text)) == (re.fullmatch(expression, text) is None)
+
+
+@given(st.lists(OCTETS, min_size=4, max_size=4).map(".".join))
+def test_addresses(text: str) -> None:
+    try:
+        address = ipaddress.IPv4Address(text)
+    except ValueError:
+        assert not texts.IPV4.fullmatch(text)
+        return
+    assert texts.IPV4.fullmatch(text)
+    is_special = address.is_unspecified or address.is_loopback or address.is_link_local or text.startswith("224.0.0.")
+    assert bool(special_errors(text)) == is_special
+
+
+@given(st.sampled_from([".000000Z", ".123456Z", ".123456+01:00", ".12345Z", ".123456Z\n", "Z", ""]))
+def test_micro_times_of_a_known_second(rest: str) -> None:
+    (_, time), (_, micro_time), text = SCALARS["time"], SCALARS["microtime"], f"2026-01-01T00:00:00{rest}"
+    assert time is not None and micro_time is not None
+    time("2026-01-01T00:00:00Z")
+    try:
+        found = micro_time(text)
+    except FastPathError:
+        found = None
+    assert found == (micro_time_text(parse_time(text)) if re.fullmatch(r"\.\d{6}(Z|\+01:00)", rest) else None)

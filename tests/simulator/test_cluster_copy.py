@@ -1,0 +1,35 @@
+"""A world made of a live cluster's objects."""
+
+from functools import partial
+from typing import Any
+
+from tests.change.cluster import NAME, NAMESPACE, world_with_set
+
+from quorate.change import resize
+from quorate.change.changing import rehearse_change
+from quorate.change.decision import Done
+from quorate.simulator.cluster_copy import OF_CLUSTER, OF_NAMESPACE, copy_of_cluster
+
+
+def as_before_1_34(obj: dict[str, Any]) -> dict[str, Any]:
+    """Return a set or a revision as older API servers write its template."""
+    inside = obj["spec"] if "spec" in obj else obj["data"]["spec"]
+    template = {**inside["template"], "metadata": {"creationTimestamp": None, **inside["template"]["metadata"]}}
+    if "spec" in obj:
+        return {**obj, "spec": {**inside, "template": template}}
+    return {**obj, "data": {"spec": {"template": template}}}
+
+
+def test_templates_of_older_servers_are_those_of_their_pods() -> None:
+    live = world_with_set()
+    objects = {
+        resource: list(live.reader.list(resource, NAMESPACE if resource in OF_NAMESPACE else None))
+        for resource in (*OF_NAMESPACE, *OF_CLUSTER)
+    }
+    for resource in ("statefulsets.apps", "controllerrevisions.apps"):
+        objects[resource] = [as_before_1_34(obj) for obj in objects[resource]]
+    world = copy_of_cluster(objects, NAMESPACE, live.now)
+    begin = partial(resize.begin, sizes={"data": "2Gi"}, fields={})
+    rehearsal = rehearse_change(world, NAMESPACE, NAME, begin, resize.MACHINE)
+    assert isinstance(rehearsal.result, Done), rehearsal.result
+    assert rehearsal.restarted == ()
