@@ -9,9 +9,9 @@ from statistics import median
 from quorate.drills.cluster_options import ZONES
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import drill_named
-from quorate.drills.manifests import Manifest
 from quorate.drills.requirements import cluster_requirements
 from quorate.drills.trial import NO_RECORDING, run_drill
+from quorate.model.manifests import Manifest
 from quorate.rehearse.rehearsing import WorldFactory
 from quorate.sources.manifests.reader import read_manifests
 

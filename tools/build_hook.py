@@ -9,9 +9,9 @@ SOURCE = Path(__file__).parents[1] / "src"
 
 def compile_folders() -> None:
     sys.path.insert(0, str(SOURCE))
-    from quorate.diagnose import log_phrases, playbook
+    from quorate.diagnose import playbook
     from quorate.kube.compiled import COMPILED
-    from quorate.software import entry
+    from quorate.software import entry, log_phrases
 
     for files in (log_phrases.phrase_folder(), playbook.FILES, entry.FILES):
         (files.folder / COMPILED).write_bytes(files.compile())

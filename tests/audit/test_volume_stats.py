@@ -6,8 +6,8 @@ from typing import Any, cast
 import pytest
 from tests.checks.storage import Example
 
-from quorate.audit.volume_stats import VolumeStats, stats_queries
 from quorate.audit.volume_stats_input import with_stats_of_kubelets, with_stats_of_prometheus
+from quorate.model.measurements import VolumeStats, stats_queries
 from quorate.sources.cluster.client import ClusterClient, StatusError
 from quorate.sources.prometheus import Prometheus
 

@@ -13,7 +13,6 @@ from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.restore_cleanup import read_leftovers
 from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform
 from quorate.change.run import Event
-from quorate.diagnose.fixing.cluster_writer import RequestError
 from quorate.diagnose.fixing.steps import Create
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.errors import StatusError
@@ -24,6 +23,7 @@ from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, SNAPSHOTS
 from quorate.simulator.nodes.simulated.annotations import REGISTRY_DOWN
 from quorate.simulator.world import World, world_from_bytes
+from quorate.sources.cluster.cluster_writer import RequestError
 
 Obj = dict[str, Any]
 DRILL = restore.drill_namespace(NAMESPACE, NAME)

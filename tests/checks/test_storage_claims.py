@@ -7,7 +7,7 @@ from tests.audit.auditing import audited
 from tests.checks.storage import Example, detected, live_database
 
 from quorate.audit.finding import Finding, Undecided
-from quorate.audit.volume_stats import VolumeStats, stats_of_summary
+from quorate.model.measurements import VolumeStats, stats_of_summary
 from quorate.simulator.runtime.plan import Obj
 
 GI = 2**30

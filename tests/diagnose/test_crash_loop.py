@@ -4,10 +4,10 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.crash_loop import crash_loop_start, estimated_start
-from quorate.diagnose.pod_state import state_of
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import parse_time
 from quorate.model.events import Event
+from quorate.model.pod_state import state_of
 
 NOW = parse_time("2026-01-01T12:00:00Z")
 FIRST, ENDED = NOW - 19 * MINUTE, NOW - 4 * MINUTE

@@ -3,7 +3,7 @@
 import pytest
 
 from quorate.diagnose.deciding_line import deciding_line
-from quorate.diagnose.log_lines import parse_lines
+from quorate.model.logs.lines import parse_lines
 
 PYTHON = """\
 Traceback (most recent call last):

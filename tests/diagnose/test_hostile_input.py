@@ -8,13 +8,13 @@ import orjson
 import pytest
 
 from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.log_lines import parse_lines
-from quorate.diagnose.log_messages import messages_of
 from quorate.diagnose.pods_with_labels import with_labels
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
 from quorate.model.evidence import Evidence, collect
+from quorate.model.logs.lines import parse_lines
+from quorate.model.logs.messages import messages_of
 from quorate.sources.dump.reader import DumpError
 
 META = {"namespace": "shop", "creationTimestamp": "2026-01-01T00:00:00Z"}

@@ -2,9 +2,9 @@
 
 import pytest
 
-from quorate.diagnose.latest import cluster_time, dump_time
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import parse_time
+from quorate.model.evidence_time import cluster_time, dump_time
 
 NEWEST = parse_time("2026-03-01T12:00:00Z")
 OBJECTS = [{"kind": "Pod", "metadata": {"creationTimestamp": "2026-03-01T12:00:00Z"}}]

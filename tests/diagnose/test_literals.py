@@ -2,8 +2,8 @@
 
 import pytest
 
-from quorate.diagnose.literals import alternatives_of, literals_of
-from quorate.diagnose.log_phrases import PhraseIndex, built_in
+from quorate.software.literals import alternatives_of, literals_of
+from quorate.software.log_phrases import PhraseIndex, built_in
 
 
 @pytest.mark.parametrize(

@@ -6,12 +6,12 @@ import pytest
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes.requests_fail import ANSWERED
-from quorate.diagnose.log_lines import parse_lines
-from quorate.diagnose.log_messages import LogMessage, messages_of
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_time, time_text
 from quorate.model.evidence import Evidence, collect
+from quorate.model.logs.lines import parse_lines
+from quorate.model.logs.messages import LogMessage, messages_of
 
 REFUSED = "dial tcp 10.96.0.9:5432: connect: connection refused"
 

@@ -9,9 +9,10 @@ import pytest
 import yaml
 
 from quorate.cli.main import main
-from quorate.diagnose.log_lines import parse_lines
-from quorate.diagnose.log_messages import HARMLESS, message_in
-from quorate.diagnose.log_phrases import (
+from quorate.kube.compiled import COMPILED
+from quorate.model.logs.lines import parse_lines
+from quorate.model.logs.messages import HARMLESS, message_in
+from quorate.software.log_phrases import (
     FOLDER,
     Phrase,
     PhraseIndex,
@@ -21,7 +22,6 @@ from quorate.diagnose.log_phrases import (
     parse,
     phrase_folder,
 )
-from quorate.kube.compiled import COMPILED
 
 FILES = sorted(f.name for f in resources.files(FOLDER).iterdir() if f.name.endswith(".yaml"))
 
@@ -122,7 +122,7 @@ def test_only_a_changed_file_of_phrases_is_parsed_again(tmp_path: Path, monkeypa
     (tmp_path / COMPILED).write_bytes(phrase_folder(tmp_path).compile())
     (tmp_path / "b.yaml").write_text(changed)
     spy = Mock(wraps=parse)
-    monkeypatch.setattr("quorate.diagnose.log_phrases.parse", spy)
+    monkeypatch.setattr("quorate.software.log_phrases.parse", spy)
     phrases, expected = read_folder(tmp_path), (*parse(OWN, "", checked=False), *parse(changed, "", checked=False))
     assert [(p, p.literals) for p in phrases] == [(p, p.literals) for p in expected]
     assert [call.args[1] for call in spy.call_args_list] == ["b.yaml"]

@@ -2,9 +2,9 @@
 
 import pytest
 
-from quorate.diagnose.log_lines import parse_lines
-from quorate.diagnose.log_times import named_time
 from quorate.kube.times import parse_time
+from quorate.model.logs.lines import parse_lines
+from quorate.model.logs.times import named_time
 
 
 @pytest.mark.parametrize(

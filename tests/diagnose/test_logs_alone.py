@@ -6,8 +6,8 @@ import pytest
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.unseen import UNNAMED_CONTAINER
 from quorate.model.evidence import Evidence, collect
+from quorate.model.unseen import UNNAMED_CONTAINER
 
 
 def diagnose_log(*lines: str, name: str = "db-0") -> Diagnosis:

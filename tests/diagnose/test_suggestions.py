@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorate.diagnose.suggestions import is_respelt
+from quorate.kube.suggestions import is_respelt
 
 
 @pytest.mark.parametrize(

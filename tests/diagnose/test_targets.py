@@ -10,7 +10,6 @@ from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
 from quorate.cli.diagnose_fix import _FixPrinter
-from quorate.diagnose.fixing.cluster_writer import RequestError
 from quorate.diagnose.fixing.result import FixResult, report, report_all
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.fixing.steps import Delete, Fix
@@ -19,6 +18,7 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import parse_target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.sources.cluster.api_writer import ApiWriter
+from quorate.sources.cluster.cluster_writer import RequestError
 
 Obj = dict[str, Any]
 STS, DEPLOY, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"

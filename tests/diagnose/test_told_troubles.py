@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.diagnose.told_troubles import ToldTrouble, told_trouble, troubles
+from quorate.sources.kubectl_text.told_troubles import ToldTrouble, told_trouble, troubles
 
 PASTED = Path(__file__).parent / "pasted"
 

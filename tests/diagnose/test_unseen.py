@@ -9,8 +9,8 @@ import pytest
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.dump_evidence import evidence_of_dump
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.unseen import without_unseen
 from quorate.kube.times import parse_time
+from quorate.model.unseen import without_unseen
 
 Obj = dict[str, Any]
 

@@ -8,7 +8,7 @@ from rich.console import Console
 
 from quorate.drills.application_spec import NO_JUDGEMENT
 from quorate.drills.applications import application_specs
-from quorate.drills.manifests import Manifest
+from quorate.model.manifests import Manifest
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.report.terminal import print_report
 

@@ -13,12 +13,12 @@ from hypothesis import strategies as st
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.drill import default_drills, drill_named
 from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.manifests import Manifest
 from quorate.drills.requirements import cluster_requirements
 from quorate.drills.steps.workload import delete_blocking_pods
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
+from quorate.model.manifests import Manifest
 from quorate.rehearse.alerts.sampling import Scrape
 from quorate.rehearse.rehearsing import WorldFactory, rehearse_manifests
 from quorate.rehearse.report.data import report_data

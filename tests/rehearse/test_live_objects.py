@@ -1,9 +1,9 @@
 """The output of `kubectl get -o yaml` can be rehearsed like manifests."""
 
 from quorate.drills.live_objects import to_manifests
-from quorate.drills.manifests import Manifest
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.clock import MINUTE
+from quorate.model.manifests import Manifest
 from quorate.simulator.world import create_world
 
 KINDS = (

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.drills.manifests import Manifest
 from quorate.drills.requirements import cluster_requirements
+from quorate.model.manifests import Manifest
 
 
 def pods(spec, kind="StatefulSet", **more):

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.manifests import Manifest
-from quorate.drills.retired_versions import read_as_successors
+from quorate.model.manifests import Manifest
+from quorate.model.retired_versions import read_as_successors
 
 LABELS = {"app": "a"}
 TEMPLATE = {"metadata": {"labels": LABELS}, "spec": {"containers": [{"name": "a", "image": "a"}]}}

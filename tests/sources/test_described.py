@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.told_troubles import told_trouble
 from quorate.sources.kubectl_text.reader import read_text
+from quorate.sources.kubectl_text.told_troubles import told_trouble
 
 Obj = dict[str, Any]
 

@@ -28,7 +28,7 @@ from tests.sources.dump_layouts import (
 
 from quorate.diagnose.dump_evidence import evidence_for_targets
 from quorate.diagnose.target import parse_target
-from quorate.diagnose.unseen import UNNAMED_CONTAINER
+from quorate.model.unseen import UNNAMED_CONTAINER
 from quorate.sources.dump import reader as dump_module
 from quorate.sources.dump import slices
 from quorate.sources.dump import text as dump_text

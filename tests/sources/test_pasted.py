@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.dump_evidence import evidence_of_dump
-from quorate.diagnose.unseen import UNNAMED
 from quorate.kube.times import parse_time
+from quorate.model.unseen import UNNAMED
 from quorate.sources.dump.reader import DumpError
 from quorate.sources.kubectl_text.commands import parse_command
 from quorate.sources.kubectl_text.content import Pasted

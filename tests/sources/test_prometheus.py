@@ -13,8 +13,8 @@ from threading import Thread
 import pytest
 from tests.programs import program
 
-from quorate.audit.volume_stats import stats_queries
 from quorate.kube.clock import SECOND
+from quorate.model.measurements import stats_queries
 from quorate.sources.alerts import InputError
 from quorate.sources.prometheus import Prometheus
 

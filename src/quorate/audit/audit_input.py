@@ -7,13 +7,13 @@ from typing import Literal
 from quorate.audit.changes import ObjectRef
 from quorate.audit.monitoring import NO_MONITORING, Monitoring
 from quorate.audit.resources import AUTOSCALERS, DEPLOYMENTS, SETS, is_namespaced
-from quorate.audit.volume_stats import ClaimKey, VolumeStats
-from quorate.drills.common_namespace import in_common_namespace
-from quorate.drills.manifests import Manifest, is_helm_test, latest, name_of
-from quorate.drills.retired_versions import read_as_successors
 from quorate.kube.indexer import Indexer
 from quorate.kube.well_formed import well_formed
 from quorate.model.evidence import Evidence, resource_of
+from quorate.model.manifests import Manifest, is_helm_test, latest, name_of
+from quorate.model.measurements import ClaimKey, VolumeStats
+from quorate.model.retired_versions import read_as_successors
+from quorate.sources.manifests.common_namespace import in_common_namespace
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,6 @@ from quorate.diagnose.managed_fields import spec_writes
 from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec
 from quorate.drills.applications import applications_of, software_set
 from quorate.drills.deployments import as_rehearsed, holds_data, mounts_claim
-from quorate.drills.manifests import Manifest
 from quorate.drills.member_sets import pod_labels
 from quorate.drills.operator_sets import with_equivalent_sets
 from quorate.drills.workload import AnnotationError, Workload, title_of
@@ -18,6 +17,7 @@ from quorate.kube.config_references import config_references
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished
 from quorate.kube.selectors import matches
+from quorate.model.manifests import Manifest
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import SettingError
 

@@ -12,9 +12,9 @@ from quorate.audit.simulator import WorldSimulator
 from quorate.audit.volume_stats_input import with_stats_of_dump
 from quorate.checks import Check, load
 from quorate.diagnose.dump_evidence import read_repaired
-from quorate.diagnose.latest import NOW_HINT
-from quorate.drills.manifests import Manifest
 from quorate.kube.api_resources import by_resource
+from quorate.model.evidence_time import NOW_HINT
+from quorate.model.manifests import Manifest
 from quorate.sources.dump.reader import DumpFiles
 from quorate.sources.manifests.reader import Manifest as ManifestDocument
 from quorate.system.parallel import ParallelMap

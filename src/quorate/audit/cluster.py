@@ -8,10 +8,10 @@ from quorate.audit.engine import ignore_progress
 from quorate.audit.reading import LISTINGS, Listing, ReadSoFar
 from quorate.audit.resources import SETS, is_namespaced
 from quorate.audit.volume_stats_input import with_stats_of_kubelets
-from quorate.diagnose.latest import latest_time, time_of_cluster
 from quorate.kube.api_resources import by_resource
 from quorate.kube.indexer import Indexer
 from quorate.model.evidence import Evidence, UnreadResource, collect
+from quorate.model.evidence_time import latest_time, time_of_cluster
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import NOT_SERVED, ClusterClient, StatusError
 

@@ -8,9 +8,9 @@ from typing import Any
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.checks import load, no_such_check
-from quorate.diagnose.suggestions import nearest
 from quorate.drills.drill_file import Path, line_of
 from quorate.kube import go_yaml, yaml_documents
+from quorate.kube.suggestions import nearest
 
 FILE_NAME = ".quorate.yaml"
 CONDITIONS = ("check", "kind", "namespace", "name", "labels")

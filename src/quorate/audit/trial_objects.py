@@ -10,9 +10,9 @@ from quorate.drills.application_spec import NO_JUDGEMENT
 from quorate.drills.applications import SETTINGS, software_set
 from quorate.drills.deployments import as_rehearsed
 from quorate.drills.live_objects import without_server_fields
-from quorate.drills.manifests import Manifest
 from quorate.drills.workload import named_claims
 from quorate.kube.claims import storage_class_name
+from quorate.model.manifests import Manifest
 from quorate.rehearse.fixes import Fix as RehearsedFix
 from quorate.simulator.nodes.simulated.images import name_error
 from quorate.simulator.runtime.plan import Obj

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from quorate.audit.audit_input import AuditInput
 from quorate.audit.resources import PODS
-from quorate.audit.volume_stats import stats_of_series, stats_of_summary, stats_queries
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import claim_names, phase
+from quorate.model.measurements import stats_of_series, stats_of_summary, stats_queries
 from quorate.sources.cluster.client import ClusterClient, StatusError
 from quorate.sources.dump.reader import DumpFiles
 from quorate.sources.dump.summaries import kubelet_summaries

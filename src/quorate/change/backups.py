@@ -7,7 +7,6 @@ from typing import Any
 from quorate.change.restored_pod import template_names
 from quorate.change.velero import newest_velero_backup, started_at
 from quorate.change.view import SetView, ordinals
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Ref
 from quorate.kube.clock import Instant
 from quorate.model.events import instant
@@ -20,6 +19,7 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     source_claim,
     status_of,
 )
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 

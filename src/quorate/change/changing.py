@@ -11,10 +11,8 @@ from quorate.change.machine import Begin, Machine
 from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
 from quorate.change.view import SetView, read_view
 from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch, Ref
 from quorate.diagnose.fixing.targets import WorldTransport
-from quorate.diagnose.latest import cluster_time
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
@@ -22,6 +20,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.model.evidence_time import cluster_time
 from quorate.simulator.apiserver.store.store import Change
 from quorate.simulator.cluster_copy import copy_of_cluster, read_objects, simulated
 from quorate.simulator.controllers import statefulset
@@ -30,6 +29,7 @@ from quorate.simulator.runtime.plan import Key
 from quorate.simulator.world import World
 from quorate.sources.cluster.api_writer import ApiWriter
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 DIAGNOSE = lazy_regex(r"(?:why: )?quorate diagnose (\w+)/(\S+) -n [\w-]+")

@@ -12,7 +12,6 @@ from quorate.change.decision import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.run import Show, run
 from quorate.change.view import claim_ref
 from quorate.diagnose.external_owners import owner_of_object
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Create, Delete, Patch, Ref
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation
 from quorate.kube.clock import HOUR, MINUTE, Instant
@@ -29,6 +28,7 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     is_ready,
     status_of,
 )
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 SAVED_CLAIM = "quorate.dev/claim"

@@ -5,8 +5,6 @@ from typing import Any
 
 from quorate.change.backups import taken_at
 from quorate.change.view import ordinals
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
-from quorate.diagnose.latest import latest_time
 from quorate.diagnose.managed_fields import managed_fields_of, spec_writes
 from quorate.kube import quantity
 from quorate.kube.claims import annotation, requested_storage
@@ -14,6 +12,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.model.events import about_of, instant
+from quorate.model.evidence_time import latest_time
 from quorate.simulator.controllers.statefulset.names import (
     CLAIMS,
     PODS,
@@ -23,6 +22,7 @@ from quorate.simulator.controllers.statefulset.names import (
     pod_name,
 )
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 Key = tuple[str, str]

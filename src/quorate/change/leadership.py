@@ -7,12 +7,12 @@ from functools import partial
 from typing import Any
 
 from quorate.change.view import CONFIG_MAPS, SetView, listed_if_allowed, ordinals
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.model.events import instant
 from quorate.simulator.controllers.statefulset.names import pod_name
 from quorate.software.configuration import configuration_of
 from quorate.software.recognition import recognise
+from quorate.sources.cluster.cluster_writer import ClusterWriter
 
 Obj = dict[str, Any]
 NOBODY = "none"

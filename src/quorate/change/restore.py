@@ -25,7 +25,6 @@ from quorate.change.isolation import (
 from quorate.change.restored_pod import combined_terms, complaint, notes_on_pod, restored_pod
 from quorate.change.velero import RESTORES, missing_data, restore_of, unfinished
 from quorate.change.view import CONFIG_MAPS, SetView
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter
 from quorate.diagnose.fixing.steps import Create, Ref
 from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
@@ -37,6 +36,7 @@ from quorate.kube.times import parse_time
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
+from quorate.sources.cluster.cluster_writer import ClusterWriter
 
 Obj = dict[str, Any]
 

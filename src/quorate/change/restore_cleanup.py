@@ -11,13 +11,13 @@ from quorate.change.backups import content_ref
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.isolation import DRILL
 from quorate.change.velero import OF_RESTORE, RESTORES
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Delete, Patch, Ref
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import is_terminating
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
 from quorate.simulator.nodes.csi.snapshotter.names import content_ref as content_ref_of
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 

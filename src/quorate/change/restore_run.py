@@ -11,7 +11,6 @@ from quorate.change.backups import Backup
 from quorate.change.decision import Decision, Do, Done, Stop
 from quorate.change.run import Event, Judge, Show, run
 from quorate.change.view import CONFIG_MAPS
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Create, Patch, Ref
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
@@ -21,6 +20,7 @@ from quorate.kube.pod import is_terminating
 from quorate.kube.times import time_text
 from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
 from quorate.simulator.controllers.statefulset.names import CLAIMS
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 MAX_RESULTS = 50

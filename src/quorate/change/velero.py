@@ -10,11 +10,11 @@ from fnmatch import fnmatch
 from typing import Any
 
 from quorate.change.decision import Stop, Wait
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Ref
 from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import instant
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, restores
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 BACKUPS, RESTORES = "backups.velero.io", "restores.velero.io"

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Ref
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import SECOND, Duration, Instant
@@ -21,6 +20,7 @@ from quorate.simulator.controllers.statefulset.names import (
     parse_pod_name,
     pod_name,
 )
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 CONFIG_MAPS, BUDGETS = "configmaps", "poddisruptionbudgets.policy"

@@ -24,7 +24,7 @@ from importlib import import_module, resources
 
 from quorate.audit.finding import Finding, Severity, Undecided
 from quorate.audit.scope import Scope
-from quorate.diagnose.suggestions import nearest
+from quorate.kube.suggestions import nearest
 
 
 @dataclass(frozen=True, slots=True)

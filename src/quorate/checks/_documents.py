@@ -7,9 +7,9 @@ from typing import Any
 
 from quorate.audit.changes import ObjectRef
 from quorate.audit.scope import Scope
-from quorate.drills.manifests import name_of
 from quorate.kube.api_resources import by_kind
 from quorate.kube.schema import Type, type_of
+from quorate.model.manifests import name_of
 from quorate.simulator.runtime.plan import Obj
 
 

@@ -9,11 +9,11 @@ from quorate.audit.resources import NODES, PODS
 from quorate.audit.trial import Trial
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
-from quorate.drills.manifests import Manifest
 from quorate.drills.ports import World
 from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.model.manifests import Manifest
 from quorate.simulator.runtime.plan import Obj
 
 Places = Mapping[str, tuple[str, str]]

@@ -8,11 +8,11 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.scope import Scope
 from quorate.checks._api_server import BareServer
 from quorate.checks._documents import documents
-from quorate.drills.manifests import Manifest
-from quorate.drills.retired_versions import read_as_successors, removed_in
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.errors import StatusError
 from quorate.kube.versions import minor_version, own_minor_version
+from quorate.model.manifests import Manifest
+from quorate.model.retired_versions import read_as_successors, removed_in
 from quorate.simulator.runtime.plan import Obj
 
 ID = "api-removed"

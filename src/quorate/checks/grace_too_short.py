@@ -13,12 +13,12 @@ from quorate.audit.trial import Trial
 from quorate.checks._drill_runs import drill_runner, last_member
 from quorate.checks._slow_starts import declared_duration
 from quorate.checks._updates import restart_caveat
-from quorate.diagnose.pod_state import exit_of
 from quorate.drills.member_sets import main_container
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.pod import condition, grace_period
 from quorate.kube.times import duration_text
 from quorate.model.events import instant
+from quorate.model.pod_state import exit_of
 from quorate.simulator.nodes.simulated import hooks
 from quorate.simulator.runtime.plan import Obj
 

@@ -13,14 +13,14 @@ from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.scope import Scope
 from quorate.checks._api_server import DEFINITION, BareServer
 from quorate.checks._documents import corrected, documents, with_names
-from quorate.drills.manifests import PLACEHOLDER
-from quorate.drills.retired_versions import removed_in
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.errors import StatusError
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.kube.versions import minor_version, own_minor_version
 from quorate.kube.well_formed import well_formed
+from quorate.model.manifests import PLACEHOLDER
+from quorate.model.retired_versions import removed_in
 from quorate.simulator.runtime.plan import Obj
 
 ID = "schema"

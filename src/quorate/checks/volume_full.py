@@ -8,7 +8,6 @@ from quorate.audit.complete_dump import NOT_IN_DUMP, STATS_COMMAND
 from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import CLAIMS, PODS, SETS
 from quorate.audit.scope import Scope
-from quorate.audit.volume_stats import VolumeStats
 from quorate.checks._storage import (
     ClaimSource,
     claim_sources,
@@ -24,6 +23,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.claims import requested_storage, volume_mode
 from quorate.kube.clock import DAY
 from quorate.kube.pod import claim_names, phase
+from quorate.model.measurements import VolumeStats
 from quorate.simulator.runtime.plan import Obj
 
 ID = "volume-full"

@@ -21,10 +21,10 @@ from quorate.change.run import Show, send
 from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import GOOD
 from quorate.diagnose.external_owners import helm_release
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter
 from quorate.kube import go_yaml
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
+from quorate.sources.cluster.cluster_writer import ClusterWriter
 
 Step = Callable[[Show], Done | Stop]
 

@@ -13,9 +13,9 @@ from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
     from quorate.diagnose.diagnosing import DiagnosisRequest
-    from quorate.diagnose.log_phrases import Phrase
     from quorate.diagnose.playbook import Playbook
     from quorate.diagnose.target import AmbiguousTargetError, Target
+    from quorate.software.log_phrases import Phrase
 
 EPILOG = """\
 Examples:
@@ -134,9 +134,9 @@ def diagnose(
 ) -> None:
     """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""
     from quorate.diagnose.diagnosing import TargetError, diagnose_cluster, diagnose_dump
-    from quorate.diagnose.log_phrases import SlowPatternError
     from quorate.diagnose.playbook import PlaybookError
     from quorate.diagnose.target import AmbiguousTargetError
+    from quorate.software.log_phrases import SlowPatternError
     from quorate.sources.alerts import InputError
     from quorate.sources.cluster.api_connection import ClusterError
     from quorate.sources.dump.reader import DumpError
@@ -268,7 +268,7 @@ def _own_files(folder: Path) -> "tuple[tuple[Playbook, ...], tuple[Phrase, ...]]
 
 def _playbook(name: str, books: "tuple[Playbook, ...]") -> "Playbook":
     from quorate.diagnose.playbook import built_in, built_in_names
-    from quorate.diagnose.suggestions import nearest
+    from quorate.kube.suggestions import nearest
 
     own_books = {b.name: b for b in books}
     if name in own_books:

@@ -34,8 +34,8 @@ def fix_request(options: FixOptions, diagnosis_request: "DiagnosisRequest") -> "
 
 def run_fix(request: "FixRequest", cluster: "ClusterClient", output: str) -> int:
     """Fix what is wrong and return the exit code. Raises TargetError, and UsageError if the cluster does not answer."""
-    from quorate.diagnose.fixing.cluster_writer import RequestError
     from quorate.diagnose.fixing.targets import fix_each, live_target
+    from quorate.sources.cluster.cluster_writer import RequestError
 
     # With -o json or yaml, progress goes to stderr, so that stdout is one document.
     console = Console(highlight=False, stderr=output != "text", soft_wrap=True)

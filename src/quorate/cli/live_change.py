@@ -20,7 +20,6 @@ from quorate.cli.change_output import FORMATS, ChangePrinter
 from quorate.cli.errors import UsageError
 from quorate.cli.output_format import check_format
 from quorate.cli.progress import shown_progress
-from quorate.diagnose.fixing.cluster_writer import RequestError
 from quorate.diagnose.target import TargetError, parse_target
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
@@ -28,6 +27,7 @@ from quorate.kube.times import parse_duration
 from quorate.simulator.cluster_copy import CopyError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient, ClusterError
+from quorate.sources.cluster.cluster_writer import RequestError
 
 if TYPE_CHECKING:
     from quorate.watch.silencing import Silencer

@@ -45,10 +45,10 @@ def playbooks(
 
 
 def _verify(folder: Path) -> None:
-    from quorate.diagnose.log_phrases import has_phrases
-    from quorate.diagnose.log_phrases import parse as parse_phrases
     from quorate.diagnose.playbook import PlaybookError
     from quorate.diagnose.playbook_file import parse
+    from quorate.software.log_phrases import has_phrases
+    from quorate.software.log_phrases import parse as parse_phrases
     from quorate.sources.alerts import InputError, read_playbooks
 
     errors = []
@@ -83,7 +83,7 @@ def _print_playbook(name: str) -> None:
     from importlib import resources
 
     from quorate.diagnose.playbook import FOLDER, built_in_names
-    from quorate.diagnose.suggestions import nearest
+    from quorate.kube.suggestions import nearest
 
     if name not in built_in_names():
         suggestions = nearest(name, built_in_names())

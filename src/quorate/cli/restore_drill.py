@@ -20,7 +20,6 @@ from quorate.cli.live_change import interrupted_by_signals, place_of
 from quorate.cli.output_format import print_data
 from quorate.cli.progress import shown_progress
 from quorate.diagnose.diagnosing import TargetError, diagnose_cluster
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Ref
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
@@ -30,6 +29,7 @@ from quorate.monitoring.restore_drills import HISTORY
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 GOOD = ("restorable", "starts", "planned", "declined", "removed")

@@ -14,7 +14,7 @@ from quorate.cli.parameters import Argument, Option
 if TYPE_CHECKING:
     from quorate.change.leadership import Leaders, Leads
     from quorate.change.view import SetView
-    from quorate.diagnose.fixing.cluster_writer import ClusterWriter
+    from quorate.sources.cluster.cluster_writer import ClusterWriter
 
 EPILOG = """\
 Examples:
@@ -287,8 +287,8 @@ def _status(change: Any) -> int:
 def _template(writer: "ClusterWriter", view: "SetView", images: list[str], file: Path | None) -> Any:
     """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
     from quorate.change.decision import RefusedError
-    from quorate.diagnose.fixing.cluster_writer import RequestError
     from quorate.diagnose.fixing.steps import Patch
+    from quorate.sources.cluster.cluster_writer import RequestError
 
     assert view.obj is not None
     template = _from_file(file, view.name) if file else view.obj["spec"]["template"]

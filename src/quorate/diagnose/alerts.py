@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import Any
 
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names
-from quorate.diagnose.suggestions import nearest
 from quorate.diagnose.target import Target, TargetError
 from quorate.diagnose.telemetry import kind_of
 from quorate.kube.clock import Instant
+from quorate.kube.suggestions import nearest
 from quorate.model.events import instant
 
 

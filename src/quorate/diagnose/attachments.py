@@ -2,12 +2,12 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import claim_names
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.pod_state import PodState
 
 ATTACHMENTS = "volumeattachments.storage.k8s.io"
 DETACHING = 2 * MINUTE

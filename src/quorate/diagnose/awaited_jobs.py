@@ -3,7 +3,6 @@
 import re
 from typing import Any
 
-from quorate.diagnose.log_messages import messages_of
 from quorate.diagnose.workload import pods_of
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
@@ -11,6 +10,7 @@ from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.logs.messages import messages_of
 
 Obj = dict[str, Any]
 

@@ -2,11 +2,11 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import BlastRadius, Finding
-from quorate.diagnose.unseen import AT_LEAST
 from quorate.diagnose.workload import ALONE, WORKLOADS
 from quorate.kube.clock import Instant
 from quorate.kube.pod import condition, is_ready
 from quorate.model.events import instant
+from quorate.model.unseen import AT_LEAST
 
 
 def blast_radius_of(case: Case, findings: list[Finding]) -> BlastRadius:

@@ -11,14 +11,14 @@ from quorate.diagnose.connections.complaints import is_about
 from quorate.diagnose.connections.host_network import pod_at
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import pod_spec, secret_settings
-from quorate.diagnose.log_messages import LogMessage, log_of
-from quorate.diagnose.log_phrases import built_in_files
 from quorate.diagnose.logged_problems import LoggedProblem, logged, logged_problems
 from quorate.diagnose.server_software import PORTS, has_data, runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import WORKLOADS, workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.logs.messages import LogMessage, log_of
+from quorate.software.log_phrases import built_in_files
 
 SERVER_RESOURCES = (WORKLOADS["StatefulSet"], WORKLOADS["Deployment"])
 

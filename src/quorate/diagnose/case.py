@@ -9,21 +9,21 @@ from quorate.diagnose.awaited_jobs import awaited_job, is_at_work
 from quorate.diagnose.crash_loop import crash_loop_start, estimated_start
 from quorate.diagnose.creation_failures import CreationFailure, creation_failures_of
 from quorate.diagnose.diagnosed_object import DiagnosedObject
-from quorate.diagnose.log_messages import messages_of
 from quorate.diagnose.managed_fields import ManagedFieldsEntry, managed_fields_of, spec_writes
 from quorate.diagnose.node_states import node_states
-from quorate.diagnose.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
 from quorate.diagnose.pods_with_labels import services_selecting
 from quorate.diagnose.recovered import fixed_since, has_recovered
 from quorate.diagnose.retries import successful_retry
 from quorate.diagnose.standbys import is_standby
-from quorate.diagnose.unseen import UNNAMED_CONTAINER, is_from_text
 from quorate.diagnose.workload import WORKLOADS, desired_pods, pods_of
 from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import claim_names
 from quorate.kube.selectors import selector
 from quorate.model.events import Event, instant
+from quorate.model.logs.messages import messages_of
+from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
+from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 
 Obj = dict[str, Any]
 

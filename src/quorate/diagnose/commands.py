@@ -17,11 +17,11 @@ from quorate.diagnose.fixing.steps import Delete
 from quorate.diagnose.job_changes import for_job, for_pod
 from quorate.diagnose.kind_names import built_in_names, built_in_resource
 from quorate.diagnose.told_names import with_told_names
-from quorate.diagnose.unseen import without_unseen
 from quorate.kube import api_resources
 from quorate.kube.claims import requested_storage
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.unseen import without_unseen
 
 Obj = dict[str, Any]
 

@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from quorate.diagnose.finding import Subject
-from quorate.diagnose.log_lines import parse_lines
 from quorate.diagnose.workload import KINDS, pods_of
 from quorate.model.evidence import Evidence
+from quorate.model.logs.lines import parse_lines
 
 RECENT = 12
 """An error counts if it is among so many last lines: what came before has mostly been overcome."""

@@ -10,13 +10,13 @@ from quorate.diagnose.components import operator_down
 from quorate.diagnose.external_owners import owner_of
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
 from quorate.diagnose.full_quotas import full_count
-from quorate.diagnose.operator_status import complaints
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.operator_status import complaints
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
 
 Obj = dict[str, Any]
 Holder = Literal["ConfigMap", "Secret"]

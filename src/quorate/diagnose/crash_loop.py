@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable
 
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event, instant
+from quorate.model.pod_state import PodState
 
 FIRST_WAIT: Duration = 10 * SECOND
 LONGEST_WAIT: Duration = 5 * MINUTE

@@ -8,13 +8,13 @@ from typing import Any
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.deciding_line import deciding_line
 from quorate.diagnose.finding import Assessment
-from quorate.diagnose.log_messages import log_of, messages_of
-from quorate.diagnose.pod_state import Exit, PodState
 from quorate.diagnose.probing import concerns
-from quorate.diagnose.unseen import UNSEEN_EXIT_CODE
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import grace_period
+from quorate.model.logs.messages import log_of, messages_of
+from quorate.model.pod_state import Exit, PodState
+from quorate.model.unseen import UNSEEN_EXIT_CODE
 
 SIGNALS = {
     1: "SIGHUP",

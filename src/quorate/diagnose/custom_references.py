@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.kind_names import find_custom, kinds_of_custom_resources
-from quorate.diagnose.operator_status import complaints, is_custom
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.operator_status import complaints, is_custom
 
 TITLE = "An object asks for something that is not there as it is written"
 

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Sequence
 
-from quorate.diagnose.log_lines import LogLine
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import LogLine
 
 POINTER = lazy_regex(
     r"^\W*(?:https?://\S+|sudo \S.*|\^+)\W*$|\bfull (?:trace|log)\b|\bcomplete log of this run\b|for more (?:information|details)\b[^.]{0,60}$"

@@ -3,10 +3,10 @@
 from functools import cached_property
 from typing import Any
 
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.workload import Revision, hash_label, made_from, pods_of, revisions_of
 from quorate.kube.pod import condition, is_finished
 from quorate.model.evidence import Evidence
+from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
 

@@ -8,8 +8,8 @@ from quorate.diagnose.finding import BlastRadius, Finding, Subject
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.symptoms import Symptom
 from quorate.diagnose.timeline import TimelineEntry
-from quorate.diagnose.unseen import readable
 from quorate.kube.clock import Instant
+from quorate.model.unseen import readable
 
 Verdict = Literal["healthy", "progressing", "problem", "unknown"]
 """progressing: a change is in progress and nothing is wrong. unknown: there are symptoms, but no cause was found."""

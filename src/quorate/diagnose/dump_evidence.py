@@ -7,15 +7,14 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.dump_needs import can_be_read_by_name, further_needs, has_known_names, locate
-from quorate.diagnose.inferred_workloads import infer_workloads
-from quorate.diagnose.latest import dump_time, latest_time
-from quorate.diagnose.partial_lists import partial_pod_lists
 from quorate.diagnose.target import Target, TargetError, resolve
 from quorate.diagnose.workload import WORKLOADS
 from quorate.kube import api_resources
 from quorate.kube.clock import Instant
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, collect
+from quorate.model.evidence_time import dump_time, latest_time
+from quorate.sources.dump.gaps import infer_workloads, partial_pod_lists
 from quorate.sources.dump.reader import SMALL_BYTES, Dump, DumpFiles, deferred_bytes, read_deferred
 from quorate.sources.dump.scope import OF_WORKLOADS, SYSTEM, Scope
 

@@ -13,16 +13,16 @@ from quorate.diagnose.next_steps import next_steps, unseen_parts
 from quorate.diagnose.onset import onset_of
 from quorate.diagnose.playbook import Playbook, choose_playbook
 from quorate.diagnose.playbook_run import run_playbook
-from quorate.diagnose.pod_state import FEW_RESTARTS, SETTLED
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnose.symptoms import SYMPTOMS, Symptom, symptoms_of
 from quorate.diagnose.template_changes import recent_update, update_that_began_it
 from quorate.diagnose.timeline import shorten, timeline_of
-from quorate.diagnose.unseen import is_from_text, is_unnamed, without_unseen
 from quorate.diagnose.workload import Obj
 from quorate.kube.ages import human_duration
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.pod_state import FEW_RESTARTS, SETTLED
+from quorate.model.unseen import is_from_text, is_unnamed, without_unseen
 
 
 def diagnose(evidence: Evidence, obj: Obj, book: Playbook | None = None, books: Sequence[Playbook] = ()) -> Diagnosis:

@@ -8,11 +8,11 @@ from quorate.diagnose.experiment import EFFECTS, LATELY, Experiment
 from quorate.diagnose.fault_flags import flags_of_faults
 from quorate.diagnose.finding import Subject, subject_of
 from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.log_lines import parse_lines
 from quorate.diagnose.workload import workload_of
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.logs.lines import parse_lines
 from quorate.software.configuration import image_name
 
 _APPLIED = lazy_regex(r"^Successfully (apply|recover) chaos for ([^/\s]+/[^/\s]+)")

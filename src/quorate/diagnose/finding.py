@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal
 
-from quorate.diagnose.unseen import readable
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
+from quorate.model.unseen import readable
 
 Severity = Literal["problem", "notice", "progress"]
 """problem: something is wrong; notice: nothing is wrong yet; progress: nothing is wrong, a change is in progress."""

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.pod_state import PodState
+from quorate.model.pod_state import PodState
 
 _OF_A_GROUP = (
     (r"rpk cluster health", "/v1/status/ready of its admin API"),

@@ -6,9 +6,9 @@ The kernel lets a program map them, and the limit of 0 that the kubelet sets str
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, log_command
 from quorate.diagnose.finding import Advice, Finding
-from quorate.diagnose.log_messages import log_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.model.logs.messages import log_of
 
 EXIT_OF_SIGBUS = 135
 LAST_LINES = 8

@@ -9,10 +9,10 @@ from typing import Any, Literal
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.connections.missing import is_slip
 from quorate.diagnose.finding import Assessment
-from quorate.diagnose.pod_state import PodState
-from quorate.diagnose.suggestions import nearest
 from quorate.kube.images import full_name, repository
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
+from quorate.model.pod_state import PodState
 
 PullError = Literal[
     "name",

@@ -2,8 +2,8 @@
 
 from functools import lru_cache
 
-from quorate.diagnose.suggestions import nearest
 from quorate.kube import api_resources
+from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, Obj
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"

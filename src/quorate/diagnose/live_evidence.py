@@ -4,14 +4,14 @@ from collections.abc import Iterable
 from typing import Any
 
 from quorate.diagnose.following_up import STEPS, Progress, Request, Subjects
-from quorate.diagnose.latest import latest_time, time_of_cluster
-from quorate.diagnose.log_lines import parse_lines
 from quorate.diagnose.reading import ListRequest
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence, LogKey, UnreadResource, collect
+from quorate.model.evidence_time import latest_time, time_of_cluster
+from quorate.model.logs.lines import parse_lines
 from quorate.sources.cluster.client import NOT_SERVED, ClusterClient, StatusError
 
 Obj = dict[str, Any]

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from quorate.diagnose.log_lines import parse_lines
-from quorate.diagnose.log_messages import HARMLESS, message_in, phrases_for
 from quorate.model.evidence import Evidence
+from quorate.model.logs.lines import parse_lines
+from quorate.model.logs.messages import HARMLESS, message_in, phrases_for
 
 ADVICE: Mapping[str, str] = {
     "refused": "Check that the server runs, that it listens on this port, and that no NetworkPolicy or firewall is between them",

@@ -10,9 +10,6 @@ from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.crashes import describe_exit
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.hidden_files import mount_at
-from quorate.diagnose.log_messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
-from quorate.diagnose.log_phrases import GENERAL
-from quorate.diagnose.pod_state import PodState, failing_containers
 from quorate.diagnose.recovered import server_came_back
 from quorate.diagnose.server_software import is_named_after, runs_one_of
 from quorate.diagnose.side_issues import (
@@ -22,11 +19,14 @@ from quorate.diagnose.side_issues import (
     is_own_trouble,
     waits_at_its_start,
 )
-from quorate.diagnose.unseen import UNNAMED_CONTAINER
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
+from quorate.model.pod_state import PodState, failing_containers
+from quorate.model.unseen import UNNAMED_CONTAINER
 from quorate.software.configuration import image_name
+from quorate.software.log_phrases import GENERAL
 
 MAX_PODS = 5
 """Logs of more pods say the same."""

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.logged_problems import LoggedProblem, logged
-from quorate.diagnose.unseen import is_from_text
+from quorate.model.unseen import is_from_text
 
 TOKEN = "/var/run/secrets/kubernetes.io"
 NO_CONFIGURATION = "no configuration has been provided"

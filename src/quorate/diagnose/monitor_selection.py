@@ -6,9 +6,9 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.selectors import matches, of_labels, text
 from quorate.model.evidence import Obj
+from quorate.model.unseen import is_from_text
 
 TITLE = "Prometheus does not measure what a monitor names"
 GROUP = "monitoring.coreos.com/"

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event
+from quorate.model.pod_state import PodState
 
 MULTI_ATTACH = lazy_regex(
     r"Multi-Attach error|already (?:exclusively )?attached to (?:one|another) node|already used by pod|attached to (?:a )?different node"

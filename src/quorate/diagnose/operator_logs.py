@@ -4,9 +4,9 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.diagnose.log_lines import parse_lines
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.logs.lines import parse_lines
 
 Obj = dict[str, Any]
 

@@ -13,13 +13,14 @@ mitigation [...]
 
 from collections.abc import Iterable
 
-from quorate.diagnose import causes, checks, log_phrases
-from quorate.diagnose.log_phrases import Phrase, has_phrases
+from quorate.diagnose import causes, checks
 from quorate.diagnose.playbook import Playbook, Rule, Step, Suspect
 from quorate.diagnose.symptoms import SYMPTOMS
 from quorate.diagnose.workload import KINDS
 from quorate.diagnose.yaml_map import YamlMap, read_map
 from quorate.kube.clock import HOUR, MINUTE
+from quorate.software import log_phrases
+from quorate.software.log_phrases import Phrase, has_phrases
 
 PATTERNS = ("persistence",)
 

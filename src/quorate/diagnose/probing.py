@@ -12,13 +12,13 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import ASIDE
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Advice
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.server_software import PORTS
-from quorate.diagnose.unseen import is_from_text
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
 
 Obj = dict[str, Any]
 Which = Literal["readiness", "liveness", "startup"]

@@ -9,11 +9,11 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.fixing.revisions import template_of
-from quorate.diagnose.log_lines import KNOWN_LINES, searcher
 from quorate.diagnose.probing import LISTENS, OF_SERVER
 from quorate.diagnose.target import workloads
 from quorate.kube.images import repository
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import KNOWN_LINES, searcher
 
 Obj = dict[str, Any]
 

@@ -7,8 +7,8 @@ from typing import Any
 
 from quorate.diagnose.called_server import label_of
 from quorate.diagnose.finding import Advice
-from quorate.diagnose.suggestions import nearest
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence
 
 Obj = dict[str, Any]

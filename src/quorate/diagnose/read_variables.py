@@ -1,11 +1,11 @@
 """Variables that a program was reading when it ended: the source lines in its stack trace name them, the error itself often does not."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.log_messages import LogMessage, log_of
-from quorate.diagnose.log_phrases import GENERAL, Phrase
 from quorate.diagnose.logged_problems import LoggedProblem
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.logs.messages import LogMessage, log_of
+from quorate.software.log_phrases import GENERAL, Phrase
 
 READ = lazy_regex(
     r"(?:\benviron(?:\.get\(|\[)|\bgetenv\(|\bprocess\.env(?:\.|\[)|\bENV(?:\.fetch\(|\[))[\"']?(?P<variable>[A-Z][A-Z0-9_]{2,})\b"

@@ -2,8 +2,13 @@
 
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import pods_behind
-from quorate.diagnose.log_lines import LogLine, parse_lines
-from quorate.diagnose.log_messages import (
+from quorate.diagnose.managed_fields import spec_writes
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.pod import condition, is_ready
+from quorate.model.events import instant
+from quorate.model.evidence import Evidence, Obj
+from quorate.model.logs.lines import LogLine, parse_lines
+from quorate.model.logs.messages import (
     CONNECTED,
     NOT,
     OCCASIONAL,
@@ -13,12 +18,7 @@ from quorate.diagnose.log_messages import (
     messages_in,
     messages_of,
 )
-from quorate.diagnose.managed_fields import spec_writes
-from quorate.diagnose.pod_state import FEW_RESTARTS, PodState, state_of
-from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.pod import condition, is_ready
-from quorate.model.events import instant
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.pod_state import FEW_RESTARTS, PodState, state_of
 
 QUIET: Duration = 10 * MINUTE
 """Who still does not reach it would have said so again by then,"""

@@ -9,13 +9,13 @@ from typing import Any
 
 from quorate.diagnose.connections.calls import service_named
 from quorate.diagnose.kind_names import built_in_resource, find_custom, kinds_of_custom_resources
-from quorate.diagnose.operator_status import complaints
 from quorate.diagnose.pods_with_labels import with_labels
 from quorate.diagnose.workload import WORKLOADS, workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.strings import strings_in
 from quorate.model.evidence import Evidence
+from quorate.model.operator_status import complaints
 
 Obj = dict[str, Any]
 

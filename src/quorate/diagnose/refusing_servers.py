@@ -5,7 +5,6 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.log_messages import log_of, messages_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     assess,
@@ -14,11 +13,12 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.probing import find_flaw, probe_of
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.start_work import unfinished_work
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.messages import log_of, messages_of
+from quorate.model.pod_state import PodState
 
 LOGINS, HANDSHAKES = ("login-denied", "auth-method"), ("certificate", "tls-mismatch")
 NO_LOGIN = lazy_regex(r"\bpg_isready\b|\b(?:mysqladmin|mariadb-admin)\b.*\bping\b", re.S)

@@ -7,7 +7,6 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosed_object import ASKED_FOR
 from quorate.diagnose.diagnosis import Diagnosis, worst
 from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.log_phrases import Phrase
 from quorate.diagnose.neighbours import complaining_callers_of, neighbours_of
 from quorate.diagnose.node_states import NodeSummary, summarize_node
 from quorate.diagnose.playbook import Playbook
@@ -25,6 +24,7 @@ from quorate.diagnose.target import (
 from quorate.diagnose.telemetry import Sign
 from quorate.diagnose.workload import ALONE, KINDS, WORKLOADS
 from quorate.model.evidence import Evidence
+from quorate.software.log_phrases import Phrase
 
 ShowProgress = Callable[[str], None]
 """Takes what the diagnosis does now, for the user."""

@@ -4,10 +4,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.commands import changes_template, is_complete
 from quorate.diagnose.finding import Advice
 from quorate.diagnose.fixing.revisions import revision_before_trouble, rollback_remedy, unhealthy_pods
-from quorate.diagnose.pod_state import SETTLED
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
 from quorate.kube.ages import human_duration
+from quorate.model.pod_state import SETTLED
 
 
 def advice_with_rollback(case: Case, summary: str, *commands: str, risk: str = "") -> Advice:

@@ -7,12 +7,12 @@ from typing import Any
 from quorate.diagnose.case import Case, names, plural
 from quorate.diagnose.finding import Assessment
 from quorate.diagnose.placement import affinity_terms, anti_terms, matches_affinity, matches_selector
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.scheduler_messages import SchedulingFailure, parse
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.pod import condition
 from quorate.kube.taints import untolerated
 from quorate.model.events import instant
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
 
 Obj = dict[str, Any]
 

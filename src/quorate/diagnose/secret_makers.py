@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.operator_status import complaints
 from quorate.model.evidence import Evidence
+from quorate.model.operator_status import complaints
 
 Obj = dict[str, Any]
 

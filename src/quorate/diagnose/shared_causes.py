@@ -7,11 +7,11 @@ from dataclasses import dataclass, replace
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.finding import Finding
-from quorate.diagnose.unseen import is_unnamed
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.model.evidence import Evidence
+from quorate.model.unseen import is_unnamed
 
 SHARED_KINDS = ("Node", "Lease")
 """Kinds on which workloads of any namespace depend."""

@@ -11,13 +11,13 @@ from quorate.diagnose.crowding import grown_workload
 from quorate.diagnose.device_plugins import is_device, offers, plugin_of
 from quorate.diagnose.finding import Advice, Finding, RemedyRef, subject_of
 from quorate.diagnose.placement import volumes_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
 from quorate.diagnose.surge import end_old_pod_first, kept_old_pods
 from quorate.diagnose.vertical_autoscaling import vertical_autoscaler
 from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
 from quorate.kube.pod import is_finished
 from quorate.model.evidence import Obj
+from quorate.model.pod_state import PodState
 
 
 def shortage(case: Case, cause: str, title: str, resource: str, reason: str = "") -> Finding | None:

@@ -7,10 +7,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import is_outside
 from quorate.diagnose.crashes import restarted_by_probe
 from quorate.diagnose.deciding_line import deciding_line
-from quorate.diagnose.log_messages import ASIDE, PEER_KINDS, LogMessage, log_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.probing import fails_by_itself
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.messages import ASIDE, PEER_KINDS, LogMessage, log_of
+from quorate.model.pod_state import PodState
 from quorate.software.configuration import image_name
 
 DONE = lazy_regex(

@@ -10,10 +10,10 @@ from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.external_owners import helm_release, owner_of, owner_of_object
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.owner_settings import change_above, field_above, value_in
-from quorate.diagnose.unseen import readable
 from quorate.diagnose.vertical_autoscaling import vertical_autoscaler
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
+from quorate.model.unseen import readable
 
 Obj = dict[str, Any]
 

@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
-from quorate.diagnose.log_lines import LogLine
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import LogLine
 
 LIBRARIES = lazy_regex(
     r"^at (?:java|javax|jakarta|jdk|sun|kotlin|scala|reactor|com\.(?:sun|zaxxer|mysql|microsoft|oracle|fasterxml|google)|io\.(?:netty|quarkus|"

@@ -3,12 +3,12 @@
 import re
 from typing import Any
 
-from quorate.diagnose.log_lines import LogLine
-from quorate.diagnose.log_messages import log_of, messages_of
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of, messages_of
 from quorate.software.configuration import image_name
 
 Obj = dict[str, Any]

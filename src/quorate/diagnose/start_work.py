@@ -3,8 +3,8 @@
 import re
 from collections.abc import Sequence
 
-from quorate.diagnose.log_lines import LogLine
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import LogLine
 
 _BEGINS = lazy_regex(
     r"upgrade .{0,60}\bstarted|upgrading (?:the )?(?:data|system tables|schema)|initiali[sz]ing database"

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice
-from quorate.diagnose.pod_state import PodState
+from quorate.model.pod_state import PodState
 
 
 def kept_old_pods(case: Case, pod: PodState) -> list[PodState]:

@@ -3,15 +3,15 @@
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.log_lines import parse_lines
-from quorate.diagnose.log_messages import messages_of
-from quorate.diagnose.pod_state import PodState
-from quorate.diagnose.quoted_errors import harmless_meaning
 from quorate.diagnose.target import workloads
-from quorate.diagnose.unseen import NO_ENDPOINTS, UNNAMED_CONTAINER, is_from_text, is_unnamed, readable, without_unseen
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, grace_period
 from quorate.model.events import PINGED, instant
+from quorate.model.logs.lines import parse_lines
+from quorate.model.logs.messages import messages_of
+from quorate.model.logs.quoted_errors import harmless_meaning
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import NO_ENDPOINTS, UNNAMED_CONTAINER, is_from_text, is_unnamed, readable, without_unseen
 
 
 @dataclass(frozen=True, slots=True)

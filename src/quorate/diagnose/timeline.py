@@ -6,9 +6,9 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import Event, instant
+from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
 

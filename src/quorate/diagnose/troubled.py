@@ -7,10 +7,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of, calls_of
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.finding import Subject
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import ALERT_ONLY, Sign
 from quorate.kube.clock import MINUTE
+from quorate.model.logs.messages import log_of
 
 DEGRADED = ("latency", "errors", "loss")
 """Kinds of signs that show what clients notice, but not why."""

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.diagnose.commands import VALUE, patch_command
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.suggestions import nearest
 from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, Obj
 
 _REFERENCE = lazy_regex(r"(?<!\$)\$\(([A-Za-z_][\w.-]*)\)")

@@ -2,9 +2,9 @@
 
 from typing import NamedTuple
 
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.server_software import is_named_after
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.pod_state import PodState
 from quorate.software.configuration import image_name, names_server
 
 

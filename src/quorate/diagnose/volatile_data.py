@@ -1,7 +1,7 @@
 """Where a pod keeps its data if no volume outlives it."""
 
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.pod_state import PodState
 
 LASTS = ("persistentVolumeClaim", "hostPath", "nfs", "csi", "ephemeral", "iscsi", "local", "awsElasticBlockStore")
 

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 import yaml
 
 from quorate.diagnose.playbook import PlaybookError
-from quorate.diagnose.suggestions import nearest
 from quorate.kube import go_yaml
 from quorate.kube.clock import Duration
+from quorate.kube.suggestions import nearest
 from quorate.kube.times import parse_duration
 
 

@@ -5,11 +5,11 @@ from contextlib import suppress
 from math import ceil
 from typing import Any
 
-from quorate.drills.manifests import Manifest, name_of
 from quorate.drills.ports import RehearsalError
 from quorate.kube import quantity
 from quorate.kube.node_labels import ZONE
 from quorate.kube.selectors import matches
+from quorate.model.manifests import Manifest, name_of
 from quorate.simulator.runtime.plan import Obj
 
 CPU, MEMORY = "4", "16Gi"

@@ -12,7 +12,15 @@ from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec, Judge
 from quorate.drills.applications import application_specs
 from quorate.drills.durations import short_duration
 from quorate.drills.judged_as import judged_as
-from quorate.drills.manifests import (
+from quorate.drills.not_ready_reason import not_ready_reason
+from quorate.drills.ports import RehearsalError, World
+from quorate.drills.stores import stores_of
+from quorate.drills.workload import AnnotationError, is_rehearsed, namespace_of, workload_of
+from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.errors import StatusError
+from quorate.kube.pod import condition, is_ready
+from quorate.kube.ports import Writer
+from quorate.model.manifests import (
     AUTOSCALERS,
     Manifest,
     check_fields,
@@ -22,14 +30,6 @@ from quorate.drills.manifests import (
     not_served_warning,
     placeholder_hint,
 )
-from quorate.drills.not_ready_reason import not_ready_reason
-from quorate.drills.ports import RehearsalError, World
-from quorate.drills.stores import stores_of
-from quorate.drills.workload import AnnotationError, is_rehearsed, namespace_of, workload_of
-from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.errors import StatusError
-from quorate.kube.pod import condition, is_ready
-from quorate.kube.ports import Writer
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.checkpoint import Checkpoint

@@ -11,7 +11,7 @@ from quorate.simulator.random_streams import RandomStreams
 from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
-    from quorate.drills.manifests import Manifest
+    from quorate.model.manifests import Manifest
 
 T = TypeVar("T")
 R = TypeVar("R")

@@ -8,12 +8,12 @@ from quorate.drills.application_spec import Judgement
 from quorate.drills.deploy import Deployed, DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.manifests import Manifest
 from quorate.drills.ports import CreateWorld, RehearsalError
 from quorate.drills.stores import effects_on_dependents
 from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import Outcome, judge
 from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.model.manifests import Manifest
 from quorate.rehearse.trace import Trace
 
 if TYPE_CHECKING:

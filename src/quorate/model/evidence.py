@@ -7,13 +7,13 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol
 
-from quorate.diagnose.log_phrases import Phrase
 from quorate.diagnose.telemetry import Sign
 from quorate.kube import api_resources
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event, about_of, parse_event
+from quorate.software.log_phrases import Phrase
 
 Obj = dict[str, Any]
 

@@ -7,12 +7,12 @@ from typing import Any
 
 import orjson
 
-from quorate.drills.references import referenced_objects
 from quorate.kube import api_resources
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.times import without_null_times
+from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store.store import Store
 from quorate.simulator.bootstrap import bootstrap_objects
 from quorate.simulator.nodes.csi.driver import DRIVER, FAULT

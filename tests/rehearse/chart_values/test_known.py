@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from quorate.drills.manifests import Manifest
+from quorate.model.manifests import Manifest
 from quorate.rehearse.chart_values.candidates import candidates, shapes
 from quorate.rehearse.chart_values.known import known_charts, known_values_for
 from quorate.rehearse.chart_values.release import release_of

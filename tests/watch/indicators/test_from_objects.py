@@ -12,9 +12,9 @@ from tests.e2e import troubles
 from typer.testing import CliRunner
 
 from quorate.audit.cluster import input_of_cluster
-from quorate.audit.volume_stats import VolumeStats
 from quorate.cli.app import app
 from quorate.kube.attachments import VOLUME_ATTACHMENTS
+from quorate.model.measurements import VolumeStats
 from quorate.monitoring.indicators import INDICATORS
 from quorate.monitoring.restore_drills import HISTORY, NEWEST
 from quorate.sources.cluster.connect import connect

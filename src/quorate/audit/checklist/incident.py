@@ -16,11 +16,11 @@ from quorate.diagnose.attachments import ATTACHMENTS
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.pod_state import Stage
 from quorate.drills.judged_as import who_must_serve
 from quorate.kube import selectors
 from quorate.kube.ages import human_duration
 from quorate.kube.pod import claim_names, is_ready, is_terminating
+from quorate.model.pod_state import Stage
 
 MAX_EVENTS = 3
 WITHOUT_VOLUMES: tuple[Stage, ...] = ("creating", "lost", "terminating")

@@ -9,7 +9,7 @@ from quorate.audit.finding import Finding
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.report.places import BUILT, STDIN, is_written
-from quorate.drills.manifests import Manifest
+from quorate.model.manifests import Manifest
 
 
 def file_and_line(place: str) -> tuple[str, int] | None:

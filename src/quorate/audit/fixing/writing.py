@@ -15,7 +15,7 @@ from quorate.audit.ignoring import configured
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.checks import Check
-from quorate.drills.manifests import Manifest
+from quorate.model.manifests import Manifest
 from quorate.sources.manifests.files import ManifestFile, ManifestFileError, read_for_writing, replace_texts
 from quorate.sources.manifests.reader import ManifestError, manifests_in
 from quorate.system.parallel import ParallelMap

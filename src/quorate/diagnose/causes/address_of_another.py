@@ -8,10 +8,10 @@ from quorate.diagnose.connections.calls import Call, configured_calls
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.finding import Assessment, Finding
-from quorate.diagnose.log_lines import lasting_lines
-from quorate.diagnose.log_messages import log_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.logs.lines import lasting_lines
+from quorate.model.logs.messages import log_of
 
 ID = "address-of-another"
 TITLE = "It calls another server than its setting is for"

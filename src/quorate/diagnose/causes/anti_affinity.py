@@ -6,11 +6,11 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finding import Advice, Finding, RemedyRef
 from quorate.diagnose.fixing.disruption import scale_down_blocker
 from quorate.diagnose.placement import anti_terms, domains, term_for_own_pods, volume_nodes, volumes_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.scheduling import SchedulingFailure, assess, find_unschedulable
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.pod_state import PodState
 
 ID = "anti-affinity"
 TITLE = "Anti-affinity excludes every node"

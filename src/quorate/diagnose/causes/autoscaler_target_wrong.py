@@ -3,8 +3,8 @@
 from quorate.diagnose.autoscaling import failing, made_by_keda, target_object, target_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.suggestions import nearest
 from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.suggestions import nearest
 
 ID = "autoscaler-target-wrong"
 TITLE = "An autoscaler cannot scale its target"

@@ -5,9 +5,9 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.commands import recreate_command
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_messages import messages_of
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.side_issues import OF_MEMBERS
+from quorate.model.logs.messages import messages_of
 
 ID = "bootstrap-deadlock"
 TITLE = "The first pod waits for peers that are created only after it is ready"

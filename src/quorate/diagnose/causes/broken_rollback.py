@@ -5,11 +5,11 @@ Kubernetes replaces no pod, not even that one, before it is ready (kubernetes/ku
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
-from quorate.diagnose.pod_state import PodState
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.events import instant
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
 
 ID = "broken-rollback"
 TITLE = "A pod of a bad revision blocks the rollback"

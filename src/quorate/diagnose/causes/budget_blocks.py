@@ -8,8 +8,8 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.concerned import concerned_objects
 from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef, Severity, Subject
 from quorate.diagnose.node_states import node_states
-from quorate.diagnose.pod_state import state_of
 from quorate.model.events import REFUSED
+from quorate.model.pod_state import state_of
 
 ID = "budget-blocks"
 TITLE = "A disruption budget blocks every drain"

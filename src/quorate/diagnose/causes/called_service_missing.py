@@ -12,9 +12,9 @@ from quorate.diagnose.connections.missing import fitting_service, full_quota, is
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
 from quorate.diagnose.full_quotas import full_count
-from quorate.diagnose.log_messages import ASIDE
 from quorate.diagnose.logged_problems import OBSERVERS
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import ASIDE
 from quorate.software.configuration import image_name
 
 ID = "called-service-missing"

@@ -7,13 +7,13 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.finding import Advice, Finding, Subject
 from quorate.diagnose.logged_problems import assess, explained, logged, state_of_pods
-from quorate.diagnose.operator_status import complaints
 from quorate.diagnose.refusing_servers import HANDSHAKES, refusing_server
 from quorate.diagnose.secret_makers import maker_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.operator_status import complaints
 
 ID = "certificate-refused"
 TITLE = "A certificate is not accepted"

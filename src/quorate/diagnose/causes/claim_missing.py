@@ -5,10 +5,10 @@ from quorate.diagnose.components import operator_down
 from quorate.diagnose.external_owners import owner_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
-from quorate.diagnose.suggestions import nearest
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.kube.suggestions import nearest
+from quorate.model.unseen import is_from_text
 
 ID = "claim-missing"
 TITLE = "A claim does not exist"

@@ -6,9 +6,9 @@ A StatefulSet takes a claim that exists as it is, also after it was installed ag
 from quorate.diagnose.case import Case
 from quorate.diagnose.claims import CLASSES, PendingClaim, assess, concerned_objects, pending_claims
 from quorate.diagnose.finding import Advice, Finding
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import MINUTE
+from quorate.model.unseen import is_from_text
 
 ID = "claim-outdated"
 TITLE = "The claim asks for what no longer holds"

@@ -6,11 +6,11 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.node_clocks import ClockError, clock_error
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.pod_state import PodState
 
 ID = "clock-skew"
 TITLE = "The clocks of two machines differ"

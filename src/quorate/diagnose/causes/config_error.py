@@ -6,9 +6,9 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.commands import patch_command
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.model.pod_state import PodState
 
 ID = "config-error"
 TITLE = "A container's configuration is rejected"

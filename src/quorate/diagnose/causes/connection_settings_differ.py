@@ -9,7 +9,6 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Advice, Finding, Subject
 from quorate.diagnose.fixing.revisions import template_of
-from quorate.diagnose.log_phrases import GENERAL
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -24,6 +23,7 @@ from quorate.diagnose.probing import find_flaw, probe_of
 from quorate.diagnose.rollback import undo_command
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
+from quorate.software.log_phrases import GENERAL
 
 ID = "connection-settings-differ"
 TITLE = "Server and client are set to different TLS or login methods"

@@ -11,8 +11,6 @@ from quorate.diagnose.connections.hints import repeated_error
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_messages import has_ended
-from quorate.diagnose.log_phrases import GENERAL
 from quorate.diagnose.logged_problems import MANY, STILL, assess, logged, logged_problems, state_of_pods
 from quorate.diagnose.scalings import scaled_up
 from quorate.diagnose.server_software import is_named_after
@@ -20,6 +18,8 @@ from quorate.diagnose.workload import desired_pods
 from quorate.kube.ages import human_duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import has_ended
+from quorate.software.log_phrases import GENERAL
 
 ID = "connections-exhausted"
 TITLE = "A server has no connection left for it"

@@ -2,10 +2,10 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
-from quorate.diagnose.log_messages import log_of, messages_of
 from quorate.diagnose.logged_problems import assess, log_command, logged
 from quorate.diagnose.stack_frames import own_frame
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.model.logs.messages import log_of, messages_of
 
 ID = "connections-leaked"
 TITLE = "It does not give back its connections"

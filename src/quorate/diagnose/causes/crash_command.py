@@ -6,8 +6,8 @@ from quorate.diagnose.finding import Finding
 from quorate.diagnose.hidden_files import is_hidden, mount_at, source_of
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import is_from_text
 
 ID = "crash-command"
 TITLE = "The container's command cannot be run"

@@ -12,8 +12,8 @@ from quorate.diagnose.finding import Advice, Finding, RemedyRef
 from quorate.diagnose.limit_range import has_default_limit
 from quorate.diagnose.logged_problems import explained, logged
 from quorate.diagnose.runtime_memory import SHARE, leaves_too_little, runtime_limit
-from quorate.diagnose.unseen import UNSEEN_EXIT_CODE
 from quorate.kube.quantity import add, parse
+from quorate.model.unseen import UNSEEN_EXIT_CODE
 
 ID = "crash-out-of-memory"
 TITLE = "The container runs out of memory"

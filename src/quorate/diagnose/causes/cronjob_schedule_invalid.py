@@ -3,8 +3,8 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.cron_runs import CronRuns
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.suggestions import nearest
 from quorate.kube import cron
+from quorate.kube.suggestions import nearest
 
 ID = "cronjob-schedule-invalid"
 TITLE = "The schedule of a CronJob is never due"

@@ -13,10 +13,8 @@ from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.diagnose.monitor_selection import without_targets
 from quorate.diagnose.operator_logs import OperatorError, operator_error
-from quorate.diagnose.operator_status import Complaint, complaints, is_custom
 from quorate.diagnose.rbac import grant_advice, refused_access
 from quorate.diagnose.references import references
-from quorate.diagnose.unseen import UNSEEN_GROUP, is_from_text
 from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
@@ -24,6 +22,8 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
 from quorate.model.events import instant
 from quorate.model.evidence import resource_of
+from quorate.model.operator_status import Complaint, complaints, is_custom
+from quorate.model.unseen import UNSEEN_GROUP, is_from_text
 
 ID = "custom-resource-failing"
 TITLE = "An operator reports that a custom resource fails"

@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from quorate.diagnose.called_server import label_of, server_of, troubled_clients
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding, Subject, subject_of
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.logs.messages import log_of
+from quorate.model.pod_state import PodState
 
 ID = "data-lost"
 TITLE = "A database lost its data with its pod"

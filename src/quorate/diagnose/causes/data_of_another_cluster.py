@@ -10,9 +10,9 @@ from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.logged_problems import advice_of, assess, log_command, logged, state_of_pods
-from quorate.diagnose.unseen import is_from_text
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.kube.pod import claim_names
+from quorate.model.unseen import is_from_text
 
 ID = "data-of-another-cluster"
 TITLE = "The data belongs to another cluster"

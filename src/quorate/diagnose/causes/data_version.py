@@ -5,11 +5,11 @@ from dataclasses import replace
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding
-from quorate.diagnose.log_phrases import GENERAL
 from quorate.diagnose.logged_problems import advice_of, assess, logged, state_of_pods, title_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.pod import claim_names
+from quorate.software.log_phrases import GENERAL
 
 ID = "data-version"
 TITLE = "The data is of another version of the software"

@@ -6,9 +6,9 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.device_plugins import awaited_devices, is_plugin_of, nodes_without
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.scheduling import node_names
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.messages import log_of
 
 ID = "devices-not-found"
 TITLE = "A device plugin finds no devices"

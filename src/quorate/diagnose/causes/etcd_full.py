@@ -5,8 +5,8 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.control_plane import control_plane_pods
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
-from quorate.diagnose.log_lines import parse_lines
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import parse_lines
 
 ID = "etcd-full"
 TITLE = "The database of etcd is full"

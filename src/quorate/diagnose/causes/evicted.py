@@ -4,9 +4,9 @@ from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.consumption import Consumer, largest_consumer
 from quorate.diagnose.finding import Advice, Assessment, Finding, Severity, Subject
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.clock import HOUR
 from quorate.kube.pod import condition
+from quorate.model.pod_state import PodState
 
 ID = "evicted"
 TITLE = "A node evicts pods because it runs short of resources"

@@ -4,10 +4,10 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finalizers import BUILT_IN, Keeper, advice_for, keeper_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.symptoms import overdue
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.model.events import instant
+from quorate.model.unseen import is_from_text
 
 ID = "finalizer-stuck"
 TITLE = "A finalizer keeps an object that should be gone"

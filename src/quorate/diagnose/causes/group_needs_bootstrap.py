@@ -4,10 +4,10 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import assess, explained, log_command, logged, logged_problems, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.model.logs.messages import log_of
 
 ID = "group-needs-bootstrap"
 TITLE = "No member may start the group again by itself"

@@ -7,10 +7,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
-from quorate.diagnose.log_messages import may_say
 from quorate.diagnose.logged_problems import logged
-from quorate.diagnose.pod_state import is_placeholder
-from quorate.diagnose.suggestions import nearest
+from quorate.kube.suggestions import nearest
+from quorate.model.logs.messages import may_say
+from quorate.model.pod_state import is_placeholder
 
 ID = "headless-service-missing"
 TITLE = "The governing Service does not exist"

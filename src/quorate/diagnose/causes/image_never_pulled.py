@@ -3,8 +3,8 @@
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.images import assess, failing_pulls, pull_error
-from quorate.diagnose.unseen import UNNAMED_CONTAINER
 from quorate.diagnose.workload import WORKLOADS
+from quorate.model.unseen import UNNAMED_CONTAINER
 
 ID = "image-never-pulled"
 TITLE = "The image is not on the node, and must not be pulled"

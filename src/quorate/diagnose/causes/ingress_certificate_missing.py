@@ -3,13 +3,13 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.commands import patch_command
 from quorate.diagnose.finding import Advice, Assessment, Finding, subject_of
-from quorate.diagnose.operator_status import complaints
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
-from quorate.diagnose.suggestions import nearest
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.operator_status import complaints
 
 ID = "ingress-certificate-missing"
 TITLE = "The certificate of an Ingress does not exist"

@@ -2,8 +2,8 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.suggestions import nearest
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
 
 ID = "ingress-class-missing"
 TITLE = "No controller serves the Ingress"

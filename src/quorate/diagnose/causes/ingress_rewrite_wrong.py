@@ -7,11 +7,11 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.ingress_nginx import ANNOTATIONS as NGINX
 from quorate.diagnose.ingress_nginx import is_served_by_nginx
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.pods_with_labels import with_labels
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import log_of
 
 ID = "ingress-rewrite-wrong"
 TITLE = "The paths of an Ingress do not fit its rewriting"

@@ -3,9 +3,9 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.crashes import crashes
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.unseen import is_from_text
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.unseen import is_from_text
 
 ID = "job-failed"
 TITLE = "The Job has failed"

@@ -4,13 +4,13 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.good_news import SERVING
 from quorate.diagnose.helper_containers import why_it_never_ends
-from quorate.diagnose.log_messages import log_of
-from quorate.diagnose.pod_state import PodState, containers_done
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.model.events import instant
+from quorate.model.logs.messages import log_of
+from quorate.model.logs.recovery_messages import SERVING
+from quorate.model.pod_state import PodState, containers_done
 
 ID = "job-kept-open"
 TITLE = "A container that never ends keeps the Job open"

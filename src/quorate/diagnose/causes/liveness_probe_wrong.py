@@ -5,13 +5,13 @@ from dataclasses import replace
 from quorate.diagnose.case import Case, names, plural, verb
 from quorate.diagnose.crashes import Crash, assess, largest_crash, last_log_lines, log_command, run_before_kill
 from quorate.diagnose.finding import Finding
-from quorate.diagnose.pod_state import exit_of
 from quorate.diagnose.probe_output import meaning_of_output
 from quorate.diagnose.probing import concerns, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.pod import condition
+from quorate.model.pod_state import exit_of
 
 ID = "liveness-probe-wrong"
 TITLE = "The liveness probe kills the container"

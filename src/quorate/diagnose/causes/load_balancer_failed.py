@@ -5,11 +5,11 @@ from quorate.diagnose.components import component_down
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.unseen import is_from_text
 
 ID = "load-balancer-failed"
 TITLE = "No load balancer can be set up"

@@ -13,7 +13,6 @@ from quorate.diagnose.connections.host_network import uses_host_network
 from quorate.diagnose.connections.listening import declared_ports, servers_of
 from quorate.diagnose.connections.settings import Setting, containers_at_work, settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     assess,
@@ -22,10 +21,11 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
 )
 from quorate.diagnose.server_software import PORTS, WITHOUT_DATA, runs_one_of
-from quorate.diagnose.suggestions import is_respelt
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import is_respelt
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import log_of
 
 ID = "localhost-refused"
 TITLE = "It looks for a server in its own pod, where none listens"

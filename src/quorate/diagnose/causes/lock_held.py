@@ -19,13 +19,13 @@ from quorate.diagnose.logged_problems import (
     title_of,
 )
 from quorate.diagnose.placement import volumes_of
-from quorate.diagnose.pod_state import state_of
 from quorate.diagnose.standbys import waits_to_lead
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.model.evidence import Obj
+from quorate.model.pod_state import state_of
 from quorate.software.configuration import image_name, names_server
 
 ID = "lock-held"

@@ -10,7 +10,6 @@ from quorate.diagnose.connections.listening import ready_behind, servers_of
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
 from quorate.diagnose.log_advice import ADVICE
-from quorate.diagnose.log_messages import PEER_KINDS, LogMessage, log_of
 from quorate.diagnose.logged_problems import (
     OF_CLIENTS,
     STILL,
@@ -25,12 +24,13 @@ from quorate.diagnose.logged_problems import (
 )
 from quorate.diagnose.node_states import lost_node_in
 from quorate.diagnose.pod_network import several_unreached
-from quorate.diagnose.quoted_errors import deciding_error
-from quorate.diagnose.unseen import UNNAMED_CONTAINER, is_from_text
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import PEER_KINDS, LogMessage, log_of
+from quorate.model.logs.quoted_errors import deciding_error
+from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
 
 ID = "logged-error"
 TITLE = "Its log says what is wrong"

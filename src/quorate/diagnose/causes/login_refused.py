@@ -27,7 +27,6 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.operator_status import complaints
 from quorate.diagnose.pods_with_labels import labels_of_pods, services_selecting
 from quorate.diagnose.refusing_servers import LOGINS, refusing_server
 from quorate.diagnose.rollback import advice_with_rollback
@@ -36,6 +35,7 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.operator_status import complaints
 
 ID = "login-refused"
 TITLE = "A server refuses its login"

@@ -7,9 +7,9 @@ from typing import Any
 from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.model.pod_state import PodState
 
 ID = "memory-limit-too-low"
 TITLE = "The memory limit is too low to start the container"

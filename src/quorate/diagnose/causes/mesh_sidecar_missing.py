@@ -4,13 +4,13 @@ import re
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_lines import LogLine
-from quorate.diagnose.log_messages import log_of, may_say
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of, may_say
+from quorate.model.pod_state import PodState
 
 ID = "mesh-sidecar-missing"
 TITLE = "It has no sidecar of the mesh, and the others take no connections from outside of it"

@@ -15,8 +15,8 @@ from quorate.diagnose.mounts import (
     start_driver,
     unregistered_driver,
 )
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.pod_state import PodState
 
 ID = "mount-failed"
 TITLE = "The volume cannot be mounted"

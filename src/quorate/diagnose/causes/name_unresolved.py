@@ -26,7 +26,6 @@ from quorate.diagnose.connections.name_clues import NO_ANSWER, Clue, clue_of, fu
 from quorate.diagnose.connections.settings import Setting, pod_spec, secret_settings, settings_of
 from quorate.diagnose.connections.wrong_names import WrongName, only_wrong_name, wrong_name
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -40,10 +39,11 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.pod_network import one_node_only
 from quorate.diagnose.service_addresses import dead_address
 from quorate.diagnose.target import workloads
-from quorate.diagnose.unseen import is_from_text
 from quorate.diagnose.workload import ROLLED_OUT, WORKLOADS, workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import log_of
+from quorate.model.unseen import is_from_text
 
 ID = "name-unresolved"
 TITLE = "A name that it asks for has no address"

@@ -9,11 +9,11 @@ from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.diagnose.node_states import certificate_end, is_same_machine, reported_since, successor
-from quorate.diagnose.pod_state import PodState, marked_by_node_controller
 from quorate.kube.ages import human_duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.model.events import instant
+from quorate.model.pod_state import PodState, marked_by_node_controller
 
 ID = "node-lost"
 TITLE = "A node does not answer"

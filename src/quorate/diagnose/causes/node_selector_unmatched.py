@@ -9,11 +9,11 @@ from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.placement import matches_selector, selector_text
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import UnschedulablePods, assess, find_unschedulable
-from quorate.diagnose.suggestions import nearest
-from quorate.diagnose.unseen import is_from_text
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
+from quorate.kube.suggestions import nearest
+from quorate.model.unseen import is_from_text
 
 ID = "node-selector-unmatched"
 TITLE = "No node matches the node selector"

@@ -9,14 +9,14 @@ from quorate.diagnose.components import component_down
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.operator_status import complaints
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.scheduling import scheduling_failure
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
 from quorate.model.events import Event
 from quorate.model.evidence import Obj
+from quorate.model.operator_status import complaints
+from quorate.model.pod_state import PodState
 
 ID = "nodes-not-added"
 TITLE = "The autoscaler adds no node"

@@ -6,15 +6,15 @@ from quorate.diagnose.case import Case, names, plural
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.group_probes import group_probe
 from quorate.diagnose.log_advice import meaning_of
-from quorate.diagnose.log_messages import is_probed, log_of
 from quorate.diagnose.probing import TOO_SLOW
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.diagnose.start_work import unfinished_work
 from quorate.diagnose.unready_servers import waiting
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.messages import is_probed, log_of
+from quorate.model.unseen import is_from_text
 
 ID = "not-ready"
 TITLE = "A pod runs but does not become ready"

@@ -14,9 +14,6 @@ from quorate.diagnose.connections.ports import ServicePort, ports_of
 from quorate.diagnose.connections.settings import pod_spec, settings_of
 from quorate.diagnose.crashes import restarted_by_probe
 from quorate.diagnose.finding import Advice, Assessment, EvidenceItem, Finding
-from quorate.diagnose.log_lines import LogLine, searcher
-from quorate.diagnose.log_messages import SERVED, log_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.probing import NOT_LISTENING, probe_of, setting_of_port
 from quorate.diagnose.programs import (
     LOOPBACK,
@@ -33,6 +30,9 @@ from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import FORWARD_FAILED, Event
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.logs.lines import LogLine, searcher
+from quorate.model.logs.messages import SERVED, log_of
+from quorate.model.pod_state import PodState
 
 ID = "port-unserved"
 TITLE = "The container does not serve the port of its Service"

@@ -7,11 +7,11 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Advice, Finding, Subject, subject_of
-from quorate.diagnose.log_phrases import GENERAL
 from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, logged
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.software.log_phrases import GENERAL
 
 ID = "privilege-missing"
 TITLE = "A server has not granted its user a right"

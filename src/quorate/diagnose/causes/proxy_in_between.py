@@ -7,9 +7,9 @@ from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding, subject_of
-from quorate.diagnose.log_lines import lasting_lines
-from quorate.diagnose.log_messages import log_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import lasting_lines
+from quorate.model.logs.messages import log_of
 
 ID = "proxy-in-between"
 TITLE = "Its calls to a Service go to a proxy"

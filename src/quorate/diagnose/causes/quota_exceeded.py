@@ -7,13 +7,13 @@ from typing import Any
 from quorate.diagnose.admission_failures import retried_soon
 from quorate.diagnose.case import Case, plural, verb
 from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
-from quorate.diagnose.unseen import UNNAMED_CONTAINER
 from quorate.kube.claims import default_class, has_class
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.pod_resources import totals
 from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
+from quorate.model.unseen import UNNAMED_CONTAINER
 
 Obj = dict[str, Any]
 

@@ -9,10 +9,10 @@ from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Advice, Finding, subject_of
-from quorate.diagnose.log_messages import LogMessage
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.logs.messages import LogMessage
 
 ID = "rate-limited"
 TITLE = "A server refuses requests, as its settings allow only so many"

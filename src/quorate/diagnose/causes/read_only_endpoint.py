@@ -15,15 +15,15 @@ from quorate.diagnose.connections.hints import repeated_error
 from quorate.diagnose.connections.listening import ready_behind, servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
-from quorate.diagnose.log_lines import LogLine
-from quorate.diagnose.log_messages import log_of, may_say
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.model.evidence import Obj
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of, may_say
+from quorate.model.pod_state import PodState
 
 ID = "read-only-endpoint"
 TITLE = "It writes to a database that takes no writes there"

@@ -9,10 +9,10 @@ from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.hidden_files import mount_at, source_of
 from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.unseen import is_from_text
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.unseen import is_from_text
 
 ID = "read-only-root"
 TITLE = "The container may not write to its own file system"

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.pod_state import PodState
+from quorate.model.pod_state import PodState
 
 ID = "rejected-by-node"
 TITLE = "A node rejects the pods that are bound to it"

@@ -4,10 +4,10 @@ from collections.abc import Mapping
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_lines import LogLine
-from quorate.diagnose.log_messages import log_of, may_say
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of, may_say
 
 ID = "request-too-large"
 TITLE = "Requests are larger than the Ingress allows"

@@ -8,13 +8,13 @@ from functools import lru_cache
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import all_callers_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_lines import LogLine, searcher
-from quorate.diagnose.log_messages import ASIDE, is_probed, is_request, log_of, message_in, phrases_for
-from quorate.diagnose.log_phrases import built_in_files
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.workload import WORKLOADS, pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.logs.lines import LogLine, searcher
+from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, phrases_for
+from quorate.software.log_phrases import built_in_files
 
 ID = "requests-fail"
 TITLE = "The application answers with errors of its own"

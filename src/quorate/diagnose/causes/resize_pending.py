@@ -5,12 +5,12 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.pod_state import PodState
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.model.events import instant
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
 
 Obj = dict[str, Any]
 

@@ -2,9 +2,9 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.unseen import UNSEEN_EXIT_CODE
 from quorate.kube.clock import HOUR
 from quorate.model.evidence import Obj
+from quorate.model.unseen import UNSEEN_EXIT_CODE
 
 ID = "sandbox-recreated"
 TITLE = "The node re-creates its pods again and again"

@@ -5,8 +5,8 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_messages import messages_of
-from quorate.diagnose.unseen import AT_LEAST
+from quorate.model.logs.messages import messages_of
+from quorate.model.unseen import AT_LEAST
 
 ID = "scaled-below-members"
 TITLE = "Fewer members run than the group has"

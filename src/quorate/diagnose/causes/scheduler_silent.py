@@ -4,13 +4,13 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import component_down, matches
 from quorate.diagnose.controllers import SCHEDULER, leader_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_messages import log_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.scheduling import scheduling_failure
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import condition
+from quorate.model.logs.messages import log_of
+from quorate.model.pod_state import PodState
+from quorate.model.unseen import is_from_text
 
 ID = "scheduler-silent"
 TITLE = "No scheduler handles the pod"

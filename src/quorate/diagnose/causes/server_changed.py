@@ -12,7 +12,6 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.finding import Advice, Finding, subject_of
 from quorate.diagnose.fixing.revisions import newest
-from quorate.diagnose.log_messages import log_of, messages_of
 from quorate.diagnose.logged_problems import MANY, STILL, LoggedProblem, assess_complaint, logged
 from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.server_software import runs_one_of
@@ -25,6 +24,7 @@ from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.images import repository
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.logs.messages import log_of, messages_of
 
 ID = "server-changed"
 TITLE = "A server was changed, and its clients no longer fit it"

@@ -3,8 +3,8 @@
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods, retried_soon
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.suggestions import nearest
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
 
 ID = "service-account-missing"
 TITLE = "The service account does not exist"

@@ -6,8 +6,8 @@ from quorate.diagnose.connections.listening import ContainerPort, specs_behind
 from quorate.diagnose.connections.ports import ServicePort, add_complaints, forwarding, set_port
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.server_software import PORTS, runs_one_of
-from quorate.diagnose.unseen import is_from_text
 from quorate.model.evidence import Obj
+from quorate.model.unseen import is_from_text
 
 ID = "service-protocol-wrong"
 TITLE = "A Service forwards another protocol than its pods speak"

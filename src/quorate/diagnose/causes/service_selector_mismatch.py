@@ -17,13 +17,13 @@ from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.pods_with_labels import labels_of_pods
-from quorate.diagnose.suggestions import nearest
 from quorate.diagnose.target import workloads
-from quorate.diagnose.unseen import NO_ENDPOINTS, is_from_text
 from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
+from quorate.kube.suggestions import nearest
+from quorate.model.unseen import NO_ENDPOINTS, is_from_text
 
 Obj = dict[str, Any]
 

@@ -9,7 +9,6 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.fixing.revisions import newest
 from quorate.diagnose.log_advice import ADVICE
-from quorate.diagnose.log_messages import PEER_KINDS
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.target import workloads
@@ -19,6 +18,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.logs.messages import PEER_KINDS
 
 ID = "setting-changed"
 TITLE = "A setting was changed, and the application suffers from it"

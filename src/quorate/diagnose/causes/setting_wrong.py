@@ -8,8 +8,6 @@ from quorate.diagnose.connections.correction import patch_config_map
 from quorate.diagnose.connections.settings import Setting, setting_in, settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.hidden_files import given_file
-from quorate.diagnose.log_lines import SECRET
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -23,12 +21,14 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.logged_tokens import without_token
 from quorate.diagnose.read_variables import read_without_value
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update, undo_command
-from quorate.diagnose.suggestions import is_respelt, nearest
 from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import TemplateChange, latest_changes
 from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import is_respelt, nearest
 from quorate.model.evidence import Obj
+from quorate.model.logs.lines import SECRET
+from quorate.model.logs.messages import log_of
 
 ID = "setting-wrong"
 TITLE = "A setting is missing or not valid"

@@ -11,13 +11,13 @@ from quorate.diagnose.connections.listening import ASIDE
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.helper_containers import is_proxy, only_watches
-from quorate.diagnose.log_lines import LogLine
-from quorate.diagnose.log_messages import log_of, may_say
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.probing import LISTENS, OF_SERVER
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of, may_say
+from quorate.model.pod_state import PodState
 
 ID = "sidecar-port-wrong"
 TITLE = "A sidecar expects the application on a port on which it does not listen"

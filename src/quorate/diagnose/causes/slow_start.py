@@ -6,9 +6,6 @@ import shlex
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import ERROR_LINE, assess, largest_crash, log_command, run_before_kill
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.good_news import NOT, SERVING
-from quorate.diagnose.log_messages import log_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.probe_output import refused_login
 from quorate.diagnose.probing import Probe, find_flaw, probe_of
 from quorate.diagnose.rollback import advice_with_rollback
@@ -19,6 +16,9 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.model.logs.messages import log_of
+from quorate.model.logs.recovery_messages import NOT, SERVING
+from quorate.model.pod_state import PodState
 
 ID = "slow-start"
 TITLE = "The container is killed before it has started"

@@ -10,11 +10,11 @@ from quorate.diagnose.commands import edit_command
 from quorate.diagnose.connections.correction import set_value
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_lines import LogLine
-from quorate.diagnose.log_messages import log_of, may_say
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import log_of, may_say
+from quorate.model.pod_state import PodState
 
 ID = "switched-off"
 TITLE = "A setting switches off what is asked of it"

@@ -16,11 +16,11 @@ from quorate.diagnose.scheduling import (
     taint_text,
     untolerated_taints,
 )
-from quorate.diagnose.unseen import is_from_text
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.evidence import Obj
+from quorate.model.unseen import is_from_text
 
 ID = "taints-untolerated"
 TITLE = "The nodes have taints that the pod does not tolerate"

@@ -5,9 +5,9 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.ports import add_complaints, ask_port, forwarding, port_names, set_port
 from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
-from quorate.diagnose.suggestions import nearest
-from quorate.diagnose.unseen import is_from_text
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.suggestions import nearest
+from quorate.model.unseen import is_from_text
 
 ID = "target-port-name-missing"
 TITLE = "A Service names a port that no container has"

@@ -2,11 +2,11 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import assess, log_command, logged, state_of_pods
 from quorate.diagnose.stack_frames import own_frame
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.messages import log_of
 
 ID = "threads-deadlocked"
 TITLE = "Its threads wait for each other"

@@ -8,10 +8,10 @@ from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Assessment, Finding
-from quorate.diagnose.log_lines import lasting_lines
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.template_changes import latest_changes
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import lasting_lines
+from quorate.model.logs.messages import log_of
 
 ID = "timeout-too-short"
 TITLE = "It does not wait long enough for an answer"

@@ -2,10 +2,10 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.told_troubles import told_trouble
-from quorate.diagnose.unseen import UNNAMED
 from quorate.diagnose.workload import workload_of
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.unseen import UNNAMED
+from quorate.sources.kubectl_text.told_troubles import told_trouble
 
 ID = "trouble-told"
 TITLE = "A setting does not do what is expected of it"

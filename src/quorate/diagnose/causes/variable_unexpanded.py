@@ -6,7 +6,6 @@ from quorate.diagnose.called_server import server_of, troubled_clients
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.finding import Advice, Finding, subject_of
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     assess,
@@ -19,6 +18,7 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.unexpanded import Unexpanded, correction, may_refer, unexpanded
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.messages import log_of
 
 ID = "variable-unexpanded"
 TITLE = "It refers to a variable that is not set before it"

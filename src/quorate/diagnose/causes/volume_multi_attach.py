@@ -9,11 +9,11 @@ from quorate.diagnose.called_server import label_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
 from quorate.diagnose.mounts import MULTI_ATTACH, holder_in, pods_waiting_for_volumes
-from quorate.diagnose.pod_state import PodState, state_of
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.taints import OUT_OF_SERVICE
+from quorate.model.pod_state import PodState, state_of
 
 ID = "volume-multi-attach"
 TITLE = "The volume is still attached elsewhere"

@@ -5,10 +5,10 @@ import shlex
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.log_messages import log_of
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged
 from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.clock import SECOND
+from quorate.model.logs.messages import log_of
 
 ID = "wrong-architecture"
 TITLE = "The program is of another architecture than the node"

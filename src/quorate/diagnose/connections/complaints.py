@@ -15,10 +15,10 @@ from quorate.diagnose.connections.calls import (
     workloads_that_call,
 )
 from quorate.diagnose.connections.settings import containers_at_work
-from quorate.diagnose.log_messages import LogMessage, messages_of
 from quorate.diagnose.workload import pods_of
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
+from quorate.model.logs.messages import LogMessage, messages_of
 
 Obj = dict[str, Any]
 

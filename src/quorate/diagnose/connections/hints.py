@@ -8,14 +8,14 @@ from quorate.diagnose.connections.calls import MAX_PODS, STILL, Call, configured
 from quorate.diagnose.connections.complaints import Complaint
 from quorate.diagnose.connections.listening import specs_behind
 from quorate.diagnose.connections.settings import containers_at_work
-from quorate.diagnose.log_lines import LogLine
-from quorate.diagnose.log_messages import LogMessage, log_of, messages_of
-from quorate.diagnose.log_phrases import GENERAL, Phrase
 from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
+from quorate.model.logs.lines import LogLine
+from quorate.model.logs.messages import LogMessage, log_of, messages_of
+from quorate.software.log_phrases import GENERAL, Phrase
 
 Obj = dict[str, Any]
 

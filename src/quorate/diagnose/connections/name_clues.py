@@ -3,10 +3,10 @@
 import re
 from dataclasses import dataclass
 
-from quorate.diagnose.unseen import UNNAMED
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
+from quorate.model.unseen import UNNAMED
 
 NO_ANSWER = lazy_regex(
     r"server misbehaving|SERVFAIL|EAI_AGAIN|i/o timeout|temporary failure|try again|timed out|timeout", re.I

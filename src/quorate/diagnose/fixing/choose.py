@@ -10,8 +10,8 @@ from quorate.diagnose.fixing.forbidden import CLAIMS, forbidden_reason
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Evict, Fix, MissingValueError, RemedyError, Step, WaitFor
 from quorate.diagnose.remedies import Remedy, load
-from quorate.diagnose.suggestions import nearest
 from quorate.kube.owners import controller_of
+from quorate.kube.suggestions import nearest
 
 Values = dict[str, str]
 

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.selectors import selector
+from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
 

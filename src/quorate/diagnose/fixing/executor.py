@@ -8,7 +8,6 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Any, Literal
 
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.diff import diff
 from quorate.diagnose.fixing.disruption import disruption_blocker
 from quorate.diagnose.fixing.drift import find_drift
@@ -20,6 +19,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_ready
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
 State = Literal["would", "done", "failed", "left"]

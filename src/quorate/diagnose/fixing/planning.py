@@ -6,7 +6,6 @@ from dataclasses import replace
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.choose import Values, choose, choose_named, remedies_for, remedy_named
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.steps import Fix, RemedyError
 from quorate.diagnose.reading import ListRequest
 from quorate.diagnose.remedies import load
@@ -14,6 +13,7 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import identify
 from quorate.diagnose.workload import ALONE, KINDS, WORKLOADS
 from quorate.model.evidence import Evidence
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 MIN_CONFIDENCE = 0.6
 """Below this confidence in the cause, the user has to name the remedy."""

@@ -5,8 +5,8 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.steps import Obj, RemedyError
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.quantity import parse
+from quorate.model.pod_state import PodState
 
 
 @dataclass(frozen=True, slots=True)

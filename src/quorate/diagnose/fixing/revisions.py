@@ -6,9 +6,9 @@ from quorate.diagnose.awaited_jobs import preparing_job
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding, RemedyRef
 from quorate.diagnose.fixing.steps import Delete, Patch, RemedyError, Step, WaitFor, ref_of
-from quorate.diagnose.pod_state import PodState
 from quorate.diagnose.workload import KINDS, Revision
 from quorate.model.events import instant
+from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
 

@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.fixing.cluster_writer import ClusterWriter, RequestError
 from quorate.diagnose.fixing.executor import StepResult, execute, preview
 from quorate.diagnose.fixing.planning import plan_fix, select
 from quorate.diagnose.fixing.result import FixResult
@@ -13,6 +12,7 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
 from quorate.diagnose.target import Target, TargetError
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Agree = Callable[[FixResult], bool]
 """Shows the cause, the plan and its preview to the user. Returns whether to execute the plan."""

@@ -3,7 +3,6 @@
 from functools import partial
 
 from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_world
-from quorate.diagnose.fixing.cluster_writer import RequestError
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.kube.clock import Duration, Instant
@@ -11,6 +10,7 @@ from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
 from quorate.simulator.world import World
 from quorate.sources.cluster.api_writer import ApiWriter, Query, Response, live_writer
 from quorate.sources.cluster.client import ClusterClient, ClusterError
+from quorate.sources.cluster.cluster_writer import RequestError
 
 
 def live_target(cluster: ClusterClient) -> FixTarget:

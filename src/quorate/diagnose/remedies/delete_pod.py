@@ -6,8 +6,8 @@ With the strategy OnDelete it replaces all pods of an older revision, one at a t
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Delete, Evict, Fix, RemedyError, Step, WaitFor, ref_of
-from quorate.diagnose.pod_state import PodState
 from quorate.kube.owners import controller_of
+from quorate.model.pod_state import PodState
 
 ID = "delete-pod"
 TITLE = "Delete a pod"

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.drills.manifests import Manifest
+from quorate.model.manifests import Manifest
 from quorate.rehearse.fixes import Fix, ManifestChange
 from quorate.simulator.runtime.plan import Obj
 

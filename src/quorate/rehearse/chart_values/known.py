@@ -7,8 +7,8 @@ from functools import lru_cache
 from importlib import resources
 from typing import Any
 
-from quorate.drills.manifests import Manifest
 from quorate.kube import go_yaml
+from quorate.model.manifests import Manifest
 from quorate.rehearse.chart_values.candidates import candidates, merged, nested
 from quorate.rehearse.chart_values.fields import changed_fields
 from quorate.rehearse.chart_values.offer import ChartValues

@@ -10,9 +10,9 @@ from typing import Any
 
 from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec
 from quorate.drills.applications import application_specs
-from quorate.drills.manifests import Manifest
 from quorate.drills.verdict import Outcome
 from quorate.drills.workload import is_rehearsed, title_of
+from quorate.model.manifests import Manifest
 from quorate.simulator.runtime.plan import Obj
 
 REPLICATE = "replicate"

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.judged_as import who_must_serve
-from quorate.drills.manifests import Manifest
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.drills.unavailability import join_words
 from quorate.drills.workload import budgets_for, namespace_of, title_of
 from quorate.kube.int_or_percent import scaled_value
+from quorate.model.manifests import Manifest
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at
 from quorate.simulator.runtime.plan import Obj
 

@@ -1,6 +1,6 @@
 """Give the pod of a Deployment a host name that stays, if the software keeps its data in a directory with that name."""
 
-from quorate.drills.manifests import Manifest
+from quorate.model.manifests import Manifest
 from quorate.rehearse.fixes import Fix, application_at, change_pod_spec
 
 RANK = 7

@@ -6,13 +6,13 @@ from urllib.parse import quote
 
 import orjson
 
-from quorate.diagnose.fixing.cluster_writer import RequestError
 from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch, Ref
 from quorate.kube import api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.times import without_null_times
 from quorate.sources.cluster.client import ClusterClient, ClusterError, path_of
+from quorate.sources.cluster.cluster_writer import RequestError
 
 Obj = dict[str, Any]
 Query = dict[str, str]

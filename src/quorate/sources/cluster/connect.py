@@ -4,7 +4,7 @@ import os
 from pathlib import Path
 from urllib.parse import quote
 
-from quorate.diagnose.suggestions import nearest
+from quorate.kube.suggestions import nearest
 from quorate.sources.cluster.api_connection import ApiConnection
 from quorate.sources.cluster.client import ClusterClient, ClusterError
 from quorate.sources.cluster.kubeconfig_loader import Entry, Kubeconfig, load_kubeconfig

@@ -12,8 +12,8 @@ from functools import partial
 from pathlib import Path
 from typing import IO, Any
 
-from quorate.diagnose.unseen import UNNAMED_CONTAINER, is_unnamed
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import UNNAMED_CONTAINER, is_unnamed
 
 MANIFEST_SUFFIXES = (".json", ".yaml", ".yml")
 TEXT_SUFFIXES = (".txt", ".md", ".out")

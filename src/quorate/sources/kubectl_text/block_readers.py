@@ -4,12 +4,12 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.diagnose.operator_status import complaints
-from quorate.diagnose.quoted_errors import is_known
-from quorate.diagnose.unseen import UNNAMED
 from quorate.kube.api_resources import by_resource
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.well_formed import well_formed
+from quorate.model.logs.quoted_errors import is_known
+from quorate.model.operator_status import complaints
+from quorate.model.unseen import UNNAMED
 from quorate.sources.dump.objects import unfold
 from quorate.sources.kubectl_text.bare_rows import parse_bare_row
 from quorate.sources.kubectl_text.blocks import Block

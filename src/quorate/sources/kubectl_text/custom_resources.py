@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from quorate.diagnose.operator_status import complaints, is_custom
-from quorate.diagnose.quoted_errors import is_known
-from quorate.diagnose.unseen import UNNAMED, UNSEEN_GROUP
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.quoted_errors import is_known
+from quorate.model.operator_status import complaints, is_custom
+from quorate.model.unseen import UNNAMED, UNSEEN_GROUP
 
 Obj = dict[str, Any]
 

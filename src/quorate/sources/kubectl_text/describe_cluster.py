@@ -4,8 +4,8 @@ import re
 from itertools import pairwise
 from typing import Any
 
-from quorate.diagnose.unseen import NO_ENDPOINTS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import NO_ENDPOINTS
 from quorate.sources.kubectl_text.describe_pod import parse_labels, rows_of
 from quorate.sources.kubectl_text.describe_policy import node_affinity
 from quorate.sources.kubectl_text.fields import given

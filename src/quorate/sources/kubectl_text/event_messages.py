@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from quorate.diagnose.unseen import UNNAMED
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.blocks import LOG_LINE
 from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.events import event, pod_in

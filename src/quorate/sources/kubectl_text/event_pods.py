@@ -5,12 +5,12 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import chain
 from typing import Any
 
-from quorate.diagnose.pod_state import SETTLED
-from quorate.diagnose.unseen import UNNAMED
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.pod_state import SETTLED
+from quorate.model.unseen import UNNAMED
 
 Obj = dict[str, Any]
 

@@ -3,10 +3,10 @@
 import re
 from typing import Any, NamedTuple
 
-from quorate.diagnose.unseen import UNNAMED
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
+from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.custom_resources import subject_of
 from quorate.sources.kubectl_text.times import before, described_time, parse_age

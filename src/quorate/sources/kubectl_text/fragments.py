@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from quorate.diagnose.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.flat_text import indented
 from quorate.sources.kubectl_text.sections import Section, parse_sections

@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from quorate.diagnose.operator_status import complaints
-from quorate.diagnose.quoted_errors import is_known
-from quorate.diagnose.unseen import CLIENT, OF_NO_POD, UNNAMED, UNNAMED_CONTAINER
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.quoted_errors import is_known
+from quorate.model.operator_status import complaints
+from quorate.model.unseen import CLIENT, OF_NO_POD, UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.loose_logs import loose_log
 from quorate.sources.kubectl_text.prefixes import without_prefixes, writers_of

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from quorate.diagnose.quoted_errors import COMPLAINT, complaints, is_known, message_within
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.quoted_errors import COMPLAINT, complaints, is_known, message_within
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.event_messages import PASSED, PASSES
 

@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from quorate.diagnose.unseen import UNNAMED, UNSEEN_EXIT_CODE
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import UNNAMED, UNSEEN_EXIT_CODE
 from quorate.sources.kubectl_text.events import event
 
 Obj = dict[str, Any]

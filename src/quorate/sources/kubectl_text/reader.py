@@ -2,11 +2,10 @@
 
 import re
 
-from quorate.diagnose.told_troubles import told_trouble
-from quorate.diagnose.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
+from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.block_readers import read_block
 from quorate.sources.kubectl_text.blocks import blocks
 from quorate.sources.kubectl_text.commands import kind_named
@@ -21,6 +20,7 @@ from quorate.sources.kubectl_text.printing_times import printing_time
 from quorate.sources.kubectl_text.refusals import refusals
 from quorate.sources.kubectl_text.statements import Statement, merge
 from quorate.sources.kubectl_text.told_phases import tell_done, tell_phases, tell_ready
+from quorate.sources.kubectl_text.told_troubles import told_trouble
 from quorate.sources.kubectl_text.unnamed import adopt, pod_of_log, settle_names
 
 _SYSTEM_POD = lazy_regex(r"(?:etcd|kube-(?:apiserver|controller-manager|scheduler|proxy)|coredns)-[a-z0-9]")

@@ -4,12 +4,12 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from quorate.diagnose.log_lines import SECRET
-from quorate.diagnose.unseen import UNNAMED
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
+from quorate.model.logs.lines import SECRET
+from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.commands import kind_named, parse_command
 from quorate.sources.kubectl_text.events import event

@@ -4,10 +4,10 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from quorate.diagnose.unseen import UNNAMED_CONTAINER, UNSEEN_EXIT_CODE
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import UNNAMED_CONTAINER, UNSEEN_EXIT_CODE
 from quorate.sources.kubectl_text.times import UNKNOWN, before, parse_age
 
 Obj = dict[str, Any]

@@ -4,8 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from quorate.diagnose.unseen import UNNAMED_CONTAINER
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import UNNAMED_CONTAINER
 
 Obj = dict[str, Any]
 

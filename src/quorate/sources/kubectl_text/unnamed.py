@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-from quorate.diagnose.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.kube.api_resources import by_kind
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.commands import Command
 from quorate.sources.kubectl_text.events import pod_in
 

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from quorate.diagnose.log_phrases import Phrase
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.software.log_phrases import Phrase
 
 Found = tuple[Phrase, dict[str, str]]
 """A phrase that a line says, with what the line names."""

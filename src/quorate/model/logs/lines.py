@@ -9,12 +9,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Literal, NamedTuple
 
-from quorate.diagnose.literals import alternatives_of, may_match
-from quorate.diagnose.log_times import named_time
 from quorate.kube.clock import Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.model.events import instant
+from quorate.model.logs.times import named_time
+from quorate.software.literals import alternatives_of, may_match
 
 Level = Literal["fatal", "error", "warning", "info", ""]
 

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.drills.ports import RehearsalError
-from quorate.drills.references import identity_namespace
 from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.decode import DecodeError, decode
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
+from quorate.model.references import identity_namespace
 from quorate.simulator.runtime.plan import Obj
 
 AUTOSCALERS = frozenset({"HorizontalPodAutoscaler"})

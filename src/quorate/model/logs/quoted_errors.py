@@ -3,10 +3,10 @@
 import re
 from collections.abc import Iterable, Sequence
 
-from quorate.diagnose.log_lines import LogLine, parse_lines
-from quorate.diagnose.log_messages import HARMLESS, LogMessage, end_of, message_in, phrases_for
-from quorate.diagnose.log_phrases import GENERAL, built_in_index
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.logs.lines import LogLine, parse_lines
+from quorate.model.logs.messages import HARMLESS, LogMessage, end_of, message_in, phrases_for
+from quorate.software.log_phrases import GENERAL, built_in_index
 
 _WORDS = (
     r"\b(?:\w*errors?|fail(?:ed|ure|s)?|fatal|panic|\w*exception|cannot|can't|could not|couldn't|unable|forbidden|denied|refused|exceeded"

@@ -7,8 +7,8 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Any
 
-from quorate.drills.manifests import Manifest, name_of
 from quorate.kube.api_resources import APIResource, built_in_resources, by_kind
+from quorate.model.manifests import Manifest, name_of
 from quorate.simulator.runtime.plan import Obj
 
 NOT_CONVERTED = frozenset(

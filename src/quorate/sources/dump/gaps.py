@@ -1,13 +1,16 @@
-"""Infer missing workloads from their pods: `kubectl cluster-info dump` has no StatefulSets."""
+"""What a dump leaves out: workloads that only their pods tell of, and lists that lack pods."""
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Iterator
 from typing import Any
 
-from quorate.diagnose.unseen import AT_LEAST
 from quorate.diagnose.workload import WORKLOADS, hash_label
 from quorate.kube.indexer import Indexer
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished, is_ready
+from quorate.model.evidence import UnreadResource
+from quorate.model.unseen import AT_LEAST
+
+# Infer missing workloads from their pods: `kubectl cluster-info dump` has no StatefulSets.
 
 Obj = dict[str, Any]
 
@@ -115,3 +118,26 @@ def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
         "spec": spec,
         "status": status,
     }
+
+
+# Lists of a dump that lack objects: people send a set and its one sick pod.
+
+LEASES = "leases.coordination.k8s.io"
+
+
+def partial_pod_lists(objects: Indexer) -> Iterator[UnreadResource]:
+    """Yield the namespaces of which pods were left out: a workload counts more in its status.
+
+    With the control plane's Leases, the dump is of a whole cluster: then the count is old, because its controller is down.
+    """
+    if objects.count(LEASES):
+        return
+    for kind in ("StatefulSet", "ReplicaSet", "DaemonSet", "ReplicationController"):
+        for obj in objects.list(WORKLOADS[kind]):
+            status = obj.get("status") or {}
+            total = status.get("replicas") or status.get("currentNumberScheduled") or 0
+            found = len(objects.indexed("pods", "owner", obj["metadata"]["uid"]))
+            if isinstance(total, int) and found < total:
+                name = f"{kind}/{obj['metadata']['name']}"
+                message = f"{found} of the {total} pods of {name} are among the data that was read"
+                yield UnreadResource("pods", obj["metadata"].get("namespace", ""), message)

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.manifests import Manifest, name_of
-from quorate.drills.references import referenced_objects
 from quorate.drills.requirements import until_malformed
 from quorate.kube.api_resources import by_kind
+from quorate.model.manifests import Manifest, name_of
+from quorate.model.references import referenced_objects
 from quorate.simulator.runtime.plan import Obj
 
 

@@ -5,15 +5,15 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import takewhile
 
-from quorate.diagnose.good_news import AILING, CONNECTED, NOT, SERVING, THERE, WAITS, WORKS
-from quorate.diagnose.log_lines import LogLine, parse_lines, searcher
-from quorate.diagnose.log_phrases import GENERAL, KINDS, Phrase, PhraseIndex, built_in_files, built_in_index
-from quorate.diagnose.pod_state import has_outlived_crash
-from quorate.diagnose.wrapped_errors import innermost
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.logs.lines import LogLine, parse_lines, searcher
+from quorate.model.logs.recovery_messages import AILING, CONNECTED, NOT, SERVING, THERE, WAITS, WORKS
+from quorate.model.logs.wrapped_errors import innermost
+from quorate.model.pod_state import has_outlived_crash
+from quorate.software.log_phrases import GENERAL, KINDS, Phrase, PhraseIndex, built_in_files, built_in_index
 
 
 @dataclass(frozen=True, slots=True)

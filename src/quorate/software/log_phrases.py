@@ -20,14 +20,14 @@ from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from quorate.diagnose.literals import Alternatives, alternatives_of, literals_of, may_match
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.software.literals import Alternatives, alternatives_of, literals_of, may_match
 
 if TYPE_CHECKING:
     from quorate.diagnose.yaml_map import YamlMap
 
-FOLDER = "quorate.diagnose.logs"
+FOLDER = "quorate.software.logs"
 LOGS = Path(__file__).with_name("logs")
 GENERAL = "any program"
 
