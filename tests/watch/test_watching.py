@@ -16,8 +16,8 @@ from quorate.cli import watch_input
 from quorate.cli.main import main
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.monitoring.slo.objective import Availability, Objective
+from quorate.report.output import LossyOutput
 from quorate.sources.cluster.connect import connect
-from quorate.system.lossy_output import LossyOutput
 from quorate.testing.cluster import Cluster
 from quorate.watch import diagnoser, watching
 from quorate.watch.history import History, HistoryError
@@ -124,10 +124,11 @@ def test_a_clock_that_is_set_back_does_not_stop_the_alerts(
 
 
 def test_output_that_nobody_reads_holds_up_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("quorate.system.lossy_output.PATIENCE", 0)
+    monkeypatch.setattr(LossyOutput, "PATIENCE", 0)
     reading, writing = os.pipe()
     with open(writing, "w") as stream:
-        say = LossyOutput(stream)
+        monkeypatch.setattr("sys.stdout", stream)
+        say = LossyOutput()
         for _ in range(2000):
             say("x" * 1000)
         os.read(reading, 1 << 21)
@@ -136,7 +137,7 @@ def test_output_that_nobody_reads_holds_up_nothing(monkeypatch: pytest.MonkeyPat
         os.close(reading)
         say("to nobody")
         with pytest.raises(BrokenPipeError):
-            LossyOutput(stream, outlives=False)("to nobody")
+            LossyOutput(outlives=False)("to nobody")
 
 
 def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(

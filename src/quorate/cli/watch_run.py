@@ -1,6 +1,5 @@
 """quorate watch without a subcommand: serve the page, or print the state once."""
 
-import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from pathlib import Path
@@ -10,13 +9,13 @@ from quorate.cli.progress import shown_progress
 from quorate.cli.signals import exit_on_signals
 from quorate.cli.watch_output import entry_line, print_state
 from quorate.monitoring.routing.receivers import is_url
+from quorate.report.output import LossyOutput
 from quorate.simulator.server.running import RunningWorldError
 from quorate.simulator.server.serve import ListenError
 from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.alerts import InputError
 from quorate.sources.cluster.client import ClusterError
 from quorate.sources.cluster.connect import connect
-from quorate.system.lossy_output import LossyOutput
 from quorate.watch import report
 from quorate.watch.history import HistoryError
 from quorate.watch.notify.destinations import parse_destination
@@ -52,7 +51,7 @@ def serving_options(
 
 def print_once(kubeconfig: Path | None, context: str | None, options: WatchOptions, output: str) -> int:
     """Return the exit code. Raises UsageError."""
-    log = LossyOutput(sys.stderr)
+    log = LossyOutput(err=True)
     with _watching(kubeconfig, context, options, log) as watcher:
         with shown_progress() as show:
             show("diagnosing")
@@ -68,7 +67,7 @@ def serve(
     kubeconfig: Path | None, context: str | None, options: WatchOptions, serving: ServingOptions, *, shows_token: bool
 ) -> None:
     """Serve until a signal ends it. A token of the user's is not printed: the output may go to a log. Raises UsageError."""
-    log, say = LossyOutput(sys.stderr), LossyOutput(sys.stdout, outlives=bool(serving.destinations))
+    log, say = LossyOutput(err=True), LossyOutput(outlives=bool(serving.destinations))
     try:
         with (
             exit_on_signals(),
@@ -76,7 +75,7 @@ def serve(
             closing(WatchService(watcher, serving, log)) as service,
         ):
             url = service.page.login_url if shows_token else f"{service.page.url}/  (it asks for your token once)"
-            say(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n")
+            say(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n", redact=False)
             _warn(watcher, log)
             say(report.summary(report.worst_first(watcher.overview.workloads())))
             service.run(lambda entry: say(entry_line(entry)))

@@ -1,0 +1,183 @@
+"""A report as a tree of blocks. A command describes it once; terminal.py, markdown.py and html.py render it.
+
+All text is plain and untrusted: the renderers sanitize and escape it.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Literal, TypeAlias
+
+from quorate.report.redaction import MASK, printable, redact, sanitize
+
+Style = Literal["", "strong", "dim", "code", "good", "warning", "bad", "info"]
+
+STATUS_STYLES: Mapping[str, Style] = {
+    **dict.fromkeys(("pass", "passed", "healthy", "done", "correlated"), "good"),
+    **dict.fromkeys(("degraded", "warning", "unknown", "could not tell", "no evidence"), "warning"),
+    **dict.fromkeys(("fail", "failed", "error", "found", "problem", "down", "not done"), "bad"),
+    **dict.fromkeys(("note", "progressing", "changing"), "info"),
+}
+"""The verdicts, severities and states of all commands. Others are dim."""
+MASKED_NOTE = f"# {MASK} stands for a secret. Put its value back before you use this."
+
+
+@dataclass(frozen=True, slots=True)
+class Span:
+    """Text of one style. `link`: the id of a Section. `is_status`: it gets a badge or a sign where the format has them."""
+
+    text: str
+    style: Style = ""
+    link: str = ""
+    is_status: bool = False
+
+
+Text: TypeAlias = str | Span | Sequence[str | Span]
+
+
+@dataclass(frozen=True, slots=True)
+class Paragraph:
+    """`style` applies to the parts that have none. `hang`: columns by which a terminal indents wrapped lines."""
+
+    text: Text
+    style: Style = ""
+    hang: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Item:
+    """An item of a list; adjacent ones form the list. A terminal shows `mark`, and indents `blocks` by its width."""
+
+    text: Text
+    blocks: Sequence["Block"] = ()
+    mark: str | Span = "- "
+
+
+@dataclass(frozen=True, slots=True)
+class Code:
+    """Commands or YAML to be pasted. They are never wrapped. A terminal indents them by `indent` columns."""
+
+    text: str
+    language: str = "sh"
+    indent: int = 2
+
+    @property
+    def lines(self) -> list[str]:
+        """The sanitized lines. A command that has lost a secret is commented out: it would overwrite that with the mask."""
+        text = printable(self.text).rstrip("\n")
+        lines = redact(text).split("\n")
+        if redact(text) == text:
+            return lines
+        return [MASKED_NOTE, *(f"# {line}" if self.language == "sh" else line for line in lines)]
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """`notes` stand below the row in a terminal, and in its last cell elsewhere."""
+
+    cells: Sequence[Text]
+    notes: Sequence[Text] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    """`headings` may be empty. The other fields say how a terminal lays it out:
+
+    right    the columns that are aligned to the right
+    prose    the last column is wrapped if it has at least this many columns beside the others, and else moves below them
+    keys     columns that do not fit go to a further table, which repeats this many first columns
+    """
+
+    headings: Sequence[str]
+    rows: Sequence[Row]
+    right: Sequence[int] = ()
+    prose: int = 0
+    keys: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """Blocks under a title. A terminal puts an empty line before it.
+
+    fold     in Markdown and HTML the reader can open and close it; how it starts
+    mark     as of an Item, e.g. "1. "
+    indent   columns by which a terminal indents the blocks, besides the mark
+    """
+
+    title: Text
+    blocks: Sequence["Block"] = ()
+    fold: Literal["", "open", "closed"] = ""
+    id: str = ""
+    mark: str = ""
+    indent: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """A picture, which only HTML shows: a file of report/templates, and its variables as plain data."""
+
+    template: str
+    variables: Mapping[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class Gap:
+    """An empty line in a terminal. It ends a list in the other formats."""
+
+
+Block: TypeAlias = Paragraph | Item | Code | Table | Section | Figure | Gap
+
+
+@dataclass(frozen=True, slots=True)
+class Document:
+    """`status`: the verdict of the whole report, which Markdown and HTML show beside the title."""
+
+    title: str
+    blocks: Sequence[Block]
+    status: str = ""
+
+
+def status(word: str) -> Span:
+    """Return a verdict, severity or state in its colour."""
+    return Span(word, STATUS_STYLES.get(word, "dim"), is_status=True)
+
+
+def table(headings: Sequence[str], rows: Iterable[Sequence[Text]], **layout: Any) -> Table:
+    """Return a table whose rows have no notes."""
+    return Table(headings, [Row(cells) for cells in rows], **layout)
+
+
+def optional(title: Text, blocks: Iterable[Block], **options: Any) -> list[Block]:
+    """Return a Section; nothing if there are no blocks."""
+    found = list(blocks)
+    return [Section(title, found, **options)] if found else []
+
+
+def spans(text: Text, style: Style = "") -> list[Span]:
+    """Return the sanitized parts of a text, on one line. Renderers read text only through this."""
+    parts = [text] if isinstance(text, str | Span) else text
+    found = (Span(part) if isinstance(part, str) else part for part in parts)
+    return [Span(_one_line(s.text), s.style or style, sanitize(s.link), s.is_status) for s in found if s.text]
+
+
+def plain(text: Text) -> str:
+    """Return the sanitized text without its styles."""
+    return "".join(span.text for span in spans(text))
+
+
+def _one_line(text: str) -> str:
+    """A line break could forge a line of the report."""
+    lines = sanitize(text).replace("\t", " ").split("\n")
+    return lines[0] if len(lines) == 1 else " ".join(filter(None, map(str.strip, lines)))
+
+
+def with_lists(blocks: Sequence[Block]) -> Iterator[Block | list[Item]]:
+    """Yield the blocks, adjacent items as one list."""
+    items: list[Item] = []
+    for block in (*blocks, Gap()):
+        if isinstance(block, Item):
+            items.append(block)
+            continue
+        if items:
+            yield items
+            items = []
+        yield block

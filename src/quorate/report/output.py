@@ -1,0 +1,224 @@
+"""The only module that writes to stdout and stderr. All that it writes has passed redaction.py."""
+
+import io
+import os
+import re
+import select
+import shutil
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
+from typing import TYPE_CHECKING, Any, TextIO
+
+from quorate.report import terminal
+from quorate.report.document import Block, Document, Paragraph, Span, Style, Text, spans
+from quorate.report.redaction import printable, sanitize
+
+if TYPE_CHECKING:
+    from rich.console import Console
+
+DATA_FORMATS = ("json", "yaml")
+
+
+def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "", redact: bool = True) -> None:
+    """Print text as it is laid out, on stdout or with `err` on stderr, and flush.
+
+    `redact` False is for text that has no untrusted part and must stay exact: a generated rule file, the login URL of the page.
+    """
+    _write([[Span(sanitize(text) if redact else printable(text), style)]], err, end)
+
+
+def warn(*warnings: str) -> None:
+    """Print each on stderr, where it is seen if stdout is a file."""
+    show(
+        *(Paragraph((Span("warning:", "warning"), f" {text}")) for text in warnings), err=True, width=terminal.UNLIMITED
+    )
+
+
+def say(*text: str | Span, err: bool = False) -> None:
+    """Print one line of styled parts, which is not wrapped."""
+    show(Paragraph(text), err=err, width=terminal.UNLIMITED)
+
+
+def show(*blocks: Block, err: bool = False, width: int | None = None) -> None:
+    """Print blocks for a terminal. `width` None: that of the terminal."""
+    if lines := terminal.lines(Document("", blocks), width or terminal_width(err)):
+        _write(lines, err)
+
+
+def confirm(question: str, *, err: bool = False) -> bool:
+    """Ask for yes or no. The end of the input is no."""
+    _write([[Span(sanitize(question), "strong"), Span(" [y/N] ")]], err, end="")
+    try:
+        return input().strip().lower() in ("y", "yes")
+    except EOFError:
+        echo(err=err)
+        return False
+
+
+def print_data(data: Any, format: str) -> None:
+    """Print plain data as "json", "yaml" or "csv"."""
+    from quorate.report.data import csv_text, json_text, yaml_text
+
+    print_rendered({"json": json_text, "yaml": yaml_text, "csv": csv_text}[format](data))
+
+
+def print_document(document: Document, format: str, width: int | None = None) -> None:
+    """Print as "markdown" or "html", and else for a terminal. `width`: the columns if stdout is none; None: no limit."""
+    if format in ("markdown", "html"):
+        print_rendered(render(document, format))
+    else:
+        _write(terminal.lines(document, terminal_width() or width), err=False)
+
+
+def render(document: Document, format: str) -> str:
+    """Return the document as "markdown" or "html"."""
+    if format == "html":
+        from quorate.report import html
+
+        return html.render(document)
+    from quorate.report import markdown
+
+    return markdown.render(document)
+
+
+def print_rendered(text: str) -> None:
+    """Print the result of a renderer of this package, which is sanitized already, as UTF-8 whatever the locale."""
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(encoding="utf-8")
+    echo(text, end="", redact=False)
+
+
+def print_diff(diff: str, *, err: bool = False) -> None:
+    """Print a unified diff. Outside a terminal it keeps what `patch` needs: CRLF, and file names that are not UTF-8."""
+    stream = _stream(err)
+    if stream.isatty():
+        return echo(diff, err=err, end="")
+    if isinstance(stream, io.TextIOWrapper):
+        stream.reconfigure(errors="surrogateescape")
+    parts = re.split(r"(\r(?=\n)|[\udca0-\udcff]+)", diff)
+    stream.write("".join(part if number % 2 else sanitize(part) for number, part in enumerate(parts)))
+
+
+def is_terminal(err: bool = False) -> bool:
+    return _stream(err).isatty()
+
+
+def terminal_width(err: bool = False) -> int | None:
+    """Return the columns of the terminal or of $COLUMNS; None in a file, a pipe or the log of a CI server."""
+    return shutil.get_terminal_size().columns if is_terminal(err) or "COLUMNS" in os.environ else None
+
+
+def _stream(err: bool) -> TextIO:
+    return sys.stderr if err else sys.stdout
+
+
+def _console(err: bool = False) -> "Console":
+    from rich.console import Console
+
+    return Console(stderr=err, highlight=False, markup=False, emoji=False, soft_wrap=True)
+
+
+def _rich_text(lines: Sequence[terminal.Line]) -> Any:
+    from rich.text import Text
+
+    return Text("\n").join(Text.assemble(*((s.text, terminal.STYLES.get(s.style, "")) for s in line)) for line in lines)
+
+
+def _write(lines: Sequence[terminal.Line], err: bool, end: str = "\n") -> None:
+    stream = _stream(err)
+    has_colours = stream.isatty() or "FORCE_COLOR" in os.environ or "TTY_COMPATIBLE" in os.environ
+    if has_colours and any(span.style for line in lines for span in line):
+        _console(err).print(_rich_text(lines), end=end)
+    else:
+        stream.write("\n".join("".join(span.text for span in line) for line in lines) + end)
+        stream.flush()
+
+
+# -- progress, on stderr if that is a terminal
+
+
+@contextmanager
+def progress() -> Iterator[Callable[[str], None]]:
+    """Yield a function that shows a text in place of the one before. The last one disappears at the end."""
+    with ExitStack() as cleanup:
+        spinner: Any = None
+
+        def update(text: str) -> None:
+            nonlocal spinner
+            if is_terminal(err=True):
+                shown = _rich_text([[Span(sanitize(text))]])
+                spinner = spinner or cleanup.enter_context(_console(err=True).status(shown))
+                spinner.update(shown)
+
+        yield update
+
+
+@contextmanager
+def progress_bar(total: int, unit: str) -> Iterator[Callable[[int], None]]:
+    """Yield a function that advances a bar with the time that is left. `unit`: what is counted, in the plural."""
+    if not is_terminal(err=True):
+        yield lambda _: None
+        return
+    from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
+
+    columns = (BarColumn(), MofNCompleteColumn(), TextColumn(f"{unit}, time left"), TimeRemainingColumn())
+    with Progress(*columns, console=_console(err=True), transient=True) as bar:
+        task = bar.add_task("", total=total)
+        yield lambda count: bar.advance(task, count)
+
+
+@contextmanager
+def full_screen() -> Iterator[Callable[[Sequence[Text]], None]]:
+    """Yield a function that replaces what the terminal shows with these lines, each cut at its width."""
+    with _console().screen() as screen:
+
+        def update(lines: Sequence[Text]) -> None:
+            text = _rich_text([spans(line) for line in lines])
+            text.no_wrap, text.overflow = True, "ellipsis"
+            screen.update(text)
+
+        yield update
+
+
+class LossyOutput:
+    """Lines for a terminal or a log, from a process whose work matters more than its output.
+
+    Drops what nobody reads (`| less`, Ctrl-S) or what does not fit on the disk, and says later how much that was.
+    When the reader has ended it raises BrokenPipeError, unless it `outlives` that.
+    """
+
+    PATIENCE = 1.0
+    """Seconds for which the first line waits for a reader that has stopped."""
+    PIECE = 512
+    """Characters that fit into a pipe that has room at all."""
+
+    def __init__(self, *, err: bool = False, outlives: bool = True) -> None:
+        self._stream, self._outlives, self._dropped = _stream(err), outlives, 0
+
+    def __call__(self, line: str, *, redact: bool = True) -> None:
+        """`redact`: as for `echo`."""
+        line = sanitize(line) if redact else printable(line)
+        text = f"({self._dropped} lines could not be written)\n" * bool(self._dropped) + f"{line}\n"
+        try:
+            for start in range(0, len(text), self.PIECE):
+                self._write(text[start : start + self.PIECE])
+            self._dropped = 0
+        except OSError as error:
+            if isinstance(error, BrokenPipeError) and not self._outlives:
+                raise
+            self._dropped += 1
+
+    def _write(self, text: str) -> None:
+        try:
+            descriptor = self._stream.fileno()
+        except ValueError:  # It is no file.
+            self._stream.write(text)
+            return
+        has_room = True
+        with suppress(OSError):  # Windows can wait for sockets only.
+            has_room = bool(select.select((), (descriptor,), (), 0 if self._dropped else self.PATIENCE)[1])
+        if not has_room:
+            raise BlockingIOError
+        # Not through the stream's buffer: what stays there would fail again at the exit.
+        os.write(descriptor, text.encode(self._stream.encoding, "replace"))

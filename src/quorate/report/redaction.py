@@ -1,0 +1,242 @@
+"""The boundary for untrusted text. Logs, events, annotations and names come from whoever can run a pod.
+
+Every renderer passes its text through `sanitize`. Code that shortens untrusted text or takes it apart calls `redact` before it
+does, because half of a URL or a value without its key is no longer recognised. Both may be applied repeatedly.
+
+Secrets are recognised by their context (`password=`, `://user:...@`) or by their shape (a JWT). A password that stands alone
+in a sentence has neither. All expressions take linear time: they start at the beginning of a word, or are bounded.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import fields, is_dataclass
+from functools import lru_cache
+from typing import Any
+
+from quorate.kube.lazy_regex import lazy_regex
+
+MASK = "***"
+
+# Neither expression removes a quote or a backslash that escapes one: the quoting of a shell command must stay as it is.
+_ESCAPE_SEQUENCE = lazy_regex(
+    r"""(?:\x1b\[|\x9b)[0-9;:?]*[A-Za-z]|\x1b\][^\x07\x1b\n'"\\]*(?:\x07|\x1b\\(?!['"]))|\r(?=\n)"""
+)
+_MASKED = lazy_regex(r"""(\\['"\\])|(?:[^'"\\]|\\[^'"\\])+""")
+_CONTROL = lazy_regex(
+    r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff\U000e0000-\U000e007f]"
+)
+"""C0 but tab and newline, C1, bidirectional controls, line separators, invisible tags, and what XML or UTF-8 cannot hold."""
+
+# -- secrets after their name
+
+_NAME = lazy_regex(
+    r"""(?<![\w.-])(?P<name>[\w.-]++)
+    (?:(?P<separator>\\*+["']?\]?[ \t]{0,9}(?:=>|:=|==?|:|%3[Dd])[ \t]*+)|(?:\\*+["'],)?[ \t]*+(?<![\w.-]))""",
+    re.X,
+)
+"""A word and what leads to its value: `a=`, `"a": `, and without a separator `--a ` and `"--a", `."""
+_PASSWORD = lazy_regex(
+    r"""(?i:pass(?:word|wd|phrase)s?(?:[_.-]?(?:\d+|hash|old|new|plain|value|confirmation|prod|admin|root))?
+    |(?:[_.-]|db|pg|require|store|key|root|admin|user)(?<!proxy_)(?:pass|pwd|pw)|masterauth)$|[a-z](?:Pass|Pwd)$""",
+    re.X,
+)
+_CREDENTIAL = lazy_regex(
+    r"""(?i:(?:^(?:pass|pwd?|sig|auth)|secret|token|credentials?|[_.]auth|cookie|-signature|session_?id|key[_-](?:base|data)
+    |(?:api|access|secret|private|account|encryption|master|signing|license|auth|app|unseal|shared)[_.-]?key))$|[A-Z]_KEY$""",
+    re.X,
+)
+"""Names that are also ordinary words: "invalid token: signature has expired"."""
+_SECRET_NAME = lazy_regex(
+    r"(?i)(?:existing|pull|tls|ssl|cert|password|credentials?|auth)[_.-]?secret$|^-*(?:no|ask|skip)-"
+)
+"""Settings that hold the name of a Secret, and flags without a value."""
+_VALUE = lazy_regex(
+    r"""b?(?P<quote>\\*+["'])(?![\s,;)])(?P<quoted>(?:''(?=\w)|(?!(?P=quote))(?:\\.|.))*+)
+    |(?P<bare>(?:[^\s"'`,;&\\]|["'`](?=\w)|\\(?![\\"'n])|[,;&](?![\s"']|$|[\w. -]{1,40}[=:]))++)""",
+    re.X,
+)
+_NO_SECRET = lazy_regex(
+    r"""\$[({]|\$[A-Z_][A-Z\d_]*\b|<[\w -]+>|\{\{|[*.…|>\[{(=-]*$|\[?(?:\*\*\*|REDACTED|FILTERED)[\]*]*$
+    |/(?:etc|var|run|home|mnt|opt)/
+    |(?:[A-Z]+_)*(?:PASSWORD|TOKEN|SECRET|KEY|VALUE|NEW)$|(?i:true|false|yes|no|none|null|nil|required|missing|invalid)$""",
+    re.X,
+)
+"""References, placeholders and switches."""
+_PROSE = lazy_regex(
+    r"""(?:[45]\d\d|a|an|the|it|its|is|was|has|not|must|cannot|can|could|field|failed|error|expired|malformed
+    |signature|secrets?
+    |unexpected|unable|permission|password|authentication|access|connection|context|open|read|dial|get|post|put|patch|delete
+    |please|empty|unauthorized|forbidden|denied|incorrect|wrong|fatal|pq|rpc|eof|set)(?![\w@#$%!+/=-])|[{\[-]""",
+    re.X | re.I,
+)
+"""How a message goes on after "...password: "."""
+_SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])")
+
+# -- secrets in a fixed place, and of a known shape
+
+_ARGUMENT = r"""(?:\\?["'](?P<quoted>[^\n"']+)|(?P<bare>[^\s"'-][^\s"']*))"""
+_FORMS = (
+    # URLs, also those that were cut off, and the connection strings of Go and Oracle.
+    ("://", r"""://[^\s:/"']{0,128}:(?!\d+[/,?])(?P<bare>[^\s"]{1,256}?)@(?![^\s"@?,=]{0,64}@)"""),
+    ("://", r"""://[^\s:/"'\[@]{0,128}:(?P<bare>[^\s\d"@/$<{][^\s"@/]{0,256}?)(?:\.\.\.|…)"""),
+    ("://", r"://(?P<bare>[\w-]{20,256})@"),
+    (
+        "@",
+        r"""(?<![\w.:/-])[\w.-]++:(?!//|\d+,)(?P<bare>[^\s"]{1,128}?)@(?:tcp6?\(|unix\(|\(|/|(?!sha\d)[\w.-]+(?::\d|/\w))""",
+    ),
+    ("oracle:", r"oracle:\w+:\w+/(?P<bare>[^\s@]{1,128})@"),
+    (
+        "hook",
+        r"(?:hooks\.slack\.com/\w+|discord(?:app)?\.com/api/webhooks|webhook\.office\.com/\w+)/(?P<bare>[\w/@-]{16,})",
+    ),
+    # HTTP headers
+    (
+        "authorization",
+        r"""(?i)authorization\\?["']?[=:] ?\[?\\?["']?(?:basic|bearer|token|apikey|negotiate|digest) (?P<bare>[^\s"'\]]+)""",
+    ),
+    ("authorization", r"""(?i)authorization\\?["']?[=:] ?\[?\\?["']?(?=[a-z]*[\d_.=-]\S)(?P<bare>[\w.+/=-]{8,})"""),
+    ("bearer ", r"(?i)\bbearer (?=[a-z]{16}|[a-z]*[\d_.~+/=-]\w)(?!token-|auth)(?P<bare>[\w.~+/=-]{6,})"),
+    ("cookie", r"""(?i)\bcookie["']?: ?["']?(?P<quoted>[\w.-]+=[^\n"']+)"""),
+    # SQL, Redis, XML, and sentences
+    (
+        "password",
+        r"""(?i)password(?: for [^\s=]{1,80} ?=| is| was| to)?[ (]{1,3}[NE]?\\?["'](?![\s,;)])(?P<quoted>(?:[^\n"']|'')+)""",
+    ),
+    (
+        "password",
+        r"""(?i)(?:(?:with|using|wrong|invalid|bad) password|password (?:is|was)) (?=[a-z]*[\d_!@#-]\w)(?P<bare>[^\s"',;]+)""",
+    ),
+    ("identified ", rf"(?i)identified (?:with \S{{1,64}} )?(?:by|as) (?:password )?(?=\\?[\"']){_ARGUMENT}"),
+    (
+        "pass",
+        rf"(?i)\b(?:requirepass|sentinel-pass|auth-pass [\w.-]+)[\"']?,? +(?!(?:is|in|and|or|of|to)\b){_ARGUMENT}",
+    ),
+    ("auth", rf"\b(?:masterauth|AUTH(?= \S+$|[\"'] ))[\"']?,? +(?!(?:is|in|and|or|of|to|failed)\b){_ARGUMENT}"),
+    ("setuser", r"""(?i)\bsetuser [^\n>]{1,200} >(?P<bare>[^\s"']+)"""),
+    ("</", r"(?i)<[\w.:-]{0,40}(?:password|secret|token|api_?key)>(?P<quoted>[^<\n]+)</"),
+    # Variables of a container, as JSON, YAML and Go write them
+    (
+        "value",
+        rf"""(?:PASS(?:WORD|WD)?|PWD|SECRET|TOKEN|_KEY)\\?["']?,?\s{{0,40}}\\?["']?[Vv]alue\\?["']?: ?(?!,){_ARGUMENT}""",
+    ),
+    # Short options
+    (" -p", rf"\b(?:mysql|mariadb)[\w-]{{0,12}} [^\n|;]{{0,200}}?(?<= )-p{_ARGUMENT}"),
+    (" -p", rf"\b(?:sshpass|mongo\w{{0,8}}|login|cqlsh)\b[^\n|;]{{0,200}}? -p ?{_ARGUMENT}"),
+    (" -a ", rf"\b(?:redis|valkey|keydb)-cli\b[^\n|;]{{0,200}}? -a +{_ARGUMENT}"),
+    (" -", r"""\b(?:curl|etcdctl)\b[^\n|;]{0,200}? (?:-u ?|--user[ =])["']?[^\s:"']{1,64}:(?P<bare>[^\s"']+)"""),
+    # Private keys: whole, cut off, or a line of one
+    (
+        "private key",
+        r"-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----(?:\s|\\n)*+(?P<quoted>(?:[^-\"']|-(?!----))+)",
+    ),
+    (
+        "",
+        r"(?<![\w+/=.-])(?=[\w+]{0,40}[A-Z][\w+/]{0,40}[a-z])(?P<bare>[A-Za-z\d+/]{64}(?:[A-Za-z\d+/]{6})?)(?![\w+/=.-])",
+    ),
+    # JWTs, hashes of passwords, and tokens with the prefix of their issuer
+    ("eyj", r"(?<![\w-])(?P<bare>eyJ[\w-]{8,}+\.[\w.-]*)"),
+    ("$", r"(?P<bare>(?:\$2[aby]\$\d\d\$|\$argon2id?\$|SCRAM-SHA-256\$)[\w./+=$:,]{20,})"),
+    ("ia", r"\b(?P<bare>A[KS]IA[A-Z\d]{16})\b"),
+    (
+        "",
+        r"(?<![\w-])(?P<bare>(?:gh[pousr]_|github_pat_|glpat-|glsa_|xox[abeprs]-|AIza|ya29\.|[sr]k_live_|sk-(?=[\w-]{0,20}[A-Z])|hv[sb]\.|SG\.|dckr_pat_)[\w.-]{16,})",
+    ),
+)
+_PATTERNS = tuple((hint, lazy_regex(pattern)) for hint, pattern in _FORMS)
+"""(what the text in lower case must contain, expression). Most text needs none of them compiled."""
+_NAME_HINT = lazy_regex("pass|pw|secret|token|key|auth|credential|cookie|sig|session")
+
+
+def sanitize(text: str) -> str:
+    """Return the text without secrets and control characters. Tabs and newlines stay."""
+    return redact(printable(text))
+
+
+def printable(text: str) -> str:
+    """Remove escape sequences, and replace other control characters but tab and newline with U+FFFD."""
+    return text if text.isprintable() else _CONTROL.sub("\ufffd", _ESCAPE_SEQUENCE.sub("", text))
+
+
+def redact(text: str) -> str:
+    """Replace passwords, tokens and keys with MASK. Quotes stay, so that JSON and shell commands keep their structure."""
+    return _redact_cached(text) if len(text) <= 2000 else _redact(text)
+
+
+def sanitize_data(value: Any, name: str = "") -> Any:
+    """Return dicts, dataclasses, lists and scalars as plain data, with every key and string sanitized. `name`: the value's key."""
+    if isinstance(value, str):
+        return MASK if is_secret(name, value) else sanitize(value)
+    if is_dataclass(value):
+        value = {field.name: getattr(value, field.name) for field in fields(value)}
+    if isinstance(value, Mapping):
+        variable = value.get("name")  # as in the env of a container
+        return {
+            sanitize_data(key): sanitize_data(
+                item, variable if key == "value" and isinstance(variable, str) else str(key)
+            )
+            for key, item in value.items()
+        }
+    return [sanitize_data(item) for item in value] if isinstance(value, list | tuple) else value
+
+
+def is_secret(name: str, value: str) -> bool:
+    """Whether a variable or field of this name holds a secret, and not a reference to one."""
+    return _is_secret_name(name) and not _NO_SECRET.match(value)
+
+
+@lru_cache(maxsize=4096)
+def _is_secret_name(name: str) -> bool:
+    end = name[-40:]
+    return bool(_NAME_HINT.search(end.lower()) and (_PASSWORD.search(end) or _CREDENTIAL.search(end))) and not (
+        _SECRET_NAME.search(end)
+    )
+
+
+def _redact(text: str) -> str:
+    parts, position = [], 0
+    for start, end in sorted(_secrets(text)):
+        if end > position:
+            start = max(start, position)
+            parts += (text[position:start], _MASKED.sub(lambda match: match[1] or MASK, text[start:end]))
+            position = end
+    return "".join((*parts, text[position:]))
+
+
+_redact_cached = lru_cache(maxsize=4096)(_redact)
+
+
+def _secrets(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the start and the end of each secret. They may overlap."""
+    lower = text.lower()
+    for hint, pattern in _PATTERNS:
+        for match in pattern.finditer(text) if hint in lower else ():
+            yield from _value_span(match)
+    position = 0
+    for name in _NAME.finditer(text) if _NAME_HINT.search(lower) else ():
+        is_new = name.end() >= position
+        if is_new and _is_secret_name(name["name"]) and _has_value(name) and (value := _VALUE.match(text, name.end())):
+            position = value.end()
+            yield from _value_span(value)
+
+
+def _has_value(name: re.Match[str]) -> bool:
+    """Whether the name of a secret is followed by its value, and not by the rest of a sentence."""
+    text, separator, end = name.string, name["separator"], name.end()
+    if separator is None:
+        return name["name"].startswith("-") and name["name"] != "--secret" and not text.startswith("-", end)
+    if separator.strip() == ":" and text[name.start() - 1 : name.start()] == "/":
+        return False  # StatefulSet/vault-token: ...
+    if separator.endswith(" ") and not text.startswith(("'", '"'), end):
+        return not (
+            _PROSE.match(text, end) or (not _PASSWORD.search(name["name"][-40:]) and _SENTENCE.match(text, end))
+        )
+    return True
+
+
+def _value_span(match: re.Match[str]) -> Iterator[tuple[int, int]]:
+    """Yield the place of the group "quoted" or "bare", unless it is no secret. Punctuation after a bare value is not part of it."""
+    groups = match.groupdict()
+    group = "bare" if groups.get("quoted") is None else "quoted"
+    value = groups[group].rstrip(".,:;)]}" if group == "bare" else "\\")
+    if not _NO_SECRET.match(value):
+        yield match.start(group), match.start(group) + len(value)

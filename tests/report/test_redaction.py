@@ -1,0 +1,206 @@
+"""Secrets in their usual forms are masked, harmless text stays, and no input is slow."""
+
+import json
+import shlex
+import time
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from quorate.report.redaction import printable, redact, sanitize, sanitize_data
+
+SECRETS = r"""
+postgres://shop:MARK@db:5432/shop
+redis://:MARK@cache:6379/0
+amqp://shop:p@ss/MARK#1@bus/
+mongodb+srv://shop:MARK@db.example.com/?retryWrites=true
+cannot reach postgres://shop:MARK...
+panic: failed to open shop:MARK@tcp(db:3306)/shop: invalid connection
+dial shop:MARK@db:5432/shop
+jdbc:oracle:thin:shop/MARK@db:1521/x
+jdbc:postgresql://db/shop?user=shop&password=MARK&ssl=true
+Server=db;User Id=sa;Pwd=MARK;Database=shop
+host=db password='two MARK words' dbname=shop
+password=a;MARK
+password=it'sMARK
+password: MARK for user shop
+Password = MARK
+spring.datasource.password=MARK
+-Ddb.password=MARK -Xmx1g
+DB_PASS=MARK
+PGPASSWORD=MARK psql
+MYSQL_PWD=MARK
+dbPass: MARK
+pass=MARK
+AWS_SECRET_ACCESS_KEY=MARK
+aws_secret_access_key = MARK
+STRIPE_KEY=MARK
+SECRET_KEY_BASE=MARK
+client_secret=MARK
+token: MARK
+REDISCLI_AUTH=MARK
+AccountName=a;AccountKey=MARK==;EndpointSuffix=core.windows.net
+https://a.blob.core.windows.net/c?sv=1&sig=MARK
+https://s3.amazonaws.com/b?X-Amz-Signature=MARK
+{"user": "shop", "password": "a \" MARK"}
+{"msg":"config {\"apiKey\":\"MARK\"}"}
+{'password': 'MARK'}
+{:password=>"MARK"}
+{"auths":{"r":{"auth":"MARK"}}}
+{User:shop Password:MARK Host:db}
+{"password": "cut off MARK
+{"name":"DB_PASSWORD","value":"MARK"}
+{name: API_TOKEN, value: MARK}
+EnvVar{Name:DB_PASSWORD,Value:MARK,ValueFrom:nil,}
+<password>MARK</password>
+Authorization: Bearer MARK
+"Authorization": "Basic MARK"
+map[Authorization:[Bearer MARK]]
+Authorization: MARK
+sent bearer MARK
+X-Api-Key: MARK
+X-Vault-Token: MARK
+Cookie: a=b; session=MARK
+server --password MARK --port 1
+server --db-password=MARK
+["server", "--token", "MARK"]
+mysql -u root -pMARK shop
+mysqladmin ping -p'MARK'
+redis-cli -h cache -a MARK ping
+redis-server --requirepass MARK
+curl -u admin:MARK http://es:9200
+etcdctl --user root:MARK get a
+mongosh -u root -p MARK
+docker login -u a -p MARK
+>>> 'requirepass "MARK" extra'
+masterauth MARK
+sentinel auth-pass mymaster MARK
+"AUTH" "MARK"
+ACL SETUSER shop on >MARK ~*
+ALTER USER shop WITH PASSWORD 'it''s MARK'
+CREATE USER a IDENTIFIED BY 'MARK'
+ALTER USER a IDENTIFIED WITH mysql_native_password BY "MARK"
+SET PASSWORD FOR 'a'@'%' = 'MARK'
+CHANGE MASTER TO MASTER_PASSWORD='MARK'
+PlainLoginModule required username="a" password="MARK";
+login as shop with password MARK failed
+-----BEGIN RSA PRIVATE KEY-----\nMARK\n-----END RSA PRIVATE KEY-----
+-----BEGIN PRIVATE KEY----- MARK
+rejected eyJhbGciOiJIUzI1NiJ9.MARK.c2lnbmF0dXJl
+ghp_0123456789abcdefMARK
+https://hooks.slack.com/services/T00000000/B00000000/MARK
+https://0123456789abcdefMARK@sentry.example.com/1
+""".strip().splitlines()
+
+HARMLESS = r"""
+FATAL: password authentication failed for user "shop"
+Access denied for user 'shop'@'10.0.0.1' (using password: YES)
+NOAUTH Authentication required. ERR AUTH <password> called without any password configured
+invalid token: signature is invalid
+failed to fetch oauth token: unexpected status: 401 Unauthorized
+secret "db-login" not found
+couldn't find key password in Secret shop/db
+secretName: db-tls
+secret: {secretName: db-tls}
+existingSecret: db-login
+secretKeyRef: {name: db, key: password}
+automountServiceAccountToken: false
+topologyKey: kubernetes.io/hostname
+POSTGRES_PASSWORD_FILE=/run/secrets/db
+StatefulSet/vault-token: problem
+pass: another member took over
+kubectl create secret generic db --from-literal=password=<value>
+quorate drill restore sts/db --secret db-password
+sh -c 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli -a "$REDIS_PASSWORD" ping'
+mysql -u root -p"${MYSQL_ROOT_PASSWORD}"
+amqp://shop:$(RELAY_PASSWORD)@bus
+smtp://USER:PASSWORD@HOST:587?from=quorate@example.com
+docker login --password-stdin registry
+https://registry:5000/shop@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
+shop:1.2@sha256:0123456789abcdef
+0@kafka-0:9093,1@kafka-1:9093
+--member serviceAccount:shop@project.iam.gserviceaccount.com
+http://[::1]:8080/healthz
+""".strip().splitlines()
+
+
+@pytest.mark.parametrize("form", SECRETS)
+def test_secrets_are_masked(form: str) -> None:
+    for secret in ("madeup-1", "Madeup_Value9"):
+        masked = redact(form.replace("MARK", secret))
+        assert "adeup" not in masked and "***" in masked and redact(masked) == masked
+
+
+@pytest.mark.parametrize("text", HARMLESS)
+def test_harmless_text_stays(text: str) -> None:
+    assert sanitize(text) == text
+
+
+def test_only_the_secret_is_masked() -> None:
+    assert (
+        redact("postgres://a:b@db/shop?password=c&ssl=1 (token=d).")
+        == "postgres://a:***@db/shop?password=***&ssl=1 (token=***)."
+    )
+    assert json.loads(redact(json.dumps({"password": 'a"b\\', "user": "shop"})))["user"] == "shop"
+
+
+def test_keys_are_masked_whole_and_line_by_line() -> None:
+    line = "MIIEvQIBADANBgkqhkiG9w0BAQEFAASC" + "madeUp01" * 4
+    assert redact(line) == redact("AKIA" + "MADEUP01" * 2) == "***"
+    assert "ab==" not in redact(f"-----BEGIN PRIVATE KEY-----\n{line}\nab==\n-----END PRIVATE KEY-----")
+
+
+def test_control_characters() -> None:
+    assert printable("a\x1b[31mb\x1b]0;title\x1b\\c\x9b2Jd\r\n\te") == "abcd\n\te"
+    assert printable("\x00\x08\r\x1b\x85\u202e\u2066\u2028\udc80") == "\ufffd" * 9
+    assert sanitize("pass\x1b[0mword=a") == "password=***"
+
+
+def test_data() -> None:
+    data = {
+        "env": [{"name": "DB_PASS", "value": "a"}, {"name": "HOST", "value": "b"}],
+        "password": "c",
+        "\x1b[1md": (1, None),
+    }
+    assert sanitize_data(data) == {
+        "env": [{"name": "DB_PASS", "value": "***"}, {"name": "HOST", "value": "b"}],
+        "password": "***",
+        "d": [1, None],
+    }
+
+
+PIECES = st.sampled_from(
+    ["password=", "password '", "a://b:", "@", "'", '"', "\\", " ", ";marker", "\x1b]", "\x07", "\x1b\\", "x"]
+)
+
+
+@given(st.lists(PIECES).map("".join))
+def test_a_quoted_argument_stays_one_argument(text: str) -> None:
+    assert len(shlex.split(sanitize(shlex.join(["echo", text])))) == 2
+
+
+@pytest.mark.parametrize(
+    "piece",
+    [
+        "a",
+        "password=",
+        'password="',
+        "password ",
+        "a:",
+        "://a:",
+        "a:b@",
+        "\\",
+        " ",
+        "mysql -p ",
+        "eyJ",
+        "\x1b]",
+        "bearer ",
+        "token,",
+        "Aa/",
+    ],
+)
+def test_long_input_takes_linear_time(piece: str) -> None:
+    start = time.process_time()
+    sanitize("password:// @" + piece * (100_000 // len(piece)))
+    assert time.process_time() - start < 1
