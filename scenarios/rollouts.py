@@ -6,8 +6,8 @@ from typing import Any
 from quorate.change.rollout import begin
 from quorate.change.rollout_state import Plan
 from quorate.change.view import SetView
-from quorate.diagnose.fixing.steps import Create
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.model.fix import Create
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster
 from scenarios.manual_kubelet import start_kubelet
 from scenarios.scenario import Scenario

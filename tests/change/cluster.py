@@ -7,8 +7,8 @@ from quorate.change.decision import Done
 from quorate.change.machine import Begin, Machine
 from quorate.change.run import Event
 from quorate.change.view import SetView, read_view
-from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch
 from quorate.kube.clock import MINUTE
+from quorate.model.fix import Create, Delete, Evict, Patch
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
 from quorate.sources.cluster.api_writer import ApiWriter

@@ -19,8 +19,8 @@ from quorate.change.leadership import Leaders, Leads
 from quorate.change.rollout_state import Plan, change_of
 from quorate.change.run import Event, run
 from quorate.change.view import SetView
-from quorate.diagnose.fixing.steps import Create, Patch
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.fix import Create, Patch
 from quorate.simulator.world import World
 from quorate.sources.cluster.cluster_writer import RequestError
 

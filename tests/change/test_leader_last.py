@@ -27,11 +27,11 @@ from quorate.change.guards import notes_on_restarts
 from quorate.change.leadership import LEASES, Leaders, notes_on_leader, read_leaders
 from quorate.change.rollout_state import Plan
 from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.fixing.steps import Delete
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.times import time_text
+from quorate.model.fix import Delete
 from quorate.simulator.world import World, world_from_bytes
 from quorate.sources.cluster.cluster_writer import RequestError
 

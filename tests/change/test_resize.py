@@ -31,9 +31,9 @@ from quorate.change.guards import (
     notes_on_nodes,
 )
 from quorate.change.run import Event, run
-from quorate.diagnose.fixing.steps import Delete
 from quorate.kube.claims import STORAGE_PROVISIONER
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.fix import Delete
 from quorate.simulator.world import World
 from quorate.sources.cluster.cluster_writer import RequestError
 

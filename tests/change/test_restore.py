@@ -13,11 +13,11 @@ from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.restore_cleanup import read_leftovers
 from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform
 from quorate.change.run import Event
-from quorate.diagnose.fixing.steps import Create
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
 from quorate.kube.times import time_text
+from quorate.model.fix import Create
 from quorate.monitoring.metrics import render
 from quorate.simulator.nodes.csi.driver import DRIVER, FAULT
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, SNAPSHOTS

@@ -24,8 +24,8 @@ from quorate.change.decision import Do, Done, Stop
 from quorate.change.record import load
 from quorate.change.rollout_state import Plan
 from quorate.change.view import SetView
-from quorate.diagnose.fixing.steps import Patch
 from quorate.kube.clock import MINUTE
+from quorate.model.fix import Patch
 from quorate.simulator.cluster_copy import OF_CLUSTER, OF_NAMESPACE, copy_of_cluster
 from quorate.simulator.world import World, create_world, world_from_bytes
 

@@ -12,7 +12,7 @@ from tests.change.cluster import NAMESPACE, statefulset
 from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
 from quorate.cli.restore_drill import causes_of
-from quorate.diagnose.fixing.steps import Ref
+from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster
 from quorate.watch.exporting import ExportOptions, export_once
@@ -254,5 +254,5 @@ def test_a_restored_member_that_crashes_is_diagnosed(cluster: Cluster) -> None:
     spec = {"containers": [{"name": "db", "image": "postgres:17"}]}
     cluster.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
     cluster.advance("5m")
-    causes = causes_of(connect(cluster.kubeconfig, None), Ref("Pod", "pods", NAMESPACE, "restored-0"))
+    causes = causes_of(connect(cluster.kubeconfig, None), ObjectRef("Pod", NAMESPACE, "restored-0"))
     assert "restored-0 crashes: its data is of PostgreSQL" in causes

@@ -12,11 +12,12 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from quorate.cli.diagnose_fix import _FixPrinter
 from quorate.diagnose.fixing.result import FixResult, report, report_all
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
-from quorate.diagnose.fixing.steps import Delete, Fix
+from quorate.diagnose.fixing.steps import Plan
 from quorate.diagnose.fixing.targets import WorldTransport, world_target
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import parse_target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.model.fix import Delete
 from quorate.sources.cluster.api_writer import ApiWriter
 from quorate.sources.cluster.cluster_writer import RequestError
 
@@ -309,7 +310,7 @@ def scaled_down(play: ScenarioCluster) -> str:
 def test_deleting_an_orphan_claim_requires_yes(play: ScenarioCluster) -> None:
     name = scaled_down(play)
     claim = f"data-{name}-2"
-    fixes: list[Fix] = []
+    fixes: list[Plan] = []
 
     def agree(shown: FixResult) -> bool:
         assert shown.fix is not None

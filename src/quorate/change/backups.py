@@ -7,9 +7,9 @@ from typing import Any
 from quorate.change.restored_pod import template_names
 from quorate.change.velero import newest_velero_backup, started_at
 from quorate.change.view import SetView, ordinals
-from quorate.diagnose.fixing.steps import Ref
 from quorate.kube.clock import Instant
 from quorate.model.events import instant
+from quorate.model.fix import ObjectRef
 from quorate.simulator.controllers.statefulset.names import claim_name, parse_pod_name
 from quorate.simulator.nodes.csi.snapshotter.names import (
     CONTENTS,
@@ -96,5 +96,5 @@ def read_contents(writer: ClusterWriter, backup: Backup) -> dict[str, Obj]:
     return {t: c for t, c in contents.items() if c is not None}
 
 
-def content_ref(name: str) -> Ref:
-    return Ref("VolumeSnapshotContent", CONTENTS, "", name)
+def content_ref(name: str) -> ObjectRef:
+    return ObjectRef("VolumeSnapshotContent", "", name, CONTENTS)

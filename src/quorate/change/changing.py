@@ -11,7 +11,6 @@ from quorate.change.machine import Begin, Machine
 from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
 from quorate.change.view import SetView, read_view
 from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch, Ref
 from quorate.diagnose.fixing.targets import WorldTransport
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
@@ -21,6 +20,7 @@ from quorate.kube.indexer import key_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.evidence_time import cluster_time
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.simulator.apiserver.store.store import Change
 from quorate.simulator.cluster_copy import copy_of_cluster, read_objects, simulated
 from quorate.simulator.controllers import statefulset
@@ -107,7 +107,7 @@ class CopyWriter(ApiWriter):
         super().__init__(transport, transport, MANAGER)
         self.world = world
 
-    def read(self, ref: Ref) -> Obj | None:
+    def read(self, ref: ObjectRef) -> Obj | None:
         return self.world.get(ref.resource, ref.namespace, ref.name)
 
     def list(self, resource: str, namespace: str) -> list[Obj]:

@@ -12,12 +12,12 @@ from quorate.change.decision import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.run import Show, run
 from quorate.change.view import claim_ref
 from quorate.diagnose.external_owners import owner_of_object
-from quorate.diagnose.fixing.steps import Create, Delete, Patch, Ref
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import time_text
 from quorate.model.events import instant
+from quorate.model.fix import Create, Delete, ObjectRef, Patch
 from quorate.simulator.nodes.csi.snapshotter.names import (
     CLASSES,
     DEFAULT_CLASS,
@@ -185,14 +185,14 @@ class _Backup:
 
 
 def _read_backup(writer: ClusterWriter, namespace: str, name: str) -> _Backup:
-    snapshot = writer.read(Ref(KIND, SNAPSHOTS, namespace, name))
+    snapshot = writer.read(ObjectRef(KIND, namespace, name, SNAPSHOTS))
     content = bound_content(snapshot) if snapshot is not None else ""
     return _Backup(snapshot, writer.read(content_ref(content)) if content else None)
 
 
 def _decide_backup(claim: Claim, name: str, class_name: str, seen: _Backup) -> Decision:
     meta = claim.obj["metadata"]
-    ref, what = Ref(KIND, SNAPSHOTS, meta["namespace"], name), f"{KIND}/{name}"
+    ref, what = ObjectRef(KIND, meta["namespace"], name, SNAPSHOTS), f"{KIND}/{name}"
     if seen.snapshot is None:
         labels = {"app.kubernetes.io/managed-by": "quorate", SAVED_CLAIM: meta["uid"]}
         source = {"persistentVolumeClaimName": meta["name"]}

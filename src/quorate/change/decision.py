@@ -4,8 +4,8 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.diagnose.fixing.steps import Create, Delete, Patch
 from quorate.kube.clock import MINUTE, Duration
+from quorate.model.fix import Create, Delete, Patch
 
 
 class RefusedError(Exception):

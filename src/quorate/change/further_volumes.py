@@ -5,11 +5,11 @@ from typing import Any
 from quorate.change.decision import Decision, Do, Stop, Wait
 from quorate.change.replacement import lacks_volumes
 from quorate.change.view import SetView, ordinals
-from quorate.diagnose.fixing.steps import Delete, Ref
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
-from quorate.simulator.controllers.statefulset.names import PODS, pod_name
+from quorate.model.fix import Delete, ObjectRef
+from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 
@@ -42,5 +42,5 @@ def give_volumes(view: SetView, obj: Obj) -> Decision | None:
             return Wait(until, 10 * MINUTE + seconds * SECOND, at_least=left)
     if reason := next(view.dying_claims(lacking[:1]), ""):
         return Stop(reason)
-    delete = Delete(Ref("Pod", PODS, view.namespace, name))
+    delete = Delete(ObjectRef("Pod", view.namespace, name))
     return Do(f"restart {name} with its new volume", delete, lowest["metadata"]["uid"])

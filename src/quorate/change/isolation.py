@@ -5,11 +5,11 @@ from typing import Any
 
 from quorate.change.decision import Stop, Wait
 from quorate.change.restored_pod import complaint
-from quorate.diagnose.fixing.steps import Ref
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.pod import is_ready, phase
+from quorate.model.fix import ObjectRef
 from quorate.simulator.controllers.statefulset.names import PODS
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 
@@ -31,21 +31,21 @@ exit 0
 WITHOUT_TEST = "add --no-network-test if a second member that finds the others does no harm"
 
 
-def new_object(kind: str, resource: str, namespace: str, name: str, **fields: Any) -> tuple[Ref, Obj]:
+def new_object(kind: str, resource: str, namespace: str, name: str, **fields: Any) -> tuple[ObjectRef, Obj]:
     """Return an object with its reference. `fields` may hold its apiVersion, further metadata, and its content."""
     meta = {"name": name, **({"namespace": namespace} if namespace else {}), **fields.pop("metadata", {})}
     version = fields.pop("apiVersion", "v1")
-    return Ref(kind, resource, namespace, name), {"apiVersion": version, "kind": kind, "metadata": meta, **fields}
+    return ObjectRef(kind, namespace, name, resource), {"apiVersion": version, "kind": kind, "metadata": meta, **fields}
 
 
-def deny_all(namespace: str) -> tuple[Ref, Obj]:
+def deny_all(namespace: str) -> tuple[ObjectRef, Obj]:
     """Nobody but the listener of the test may connect or be connected to. The test needs somebody who would answer."""
     selected = {"matchExpressions": [{"key": DRILL, "operator": "NotIn", "values": [LISTENER]}]}
     spec = {"podSelector": selected, "policyTypes": ["Ingress", "Egress"]}
     return new_object("NetworkPolicy", POLICIES, namespace, "deny-all", apiVersion="networking.k8s.io/v1", spec=spec)
 
 
-def network_test(namespace: str, image: str) -> Iterator[tuple[Ref, Obj]]:
+def network_test(namespace: str, image: str) -> Iterator[tuple[ObjectRef, Obj]]:
     user = {"runAsNonRoot": True, "runAsUser": 65534, "seccompProfile": {"type": "RuntimeDefault"}}
     container = {
         "name": "test",

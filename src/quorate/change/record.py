@@ -12,7 +12,7 @@ import orjson
 
 from quorate.change.decision import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
-from quorate.diagnose.fixing.steps import Create, Delete, Patch
+from quorate.model.fix import Create, Delete, Patch
 
 Obj = dict[str, Any]
 C = TypeVar("C")

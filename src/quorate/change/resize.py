@@ -26,13 +26,13 @@ from quorate.change.replacement import (
 )
 from quorate.change.run import MANAGER
 from quorate.change.view import SetView, claim_ref, is_growing, open_rollout, ordinals, revision_of
-from quorate.diagnose.fixing.steps import Create, Delete, Patch
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE
 from quorate.kube.conditions import find_condition
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
+from quorate.model.fix import Create, Delete, Patch
 from quorate.simulator.controllers.statefulset.names import parse_pod_name, pod_name
 
 Obj = dict[str, Any]

@@ -25,7 +25,6 @@ from quorate.change.isolation import (
 from quorate.change.restored_pod import combined_terms, complaint, notes_on_pod, restored_pod
 from quorate.change.velero import RESTORES, missing_data, restore_of, unfinished
 from quorate.change.view import CONFIG_MAPS, SetView
-from quorate.diagnose.fixing.steps import Create, Ref
 from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.config_references import config_references
@@ -33,6 +32,7 @@ from quorate.kube.pod import condition, is_terminating
 from quorate.kube.pod import is_ready as is_pod_ready
 from quorate.kube.quantity import compare, value
 from quorate.kube.times import parse_time
+from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
@@ -59,19 +59,19 @@ class Drill:
     """
 
     namespace: str
-    objects: tuple[tuple[Ref, Obj], ...] = field(hash=False)
-    pod: Ref
+    objects: tuple[tuple[ObjectRef, Obj], ...] = field(hash=False)
+    pod: ObjectRef
     settled: Duration
     deadline: Duration
     notes: tuple[str, ...] = ()
-    restored: frozenset[Ref] = frozenset()
+    restored: frozenset[ObjectRef] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
 class DrillView:
     """The objects of a drill that exist, up to the first one that does not."""
 
-    objects: Mapping[Ref, Obj]
+    objects: Mapping[ObjectRef, Obj]
     now: Instant
 
 
@@ -166,7 +166,7 @@ def _created(obj: Obj) -> Instant:
     return parse_time(obj["metadata"]["creationTimestamp"])
 
 
-def _unfinished(drill: Drill, ref: Ref, obj: Obj, now: Instant) -> Wait | Stop | None:
+def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, now: Instant) -> Wait | Stop | None:
     """Return what has to happen before the next object is created."""
     if ref.kind == "Namespace" and (obj["metadata"].get("labels") or {}).get(DRILL) != drill.namespace:
         return Stop(f"namespace {ref.name} exists already, and is not that of a drill")
@@ -197,15 +197,15 @@ def _member(drill: Drill, pod: Obj, now: Instant) -> Wait | Stop | None:
     return Wait(f"whether {name} stays ready", drill.deadline) if now - since < drill.settled else None
 
 
-def _namespace(writer: ClusterWriter, source: str, name: str) -> tuple[Ref, Obj]:
+def _namespace(writer: ClusterWriter, source: str, name: str) -> tuple[ObjectRef, Obj]:
     """The new namespace admits the same pods as the set's own."""
-    original = writer.read(Ref("Namespace", "namespaces", "", source)) or {"metadata": {}}
+    original = writer.read(ObjectRef("Namespace", "", source)) or {"metadata": {}}
     admitted = {k: v for k, v in (original["metadata"].get("labels") or {}).items() if k.startswith(POD_SECURITY)}
     labels = {**admitted, "app.kubernetes.io/managed-by": "quorate", DRILL: name}
     return new_object("Namespace", "namespaces", "", name, metadata={"labels": labels})
 
 
-def _quota(namespace: str, pod_spec: Obj, restored: Sequence[tuple[Ref, Obj]] | None) -> tuple[Ref, Obj]:
+def _quota(namespace: str, pod_spec: Obj, restored: Sequence[tuple[ObjectRef, Obj]] | None) -> tuple[ObjectRef, Obj]:
     """Return a quota for what the drill creates. `restored` None: only Velero knows which claims its backup has.
 
     It leaves out CPU and memory, as the server would then refuse containers without requests.
@@ -221,13 +221,13 @@ def _quota(namespace: str, pod_spec: Obj, restored: Sequence[tuple[Ref, Obj]] | 
 
 def _from_volume_snapshots(
     writer: ClusterWriter, view: SetView, backup: Backup, namespace: str
-) -> tuple[list[tuple[Ref, Obj]], list[Obj]]:
+) -> tuple[list[tuple[ObjectRef, Obj]], list[Obj]]:
     """Return the objects that restore the claims, and the nodes that can have them."""
     assert view.obj is not None
     contents = read_contents(writer, backup)
     volumes = {v["metadata"]["name"]: v for v in writer.list("persistentvolumes", "")}
     classes = writer.list("storageclasses.storage.k8s.io", "")
-    restored, terms = list[tuple[Ref, Obj]](), list[Obj]()
+    restored, terms = list[tuple[ObjectRef, Obj]](), list[Obj]()
     for template in view.obj["spec"]["volumeClaimTemplates"]:
         name = template["metadata"]["name"]
         content, source = contents[name], view.claim(name, backup.ordinal) or template
@@ -244,7 +244,7 @@ def _from_volume_snapshots(
     return restored, terms
 
 
-def _from_velero(view: SetView, backup: Backup, namespace: str) -> list[tuple[Ref, Obj]]:
+def _from_velero(view: SetView, backup: Backup, namespace: str) -> list[tuple[ObjectRef, Obj]]:
     """Return the Restore and the claims for which the pod has to wait."""
     assert view.obj is not None
     assert backup.velero is not None
@@ -256,7 +256,7 @@ def _from_velero(view: SetView, backup: Backup, namespace: str) -> list[tuple[Re
     return out
 
 
-def _volume_snapshot(namespace: str, claim: str, content: Obj) -> Iterator[tuple[Ref, Obj]]:
+def _volume_snapshot(namespace: str, claim: str, content: Obj) -> Iterator[tuple[ObjectRef, Obj]]:
     """The same data once more, for this namespace. `Retain`: whatever deletes these objects, the data stays."""
     name, original = f"{namespace}-{claim}"[:253], content["spec"]
     handle = status_of(content).get("snapshotHandle") or (original.get("source") or {}).get("snapshotHandle")
@@ -282,7 +282,7 @@ def _class_for(source: Obj, classes: Sequence[Obj], driver: str) -> Obj:
     return fitting[0]
 
 
-def _claim(namespace: str, name: str, source: Obj, storage_class: Obj, volume_snapshot: Obj) -> tuple[Ref, Obj]:
+def _claim(namespace: str, name: str, source: Obj, storage_class: Obj, volume_snapshot: Obj) -> tuple[ObjectRef, Obj]:
     sizes = requested_storage(source), str(status_of(volume_snapshot).get("restoreSize") or "0")
     spec = {
         "accessModes": source["spec"]["accessModes"],
@@ -294,9 +294,9 @@ def _claim(namespace: str, name: str, source: Obj, storage_class: Obj, volume_sn
     return new_object("PersistentVolumeClaim", CLAIMS, namespace, name, spec=spec)
 
 
-def _config_maps(writer: ClusterWriter, source: str, namespace: str, spec: Obj) -> Iterator[tuple[Ref, Obj]]:
+def _config_maps(writer: ClusterWriter, source: str, namespace: str, spec: Obj) -> Iterator[tuple[ObjectRef, Obj]]:
     for name in sorted({name for kind, name, *_ in config_references(spec) if kind == "ConfigMap"}):
-        original = writer.read(Ref("ConfigMap", CONFIG_MAPS, source, name))
+        original = writer.read(ObjectRef("ConfigMap", source, name))
         if original is not None and name != "kube-root-ca.crt":  # which every namespace has
             content = {f: original[f] for f in ("data", "binaryData") if f in original}
             yield new_object("ConfigMap", CONFIG_MAPS, namespace, name, **content)
@@ -304,12 +304,12 @@ def _config_maps(writer: ClusterWriter, source: str, namespace: str, spec: Obj) 
 
 def _secrets(
     writer: ClusterWriter, view: SetView, namespace: str, spec: Obj, names: Sequence[str]
-) -> tuple[list[tuple[Ref, Obj]], list[str]]:
+) -> tuple[list[tuple[ObjectRef, Obj]], list[str]]:
     """Return copies of the named Secrets and empty ones for the others that the pod reads; and the names of those left out."""
     assert view.obj is not None
     out = []
     for name in dict.fromkeys(names):
-        original = writer.read(Ref("Secret", "secrets", view.namespace, name))
+        original = writer.read(ObjectRef("Secret", view.namespace, name))
         if original is None:
             raise RefusedError(f"there is no Secret {name} in namespace {view.namespace}")
         kept = {"data": original.get("data") or {}, "type": original.get("type") or "Opaque"}

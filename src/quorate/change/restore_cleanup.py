@@ -11,9 +11,9 @@ from quorate.change.backups import content_ref
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.isolation import DRILL
 from quorate.change.velero import OF_RESTORE, RESTORES
-from quorate.diagnose.fixing.steps import Delete, Patch, Ref
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import is_terminating
+from quorate.model.fix import Delete, ObjectRef, Patch
 from quorate.monitoring.restore_drills import drill_namespace
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS
 from quorate.simulator.nodes.csi.snapshotter.names import content_ref as content_ref_of
@@ -46,7 +46,7 @@ class Leftovers:
 def read_leftovers(writer: ClusterWriter, namespace: str, set_name: str) -> Leftovers:
     """Raises RequestError."""
     name = drill_namespace(namespace, set_name)
-    found = writer.read(Ref("Namespace", "namespaces", "", name))
+    found = writer.read(ObjectRef("Namespace", "", name))
     if found is not None and (found["metadata"].get("labels") or {}).get(DRILL) != name:
         return Leftovers(None)  # somebody else's
     all_volumes = writer.list("persistentvolumes", "")
@@ -75,12 +75,15 @@ def decide(leftovers: Leftovers) -> Decision:
         if content["spec"]["deletionPolicy"] != "Retain":
             return _patch("keep the data of", _content_ref(content), content, "deletionPolicy", "Retain")
     if leftovers.namespace is not None:
-        ref = Ref("Namespace", "namespaces", "", leftovers.namespace["metadata"]["name"])
+        ref = ObjectRef("Namespace", "", leftovers.namespace["metadata"]["name"])
         if not is_terminating(leftovers.namespace):
             return _delete(ref, leftovers.namespace)
         return Wait(f"until namespace {ref.name} is gone", 10 * MINUTE, f"kubectl get namespace {ref.name} -o yaml")
     going = [
-        *((Ref("Restore", RESTORES, r["metadata"]["namespace"], r["metadata"]["name"]), r) for r in leftovers.restores),
+        *(
+            (ObjectRef("Restore", r["metadata"]["namespace"], r["metadata"]["name"], RESTORES), r)
+            for r in leftovers.restores
+        ),
         *((_content_ref(c), c) for c in leftovers.contents),
     ]
     for ref, obj in going:
@@ -120,18 +123,18 @@ def _disk(volume: Obj) -> tuple[str, str] | str:
     return (csi["driver"], csi["volumeHandle"]) if csi else str(volume["metadata"]["name"])
 
 
-def _volume_ref(volume: Obj) -> Ref:
-    return Ref("PersistentVolume", "persistentvolumes", "", volume["metadata"]["name"])
+def _volume_ref(volume: Obj) -> ObjectRef:
+    return ObjectRef("PersistentVolume", "", volume["metadata"]["name"])
 
 
-def _content_ref(content: Obj) -> Ref:
+def _content_ref(content: Obj) -> ObjectRef:
     return content_ref(content["metadata"]["name"])
 
 
-def _patch(what: str, ref: Ref, obj: Obj, field: str, value: str) -> Do:
+def _patch(what: str, ref: ObjectRef, obj: Obj, field: str, value: str) -> Do:
     meta = obj["metadata"]
     return Do(f"{what} {ref.label}", Patch(ref, {"spec": {field: value}}), meta["uid"], meta["resourceVersion"])
 
 
-def _delete(ref: Ref, obj: Obj) -> Do:
+def _delete(ref: ObjectRef, obj: Obj) -> Do:
     return Do(f"delete {ref.label}", Delete(ref), obj["metadata"]["uid"])

@@ -10,14 +10,13 @@ from quorate.change import restore, restore_cleanup
 from quorate.change.backups import Backup
 from quorate.change.decision import Decision, Do, Done, Stop
 from quorate.change.run import Event, Judge, Show, run
-from quorate.change.view import CONFIG_MAPS
-from quorate.diagnose.fixing.steps import Create, Patch, Ref
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import time_text
+from quorate.model.fix import Create, ObjectRef, Patch
 from quorate.monitoring.restore_drills import HISTORY, NEWEST, newest_results
 from quorate.simulator.controllers.statefulset.names import CLAIMS
 from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
@@ -135,8 +134,8 @@ def clean_up(writer: ClusterWriter, namespace: str, set_name: str, show: Show) -
     return run(restore_cleanup.decide, writer, namespace, set_name, show, read=restore_cleanup.read_leftovers)
 
 
-def history_ref(namespace: str) -> Ref:
-    return Ref("ConfigMap", CONFIG_MAPS, namespace, HISTORY)
+def history_ref(namespace: str) -> ObjectRef:
+    return ObjectRef("ConfigMap", namespace, HISTORY)
 
 
 def note_result(writer: ClusterWriter, namespace: str, set_name: str, result: Result, show: Show) -> None:

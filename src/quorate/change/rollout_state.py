@@ -7,10 +7,10 @@ from typing import Any
 from quorate.change import record
 from quorate.change.decision import Decision, Do, Done, Wait
 from quorate.change.view import SetView, ordinals, revision_of
-from quorate.diagnose.fixing.steps import Delete, Patch, Ref
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, SECOND
-from quorate.simulator.controllers.statefulset.names import PODS, pod_name
+from quorate.model.fix import Delete, ObjectRef, Patch
+from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
 
@@ -118,7 +118,7 @@ def patch(view: SetView, summary: str, *, strategy: Obj | None = None, template:
 
 
 def delete_member(view: SetView, ordinal: int, summary: str) -> Do:
-    ref = Ref("Pod", PODS, view.namespace, pod_name(view.name, ordinal))
+    ref = ObjectRef("Pod", view.namespace, pod_name(view.name, ordinal))
     return Do(summary, Delete(ref), view.pods[ordinal]["metadata"]["uid"])
 
 

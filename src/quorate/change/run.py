@@ -10,9 +10,9 @@ from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, Which
 from quorate.change.leadership import KnownLeaders, Leads, read_leaders
 from quorate.change.record import reason_to_leave
 from quorate.change.view import SetView, listed_if_allowed, read_view
-from quorate.diagnose.fixing.steps import Create, Delete, Patch
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.model.fix import Create, Delete, Patch
 from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]

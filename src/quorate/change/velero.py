@@ -10,9 +10,9 @@ from fnmatch import fnmatch
 from typing import Any
 
 from quorate.change.decision import Stop, Wait
-from quorate.diagnose.fixing.steps import Ref
 from quorate.kube.clock import HOUR, Instant
 from quorate.model.events import instant
+from quorate.model.fix import ObjectRef
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, restores
 from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
@@ -56,7 +56,7 @@ def includes_claims(spec: Obj, namespace: str) -> bool:
     return has("Namespaces", [namespace]) and has("Resources", CLAIM_NAMES[:-1])
 
 
-def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) -> tuple[Ref, Obj]:
+def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) -> tuple[ObjectRef, Obj]:
     """Return the Restore that creates the claims with these labels in namespace `target`, whose name it has."""
     meta = {"name": target, "namespace": backup["metadata"]["namespace"]}
     spec = {
@@ -68,7 +68,7 @@ def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) ->
         "restorePVs": True,
     }
     obj = {"apiVersion": "velero.io/v1", "kind": "Restore", "metadata": meta, "spec": spec}
-    return Ref("Restore", RESTORES, meta["namespace"], target), obj
+    return ObjectRef("Restore", meta["namespace"], target, RESTORES), obj
 
 
 def unfinished(restore: Obj) -> Wait | Stop | None:

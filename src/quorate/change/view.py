@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.diagnose.fixing.steps import Ref
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.owners import controller_of
@@ -12,14 +11,8 @@ from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
-from quorate.simulator.controllers.statefulset.names import (
-    CLAIMS,
-    PODS,
-    STATEFULSETS,
-    claim_name,
-    parse_pod_name,
-    pod_name,
-)
+from quorate.model.fix import ObjectRef
+from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name, parse_pod_name, pod_name
 from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
@@ -49,7 +42,7 @@ class SetView:
     former: Obj | None = None
 
     @property
-    def ref(self) -> Ref:
+    def ref(self) -> ObjectRef:
         return statefulset_ref(self.namespace, self.name)
 
     def claim(self, template: str, ordinal: int) -> Obj | None:
@@ -98,16 +91,16 @@ class SetView:
                     )
 
 
-def statefulset_ref(namespace: str, name: str) -> Ref:
-    return Ref("StatefulSet", STATEFULSETS, namespace, name)
+def statefulset_ref(namespace: str, name: str) -> ObjectRef:
+    return ObjectRef("StatefulSet", namespace, name)
 
 
-def claim_ref(claim: Obj) -> Ref:
-    return Ref("PersistentVolumeClaim", CLAIMS, claim["metadata"]["namespace"], claim["metadata"]["name"])
+def claim_ref(claim: Obj) -> ObjectRef:
+    return ObjectRef("PersistentVolumeClaim", claim["metadata"]["namespace"], claim["metadata"]["name"])
 
 
-def record_ref(namespace: str, set_name: str) -> Ref:
-    return Ref("ConfigMap", CONFIG_MAPS, namespace, f"quorate-change-{set_name}")
+def record_ref(namespace: str, set_name: str) -> ObjectRef:
+    return ObjectRef("ConfigMap", namespace, f"quorate-change-{set_name}")
 
 
 def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:

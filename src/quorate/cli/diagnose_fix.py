@@ -165,8 +165,8 @@ class _FixPrinter:
 
 
 def _manifest(done: "StepResult") -> str:
-    from quorate.diagnose.fixing.steps import Create
     from quorate.kube import go_yaml
+    from quorate.model.fix import Create
 
     do = done.step.action
     return go_yaml.dump(do.obj) if isinstance(do, Create) else ""

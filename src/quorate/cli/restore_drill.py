@@ -20,11 +20,11 @@ from quorate.cli.live_change import interrupted_by_signals, place_of
 from quorate.cli.output_format import print_data
 from quorate.cli.progress import shown_progress
 from quorate.diagnose.diagnosing import TargetError, diagnose_cluster
-from quorate.diagnose.fixing.steps import Ref
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration
+from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import HISTORY
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.api_writer import live_writer
@@ -184,7 +184,7 @@ class RestoreDrill:
         return 0 if state in GOOD else 1
 
 
-def causes_of(cluster: ClusterClient, pod: Ref) -> str:
+def causes_of(cluster: ClusterClient, pod: ObjectRef) -> str:
     """Return why a pod does not start, as far as a diagnosis finds it."""
     target = Target(pod.kind, pod.name, pod.namespace)
     try:

@@ -263,8 +263,7 @@ def _status(change: Any) -> int:
     from quorate.change.rollout_order import hold
     from quorate.change.view import ordinals
     from quorate.cli.restore_drill import causes_of
-    from quorate.diagnose.fixing.steps import Ref
-    from quorate.simulator.controllers.statefulset.names import PODS
+    from quorate.model.fix import ObjectRef
 
     view, state, lines = change.view, "under way", [machine.describe(change.view)]
     decision = machine.decide(view)
@@ -278,7 +277,7 @@ def _status(change: Any) -> int:
         state = "paused" if decision.wanted else "stopped"
         lines.append(decision.reason)
     for name in view.unready(ordinals(view.obj)) if view.obj is not None else ():
-        causes = causes_of(change.cluster, Ref("Pod", PODS, view.namespace, name))
+        causes = causes_of(change.cluster, ObjectRef("Pod", view.namespace, name))
         state = "stopped" if causes else state
         lines.append(f"{name} is not ready" + (f": {causes}" if causes else " yet"))
     return int(change.end(state, "\n".join((*lines, change.next_commands))))
@@ -287,7 +286,7 @@ def _status(change: Any) -> int:
 def _template(writer: "ClusterWriter", view: "SetView", images: list[str], file: Path | None) -> Any:
     """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
     from quorate.change.decision import RefusedError
-    from quorate.diagnose.fixing.steps import Patch
+    from quorate.model.fix import Patch
     from quorate.sources.cluster.cluster_writer import RequestError
 
     assert view.obj is not None

@@ -120,7 +120,7 @@ def _split(words: list[str]) -> tuple[list[str], list[str]]:
 def _sets(cluster: "ClusterClient", namespace: str | None, names: list[str], nodes: list[str]) -> "list[SetKey]":
     """Raises UsageError for a set or a node that does not exist, and RequestError."""
     from quorate.change.view import statefulset_ref
-    from quorate.diagnose.fixing.steps import Ref
+    from quorate.model.fix import ObjectRef
     from quorate.sources.cluster.api_writer import live_writer
     from quorate.watch.silences import sets_on
 
@@ -129,7 +129,7 @@ def _sets(cluster: "ClusterClient", namespace: str | None, names: list[str], nod
         if reader.read(statefulset_ref(where, name)) is None:
             raise UsageError(f"there is no statefulset/{name} in {where}: see kubectl get statefulsets -A")
     for name in nodes:
-        if reader.read(Ref("Node", "nodes", "", name)) is None:
+        if reader.read(ObjectRef("Node", "", name)) is None:
             raise UsageError(f"there is no node {name}: see kubectl get nodes")
     on_nodes = sets_on(nodes, reader.list("pods", namespace or "")) if nodes else set()
     return sorted({*((where, name) for name in names), *on_nodes})

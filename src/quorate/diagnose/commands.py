@@ -13,7 +13,6 @@ from typing import Any
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice
 from quorate.diagnose.fixing.revisions import delete_blocking_pods
-from quorate.diagnose.fixing.steps import Delete
 from quorate.diagnose.job_changes import for_job, for_pod
 from quorate.diagnose.kind_names import built_in_names, built_in_resource
 from quorate.diagnose.told_names import with_told_names
@@ -21,6 +20,7 @@ from quorate.kube import api_resources
 from quorate.kube.claims import requested_storage
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Delete
 from quorate.model.unseen import without_unseen
 
 Obj = dict[str, Any]

@@ -147,6 +147,19 @@ def by_kind(api_version: str, kind: str) -> APIResource | None:
     return _tables().by_kind.get((api_version, kind))
 
 
+def resource_of(obj: dict[str, Any]) -> str:
+    """Return the resource of an object's kind: "statefulsets.apps". For a custom resource it is the usual plural."""
+    # Text that was cut off may have a number here.
+    api_version, kind = str(obj.get("apiVersion", "")), obj.get("kind", "")
+    known = by_kind(api_version, kind)
+    if known is not None:
+        return known.stored_resource
+    group = api_version.rpartition("/")[0]
+    plural = kind.lower() + ("es" if kind.lower().endswith(("s", "x", "ch")) else "s")
+    plural = plural[:-2] + "ies" if plural.endswith("ys") and plural[-3:-2] not in "aeiou" else plural
+    return f"{plural}.{group}" if group else plural
+
+
 class _Tables:
     def __init__(self, resources: tuple[APIResource, ...]) -> None:
         self.all = resources

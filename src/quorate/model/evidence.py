@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Protocol
 
 from quorate.diagnose.telemetry import Sign
-from quorate.kube import api_resources
+from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
 from quorate.kube.lazy_regex import lazy_regex
@@ -199,19 +199,6 @@ def _named(event: Obj) -> tuple[str, str, str]:
 def _in_order(events: Iterable[Obj]) -> list[Event]:
     parsed = [t for t in map(parse_event, events) if t is not None]
     return sorted(parsed, key=lambda t: (t.last, t.first, t.reason))
-
-
-def resource_of(obj: Obj) -> str:
-    """Return the resource of an object's kind. For a custom resource it is the usual plural."""
-    # Text that was cut off may have a number here.
-    api_version, kind = str(obj.get("apiVersion", "")), obj.get("kind", "")
-    known = api_resources.by_kind(api_version, kind)
-    if known is not None:
-        return known.stored_resource
-    group = api_version.rpartition("/")[0]
-    plural = kind.lower() + ("es" if kind.lower().endswith(("s", "x", "ch")) else "s")
-    plural = plural[:-2] + "ies" if plural.endswith("ys") and plural[-3:-2] not in "aeiou" else plural
-    return f"{plural}.{group}" if group else plural
 
 
 def collect(objects: Iterable[Obj], into: Indexer | None = None) -> Indexer:

@@ -5,14 +5,11 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.fixing.forbidden import forbidden_reason
-from quorate.diagnose.fixing.steps import Action, Create, Delete, Evict, Patch, Ref, WaitFor
+from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.api_writer import ApiWriter
 
-POD, SET = Ref("Pod", "pods", "prod", "db-0"), Ref("StatefulSet", "statefulsets.apps", "prod", "db")
-CLAIM, VOLUME = (
-    Ref("PersistentVolumeClaim", "persistentvolumeclaims", "prod", "data-db-0"),
-    Ref("PersistentVolume", "persistentvolumes", "", "pv"),
-)
+POD, SET = ObjectRef("Pod", "prod", "db-0"), ObjectRef("StatefulSet", "prod", "db")
+CLAIM, VOLUME = (ObjectRef("PersistentVolumeClaim", "prod", "data-db-0"), ObjectRef("PersistentVolume", "", "pv"))
 
 REFUSED: list[tuple[str, str, Action]] = [
     ("finalizers by merge", "undo", Patch(POD, {"metadata": {"finalizers": []}})),
@@ -43,7 +40,7 @@ ALLOWED: list[tuple[str, Action]] = [
     ("remove-claim", Delete(CLAIM)),
     ("undo", Patch(SET, [{"op": "replace", "path": "/spec/template", "value": {}}], "json")),
     ("scale", Patch(SET, {"metadata": {"resourceVersion": "1"}, "spec": {"replicas": 3}})),
-    ("drain", WaitFor(POD, "gone", "uid")),
+    ("drain", Wait(POD, "gone", "uid")),
     ("recreate", Create(SET, {"metadata": {"name": "db"}})),
 ]
 

@@ -8,10 +8,11 @@ from quorate.diagnose.external_owners import Owner, helm_release, owner_of, owne
 from quorate.diagnose.finding import Finding, RemedyRef
 from quorate.diagnose.fixing.forbidden import CLAIMS, forbidden_reason
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Evict, Fix, MissingValueError, RemedyError, Step, WaitFor
+from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.remedies import Remedy, load
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
+from quorate.model.fix import Evict, Wait
 
 Values = dict[str, str]
 
@@ -26,7 +27,7 @@ def remedies_for(case: Case, finding: Finding) -> list[RemedyRef]:
     return out
 
 
-def choose(case: Case, finding: Finding, values: Values) -> Fix:
+def choose(case: Case, finding: Finding, values: Values) -> Plan:
     """Plan the first remedy of a finding that applies. Raises RemedyError with the reason of each if none does."""
     reasons: list[str] = []
     missing_value: MissingValueError | None = None
@@ -57,7 +58,7 @@ def remedy_named(name: str) -> Remedy:
     return remedy
 
 
-def choose_named(case: Case, findings: Sequence[Finding], name: str, values: Values, target: str) -> Fix:
+def choose_named(case: Case, findings: Sequence[Finding], name: str, values: Values, target: str) -> Plan:
     """Plan a remedy by its name, with the parameters of a finding that names it too. Raises RemedyError."""
     remedy = remedy_named(name)
     parameters = _checked(remedy, values)
@@ -79,7 +80,7 @@ def _checked(remedy: Remedy, values: Values) -> dict[str, Any]:
     return dict(values)
 
 
-def _plan(case: Case, remedy: Remedy, target: str, parameters: dict[str, Any]) -> Fix:
+def _plan(case: Case, remedy: Remedy, target: str, parameters: dict[str, Any]) -> Plan:
     fix = remedy.plan(RemedyContext(case, target, parameters))
     for step in fix.steps:
         reason = forbidden_reason(fix.remedy, step.action)
@@ -101,9 +102,9 @@ def _plan(case: Case, remedy: Remedy, target: str, parameters: dict[str, Any]) -
     return fix
 
 
-def _owner(case: Case, step: Step) -> Owner | None:
+def _owner(case: Case, step: PlanStep) -> Owner | None:
     """Return the external owner that would revert a step. There is none for an eviction: the controller re-creates the pod."""
-    if step.expected is None or isinstance(step.action, WaitFor | Evict):
+    if step.expected is None or isinstance(step.action, Wait | Evict):
         return None
     operator = owner_of(case)
     if operator is not None and operator.gitops:

@@ -12,13 +12,14 @@ from quorate.diagnose.fixing.diff import diff
 from quorate.diagnose.fixing.disruption import disruption_blocker
 from quorate.diagnose.fixing.drift import find_drift
 from quorate.diagnose.fixing.forbidden import forbidden_reason
-from quorate.diagnose.fixing.steps import Create, Delete, Evict, Fix, Patch, Ref, Step, WaitFor
+from quorate.diagnose.fixing.steps import Plan, PlanStep
 from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
 from quorate.diagnose.workload import KINDS
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_ready
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 Obj = dict[str, Any]
@@ -46,17 +47,17 @@ class StepResult:
     `maybe_done`: the step failed, but the server may have executed it.
     """
 
-    step: Step
+    step: PlanStep
     state: State
     changes: str = ""
     message: str = ""
     maybe_done: bool = False
 
 
-def preview(fix: Fix, writer: ClusterWriter) -> list[StepResult]:
+def preview(fix: Plan, writer: ClusterWriter) -> list[StepResult]:
     """Try each step with a server-side dry run (dryRun=All)."""
     out = []
-    deleted: set[Ref] = set()
+    deleted: set[ObjectRef] = set()
     for step in fix.steps:
         try:
             out.append(StepResult(step, "would", _dry_run(fix, step, writer, deleted)))
@@ -67,9 +68,9 @@ def preview(fix: Fix, writer: ClusterWriter) -> list[StepResult]:
     return out
 
 
-def _dry_run(fix: Fix, step: Step, writer: ClusterWriter, deleted: set[Ref]) -> str:
+def _dry_run(fix: Plan, step: PlanStep, writer: ClusterWriter, deleted: set[ObjectRef]) -> str:
     action = step.action
-    if isinstance(action, WaitFor):
+    if isinstance(action, Wait):
         return ""
     if isinstance(action, Create) and action.ref in deleted:
         # In a dry run the old object still exists, so a conflict is expected. Other errors count.
@@ -88,12 +89,12 @@ def _dry_run(fix: Fix, step: Step, writer: ClusterWriter, deleted: set[Ref]) -> 
 
 
 def execute(
-    fix: Fix, writer: ClusterWriter, within: Duration, on_result: Callable[[StepResult], None] | None = None
+    fix: Plan, writer: ClusterWriter, within: Duration, on_result: Callable[[StepResult], None] | None = None
 ) -> list[StepResult]:
     """Execute the steps and return their results. `within` limits all waits together. `on_result` is called after each step."""
     out: list[StepResult] = []
     until = writer.now + within
-    latest: dict[Ref, Obj] = {}
+    latest: dict[ObjectRef, Obj] = {}
     for number, step in enumerate(fix.steps):
         try:
             result = StepResult(step, "done", _execute_step(fix, step, writer, until, latest))
@@ -101,7 +102,7 @@ def execute(
             result = StepResult(step, "failed", message=str(error), maybe_done=isinstance(error, UnansweredError))
         except KeyboardInterrupt:
             # The result has the manifest of an object that was deleted to be created again.
-            result = StepResult(step, "failed", message="interrupted", maybe_done=not isinstance(step.action, WaitFor))
+            result = StepResult(step, "failed", message="interrupted", maybe_done=not isinstance(step.action, Wait))
         out.append(result)
         if on_result is not None:
             on_result(result)
@@ -110,9 +111,11 @@ def execute(
     return out
 
 
-def _execute_step(fix: Fix, step: Step, writer: ClusterWriter, until: Instant, latest: dict[Ref, Obj]) -> str:
+def _execute_step(
+    fix: Plan, step: PlanStep, writer: ClusterWriter, until: Instant, latest: dict[ObjectRef, Obj]
+) -> str:
     action = step.action
-    if isinstance(action, WaitFor):
+    if isinstance(action, Wait):
         _wait_for(action, writer, until)
         return ""
     if isinstance(action, Create):
@@ -140,7 +143,7 @@ def _execute_step(fix: Fix, step: Step, writer: ClusterWriter, until: Instant, l
     raise StepError(f"{action.ref.label} changes all the time")
 
 
-def _current_object(fix: Fix, step: Step, writer: ClusterWriter, expected: Obj | None) -> Obj:
+def _current_object(fix: Plan, step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
     """Return the present object. Raises StepError if it has changed since the diagnosis or the step no longer applies."""
     reason = forbidden_reason(fix.remedy, step.action)
     if reason is not None:
@@ -157,20 +160,20 @@ def _current_object(fix: Fix, step: Step, writer: ClusterWriter, expected: Obj |
     return obj
 
 
-def _preconditions(step: Step, obj: Obj) -> tuple[str, str]:
+def _preconditions(step: PlanStep, obj: Obj) -> tuple[str, str]:
     """Return the preconditions (uid, resourceVersion). For a pod only the uid, since its status changes all the time."""
     meta = obj["metadata"]
     version = "" if step.action.ref.resource == "pods" else str(meta.get("resourceVersion") or "")
     return str(meta.get("uid") or ""), version
 
 
-def _check_disruption(step: Step, writer: ClusterWriter, pod: Obj) -> None:
+def _check_disruption(step: PlanStep, writer: ClusterWriter, pod: Obj) -> None:
     """Raise StepError if a disruption budget or the quorum does not allow the disruption now."""
     namespace = step.action.ref.namespace
     ref = controller_of(pod)
     owner = None
     if ref is not None and ref.get("kind") in KINDS:
-        owner = writer.read(Ref(ref["kind"], KINDS[ref["kind"]], namespace, ref["name"]))
+        owner = writer.read(ObjectRef(ref["kind"], namespace, ref["name"], KINDS[ref["kind"]]))
     pods = writer.list("pods", namespace)
     budgets = writer.list("poddisruptionbudgets.policy", namespace)
     blocker = disruption_blocker(pod, pods, budgets, owner, isinstance(step.action, Evict))
@@ -178,7 +181,7 @@ def _check_disruption(step: Step, writer: ClusterWriter, pod: Obj) -> None:
         raise StepError(blocker)
 
 
-def _wait_until_allowed(step: Step, writer: ClusterWriter, pod: Obj, until: Instant) -> bool:
+def _wait_until_allowed(step: PlanStep, writer: ClusterWriter, pod: Obj, until: Instant) -> bool:
     """Wait until the disruption is allowed. Return False if that took time. Raises StepError if it is not allowed in time."""
     at_once = True
     while True:
@@ -198,7 +201,7 @@ def _wait_until_allowed(step: Step, writer: ClusterWriter, pod: Obj, until: Inst
         pod = obj
 
 
-def _send_with_retry(step: Step, writer: ClusterWriter, uid: str, version: str, until: Instant) -> Obj:
+def _send_with_retry(step: PlanStep, writer: ClusterWriter, uid: str, version: str, until: Instant) -> Obj:
     while True:
         try:
             return _send(step, writer, uid, version, False)
@@ -208,8 +211,8 @@ def _send_with_retry(step: Step, writer: ClusterWriter, uid: str, version: str, 
         writer.wait(POLL_INTERVAL)
 
 
-def _send(step: Step, writer: ClusterWriter, uid: str, version: str, dry_run: bool) -> Obj:
-    assert not isinstance(step.action, WaitFor)
+def _send(step: PlanStep, writer: ClusterWriter, uid: str, version: str, dry_run: bool) -> Obj:
+    assert not isinstance(step.action, Wait)
     action = step.action
     if isinstance(action, Patch) and version:
         action = replace(action, body=_with_precondition(action, version))
@@ -228,7 +231,7 @@ def _with_precondition(action: Patch, version: str) -> Any:
     return {**action.body, "metadata": {**(action.body.get("metadata") or {}), "resourceVersion": version}}
 
 
-def _wait_for(action: WaitFor, writer: ClusterWriter, until: Instant) -> None:
+def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
     """Wait until the condition is met. Raises StepError on a timeout."""
     started, limit = writer.now, min(until, writer.now + action.within)
     while not is_met(action, writer.read(action.ref)):

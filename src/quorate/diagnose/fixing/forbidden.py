@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.diagnose.fixing.steps import Action, Create, Delete, Patch
+from quorate.model.fix import Action, Create, Delete, Patch
 
 CLAIMS = "persistentvolumeclaims"
 VOLUMES = "persistentvolumes"

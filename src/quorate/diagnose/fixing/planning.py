@@ -6,7 +6,7 @@ from dataclasses import replace
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.choose import Values, choose, choose_named, remedies_for, remedy_named
-from quorate.diagnose.fixing.steps import Fix, RemedyError
+from quorate.diagnose.fixing.steps import Plan, RemedyError
 from quorate.diagnose.reading import ListRequest
 from quorate.diagnose.remedies import load
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
@@ -48,7 +48,7 @@ def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> t
 
 def plan_fix(
     evidence: Evidence, diagnosis: Diagnosis, writer: ClusterWriter, remedy: str, values: Values, target: str
-) -> Fix:
+) -> Plan:
     """Choose the remedy and its parameters. `remedy` "": the cause selects it. Raises RemedyError, RequestError."""
     subject = diagnosis.caused_by or diagnosis
     obj = evidence.get(KINDS.get(subject.kind, ""), subject.namespace, subject.name)

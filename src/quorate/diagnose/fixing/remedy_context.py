@@ -4,8 +4,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.fixing.steps import Obj, RemedyError
+from quorate.diagnose.fixing.steps import RemedyError
 from quorate.kube.quantity import parse
+from quorate.model.fix import Obj
 from quorate.model.pod_state import PodState
 
 

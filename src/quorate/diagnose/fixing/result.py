@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from quorate.diagnose.fixing.executor import StepResult
-from quorate.diagnose.fixing.steps import Action, Create, Evict, Fix, Patch, WaitFor
+from quorate.diagnose.fixing.steps import Plan
+from quorate.model.fix import Action, Create, Evict, Patch, Wait
 
 Data = dict[str, Any]
 API_VERSION, KIND = "quorate.dev/v1", "FixReport"
@@ -30,7 +31,7 @@ class FixResult:
     state: State
     before: str
     cause: str = ""
-    fix: Fix | None = None
+    fix: Plan | None = None
     message: str = ""
     steps: tuple[StepResult, ...] = ()
     after: str = ""
@@ -85,7 +86,7 @@ def report(result: FixResult) -> Data:
     }
 
 
-def _plan(fix: Fix) -> Data:
+def _plan(fix: Plan) -> Data:
     return {
         "remedy": fix.remedy,
         "says": fix.summary,
@@ -120,4 +121,4 @@ def verb(action: Action) -> str:
         return "evict"
     if isinstance(action, Create):
         return "create"
-    return "watch" if isinstance(action, WaitFor) else "delete"
+    return "watch" if isinstance(action, Wait) else "delete"

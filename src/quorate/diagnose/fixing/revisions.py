@@ -5,9 +5,10 @@ from typing import Any
 from quorate.diagnose.awaited_jobs import preparing_job
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding, RemedyRef
-from quorate.diagnose.fixing.steps import Delete, Patch, RemedyError, Step, WaitFor, ref_of
-from quorate.diagnose.workload import KINDS, Revision
+from quorate.diagnose.fixing.steps import PlanStep, RemedyError
+from quorate.diagnose.workload import Revision
 from quorate.model.events import instant
+from quorate.model.fix import Delete, ObjectRef, Patch, Wait
 from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
@@ -151,15 +152,15 @@ def suggest_rollback(remedy: str, case: Case, finding: Finding) -> RemedyRef | N
     return rollback if rollback.remedy == remedy and helps else None
 
 
-def revert(case: Case, to: Revision) -> Step:
-    ref = ref_of(case.obj, KINDS[case.kind])
+def revert(case: Case, to: Revision) -> PlanStep:
+    ref = ObjectRef.of(case.obj)
     body = [{"op": "replace", "path": "/spec/template", "value": template_of(case.kind, to)}]
-    return Step(
+    return PlanStep(
         f"put the template of {case.label} back to revision {to.number} ({to.name})", Patch(ref, body, "json"), case.obj
     )
 
 
-def delete_blocking_pods(case: Case, keep: str = "") -> tuple[Step, ...]:
+def delete_blocking_pods(case: Case, keep: str = "") -> tuple[PlanStep, ...]:
     """Return steps that delete the pods which never became ready, after the template was corrected.
 
     Under OrderedReady the controller waits for such a pod before it replaces any (kubernetes/kubernetes#67250); under
@@ -170,13 +171,13 @@ def delete_blocking_pods(case: Case, keep: str = "") -> tuple[Step, ...]:
     blocking = [p for p in case.unhealthy_pods if _blocks(case, p) and case.hash_of(p) != keep]
     if not blocking:
         return ()
-    wait = WaitFor(ref_of(case.obj, KINDS[case.kind]), "observed")
+    wait = Wait(ObjectRef.of(case.obj), "observed")
     return (
-        Step(f"wait until the controller has observed the template of {case.label}", wait),
+        PlanStep(f"wait until the controller has observed the template of {case.label}", wait),
         *(
-            Step(
+            PlanStep(
                 f"delete {p.name}: it never became ready, and blocks the rollout",
-                Delete(ref_of(p.pod, "pods")),
+                Delete(ObjectRef.of(p.pod)),
                 p.pod,
                 unready=True,
                 check_disruption=True,

@@ -7,7 +7,7 @@ from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.executor import StepResult, execute, preview
 from quorate.diagnose.fixing.planning import plan_fix, select
 from quorate.diagnose.fixing.result import FixResult
-from quorate.diagnose.fixing.steps import Fix, RemedyError
+from quorate.diagnose.fixing.steps import Plan, RemedyError
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
 from quorate.diagnose.target import Target, TargetError
@@ -118,7 +118,7 @@ def fix(
 
 
 def _execute(
-    target: FixTarget, request: FixRequest, result: FixResult, plan: Fix, on_step: Callable[[StepResult], None] | None
+    target: FixTarget, request: FixRequest, result: FixResult, plan: Plan, on_step: Callable[[StepResult], None] | None
 ) -> FixResult:
     until = target.writer.now + request.within
     done = execute(plan, target.writer, request.within, on_step)

@@ -1,15 +1,12 @@
-"""A fix as data: a list of steps. executor.py executes them as ordinary API requests.
-
-    Fix(remedy, summary, steps, risks)
-    Action = Patch | Delete | Evict | Create | WaitFor
+"""The plan of --fix: the actions of a fix, each with what must hold when executor.py sends it.
 
 No step deletes without a grace period, removes a finalizer, or deletes a claim unless the user asks: see forbidden.py.
 """
 
 from dataclasses import dataclass, field
-from typing import Any, Literal
+from typing import Any
 
-from quorate.kube.clock import MINUTE, Duration
+from quorate.model.fix import Create, Delete, Evict, Patch, Wait
 
 Obj = dict[str, Any]
 
@@ -22,69 +19,12 @@ class MissingValueError(RemedyError):
     """The remedy needs a value from the user. The message names the parameter for --set."""
 
 
-@dataclass(frozen=True, slots=True)
-class Ref:
-    """A reference to an object. `resource` is e.g. "statefulsets.apps"; `namespace` is "" for cluster-scoped objects."""
-
-    kind: str
-    resource: str
-    namespace: str
-    name: str
-
-    @property
-    def label(self) -> str:
-        return f"{self.kind}/{self.name}"
+Request = Patch | Create | Delete | Evict
+"""The actions that are requests to the API server."""
 
 
 @dataclass(frozen=True, slots=True)
-class Patch:
-    """A patch. The executor adds the resourceVersion as a precondition."""
-
-    ref: Ref
-    body: Any
-    type: Literal["merge", "json"] = "merge"
-
-
-@dataclass(frozen=True, slots=True)
-class Delete:
-    """A deletion with the object's own grace period. `orphan` keeps its dependents."""
-
-    ref: Ref
-    orphan: bool = False
-
-
-@dataclass(frozen=True, slots=True)
-class Evict:
-    """An eviction, which respects the pod's disruption budgets."""
-
-    ref: Ref
-
-
-@dataclass(frozen=True, slots=True)
-class Create:
-    """A creation."""
-
-    ref: Ref
-    obj: Obj = field(hash=False)
-
-
-@dataclass(frozen=True, slots=True)
-class WaitFor:
-    """A wait until `ref` is "observed" (its controller has processed its newest spec), "gone" (by uid) or "replaced" (a new
-    object of its name is ready).
-    """
-
-    ref: Ref
-    until: Literal["observed", "gone", "replaced"]
-    uid: str = ""
-    within: Duration = 5 * MINUTE
-
-
-Action = Patch | Delete | Evict | Create | WaitFor
-
-
-@dataclass(frozen=True, slots=True)
-class Step:
+class PlanStep:
     """One step of a fix.
 
     expected           the object as it was diagnosed; the step fails if it has changed. None: no check
@@ -94,7 +34,7 @@ class Step:
     """
 
     summary: str
-    action: Action
+    action: Request | Wait
     expected: Obj | None = field(default=None, hash=False)
     unready: bool = False
     check_disruption: bool = False
@@ -102,17 +42,12 @@ class Step:
 
 
 @dataclass(frozen=True, slots=True)
-class Fix:
+class Plan:
     """A planned fix. `facts` are shown before the user agrees. `needs_yes`: the prompt is not enough, the user must give --yes."""
 
     remedy: str
     summary: str
-    steps: tuple[Step, ...]
+    steps: tuple[PlanStep, ...]
     risks: tuple[str, ...] = ()
     facts: tuple[str, ...] = ()
     needs_yes: bool = False
-
-
-def ref_of(obj: Obj, resource: str) -> Ref:
-    meta = obj["metadata"]
-    return Ref(obj["kind"], resource, meta.get("namespace", ""), meta["name"])

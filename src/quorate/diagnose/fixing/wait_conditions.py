@@ -2,13 +2,13 @@
 
 from typing import Any, assert_never
 
-from quorate.diagnose.fixing.steps import WaitFor
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.model.fix import Wait
 
 Obj = dict[str, Any]
 
 
-def is_met(wait: WaitFor, obj: Obj | None) -> bool:
+def is_met(wait: Wait, obj: Obj | None) -> bool:
     """Whether the condition is met. `now` is the present object, or None."""
     match wait.until:
         case "gone":
@@ -22,6 +22,8 @@ def is_met(wait: WaitFor, obj: Obj | None) -> bool:
             if obj is None or obj["metadata"].get("uid") == wait.uid:
                 return False
             return is_ready(obj) and not is_terminating(obj)
+        case "ready" | "rolled-out":
+            raise NotImplementedError(f"no remedy waits until a workload is {wait.until}")
         case _:
             assert_never(wait.until)
 

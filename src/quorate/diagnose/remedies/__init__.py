@@ -4,7 +4,7 @@
     TITLE        what it does, in a few words
     PARAMETERS   the names that --set accepts, with descriptions; "*" accepts any name
     NEEDS        lists to request in addition to those of the diagnosis
-    plan         (context) -> Fix; raises RemedyError
+    plan         (context) -> Plan; raises RemedyError
     suggest      optional: (case, finding) -> RemedyRef | None, for findings whose cause does not name the remedy
 
 Remedies only plan: fixing/executor.py executes. `load()` finds the files; there is no other list.
@@ -18,7 +18,7 @@ from importlib import import_module, resources
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding, RemedyRef
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix
+from quorate.diagnose.fixing.steps import Plan
 from quorate.diagnose.reading import ListRequest
 
 
@@ -33,7 +33,7 @@ class Remedy:
     description: str
     parameters: dict[str, str]
     needs: tuple[ListRequest, ...]
-    plan: Callable[[RemedyContext], Fix]
+    plan: Callable[[RemedyContext], Plan]
     suggest: Callable[[Case, Finding], RemedyRef | None]
 
 

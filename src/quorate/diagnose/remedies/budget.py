@@ -4,7 +4,8 @@ from typing import Any
 
 from quorate.diagnose.budgets import budgets
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
+from quorate.model.fix import ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -14,7 +15,7 @@ PARAMETERS = {"budget": "its name"}
 NEEDS = ()
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     name = context.name_of("PodDisruptionBudget", "budget")
     budget = next((b for b in budgets(case) if b.name == name), None)
@@ -29,10 +30,10 @@ def plan(context: RemedyContext) -> Fix:
     if spec.get("minAvailable") is not None:
         change["minAvailable"] = None
     summary = f"let budget {name} allow one of {case.desired} pods to be unavailable ({budget.summary} now)"
-    step = Step(summary, Patch(ref_of(budget.obj, "poddisruptionbudgets.policy"), {"spec": change}), budget.obj)
+    step = PlanStep(summary, Patch(ObjectRef.of(budget.obj), {"spec": change}), budget.obj)
     risks = ["while one pod is down for maintenance, there is less room for another failure"]
     if case.desired <= 2:
         risks = [
             f"of {case.desired} replicas a single disruption takes down {'all' if case.desired <= 1 else 'the majority'}: drains will interrupt the workload"
         ]
-    return Fix(ID, summary, (step,), tuple(risks))
+    return Plan(ID, summary, (step,), tuple(risks))

@@ -5,8 +5,9 @@ With the strategy OnDelete it replaces all pods of an older revision, one at a t
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Delete, Evict, Fix, RemedyError, Step, WaitFor, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.kube.owners import controller_of
+from quorate.model.fix import Delete, Evict, ObjectRef, Wait
 from quorate.model.pod_state import PodState
 
 ID = "delete-pod"
@@ -15,7 +16,7 @@ PARAMETERS = {"pod": "its name"}
 NEEDS = ()
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case, pod = context.case, context.pod()
     uid, revision = context.parameters.get("uid"), context.parameters.get("revision")
     if "pod" not in context.parameters and uid and pod.pod["metadata"].get("uid") != uid:
@@ -31,8 +32,8 @@ def plan(context: RemedyContext) -> Fix:
     if case.strategy == "OnDelete" and case.outdated:
         return _drift(case)
     summary = f"delete {pod.name}, of {case.label}"
-    step = Step(summary, Delete(ref_of(pod.pod, "pods")), pod.pod, unready=not pod.is_healthy, check_disruption=True)
-    return Fix(ID, summary, (step,), _risks(case, pod))
+    step = PlanStep(summary, Delete(ObjectRef.of(pod.pod)), pod.pod, unready=not pod.is_healthy, check_disruption=True)
+    return Plan(ID, summary, (step,), _risks(case, pod))
 
 
 def _risks(case: Case, pod: PodState) -> tuple[str, ...]:
@@ -41,15 +42,15 @@ def _risks(case: Case, pod: PodState) -> tuple[str, ...]:
     return ("the new pod has the same template: if that is the cause, it fails too",)
 
 
-def _drift(case: Case) -> Fix:
+def _drift(case: Case) -> Plan:
     """Replace pods that are not ready first, then by descending ordinal, as a rolling update does."""
     pods = sorted(case.outdated, key=lambda p: (p.is_healthy, -p.ordinal))
-    steps: list[Step] = []
+    steps: list[PlanStep] = []
     for pod in pods:
-        ref = ref_of(pod.pod, "pods")
+        ref = ObjectRef.of(pod.pod)
         if pod.is_healthy:
             steps.append(
-                Step(
+                PlanStep(
                     f"evict {pod.name}, of the older revision {case.hash_of(pod)}",
                     Evict(ref),
                     pod.pod,
@@ -59,7 +60,7 @@ def _drift(case: Case) -> Fix:
             )
         else:
             steps.append(
-                Step(
+                PlanStep(
                     f"delete {pod.name}: it is not ready, and of the older revision {case.hash_of(pod)}",
                     Delete(ref),
                     pod.pod,
@@ -69,8 +70,8 @@ def _drift(case: Case) -> Fix:
             )
         if case.kind == "StatefulSet":
             uid = str(pod.pod["metadata"].get("uid") or "")
-            steps.append(Step(f"wait until {pod.name} is back and ready", WaitFor(ref, "replaced", uid)))
+            steps.append(PlanStep(f"wait until {pod.name} is back and ready", Wait(ref, "replaced", uid)))
     summary = f"replace {names(pods)} of {case.label}, one after the other"
-    return Fix(
+    return Plan(
         ID, summary, tuple(steps), ("check that the members are in sync: the fix only waits until they are ready",)
     )

@@ -4,12 +4,13 @@ from typing import Any
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Evict, Fix, Patch, RemedyError, Step, WaitFor, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.diagnose.reading import ListRequest
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
+from quorate.model.fix import Evict, ObjectRef, Patch, Wait
 
 Obj = dict[str, Any]
 
@@ -25,7 +26,7 @@ NEEDS = (
 MIRROR = "kubernetes.io/config.mirror"
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     node = context.object("Node", "nodes", "node", namespaced=False)
     name = node["metadata"]["name"]
@@ -37,13 +38,13 @@ def plan(context: RemedyContext) -> Fix:
     evicted = [p for p in case.evidence.objects.indexed("pods", "node", name) if _goes(p)]
     for pod in evicted:
         _refuse(case, pod, str(context.parameters.get("emptydir") or "no"))
-    steps: list[Step] = []
+    steps: list[PlanStep] = []
     if not node["spec"].get("unschedulable"):
-        steps.append(Step(f"cordon {name}", Patch(ref_of(node, "nodes"), {"spec": {"unschedulable": True}}), node))
+        steps.append(PlanStep(f"cordon {name}", Patch(ObjectRef.of(node), {"spec": {"unschedulable": True}}), node))
     for pod in sorted(evicted, key=key_of):
-        meta, ref = pod["metadata"], ref_of(pod, "pods")
+        meta, ref = pod["metadata"], ObjectRef.of(pod)
         steps.append(
-            Step(
+            PlanStep(
                 f"evict {meta['namespace']}/{meta['name']}",
                 Evict(ref),
                 pod,
@@ -51,10 +52,10 @@ def plan(context: RemedyContext) -> Fix:
                 wait_for_budget=True,
             )
         )
-        steps.append(Step(f"wait until {meta['name']} has left {name}", WaitFor(ref, "gone", meta["uid"])))
+        steps.append(PlanStep(f"wait until {meta['name']} has left {name}", Wait(ref, "gone", meta["uid"])))
     if not steps:
         raise RemedyError(f"{name} is cordoned, and no pod is left on it that a drain would evict")
-    return Fix(
+    return Plan(
         ID,
         f"drain {name}: {plural(len(evicted), 'pod')}",
         tuple(steps),

@@ -1,10 +1,11 @@
 """Increases the size of a claim if its class allows it. The user has to give the size."""
 
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, MissingValueError, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.reading import ListRequest
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.quantity import compare
+from quorate.model.fix import ObjectRef, Patch
 
 ID = "expand"
 TITLE = "Expand a claim"
@@ -12,7 +13,7 @@ PARAMETERS = {"claim": "its name", "size": "its new size, e.g. 20Gi"}
 NEEDS = (ListRequest("storageclasses.storage.k8s.io", "cluster"),)
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     claim = context.object("PersistentVolumeClaim", "persistentvolumeclaims", "claim")
     name, present = claim["metadata"]["name"], requested_storage(claim)
@@ -40,4 +41,4 @@ def plan(context: RemedyContext) -> Fix:
             f"the template of {case.label} keeps the old size for new replicas: change it afterwards with --remedy recreate "
             f"--set {field}={size}"
         )
-    return Fix(ID, summary, (Step(summary, Patch(ref_of(claim, "persistentvolumeclaims"), body), claim),), tuple(risks))
+    return Plan(ID, summary, (PlanStep(summary, Patch(ObjectRef.of(claim), body), claim),), tuple(risks))

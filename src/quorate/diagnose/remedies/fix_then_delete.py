@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding, RemedyRef
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.revisions import choose_revision, delete_blocking_pods, revert, suggest_rollback
-from quorate.diagnose.fixing.steps import Fix, RemedyError
+from quorate.diagnose.fixing.steps import Plan, RemedyError
 
 ID = "fix-then-delete"
 TITLE = "Go back to an earlier revision, then delete the pods that block it"
@@ -20,14 +20,14 @@ def suggest(case: Case, finding: Finding) -> RemedyRef | None:
     return suggest_rollback(ID, case, finding)
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     context.workload("StatefulSet", "DaemonSet")
     to = choose_revision(case, str(context.parameters.get("to") or ""))
     deletions = delete_blocking_pods(case, to.hash)
     if not deletions:
         raise RemedyError(f"no pod of {case.label} blocks a rollout: the template alone has to go back (--remedy undo)")
-    return Fix(
+    return Plan(
         ID,
         f"go back to revision {to.number} of {case.label}, then delete the pods that block it",
         (revert(case, to), *deletions),

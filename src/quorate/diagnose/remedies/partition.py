@@ -2,7 +2,8 @@
 
 from quorate.diagnose.case import names
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, MissingValueError, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
+from quorate.model.fix import ObjectRef, Patch
 
 ID = "partition"
 TITLE = "Set the partition"
@@ -10,7 +11,7 @@ PARAMETERS = {"to": "the lowest ordinal that is updated; 0 updates all"}
 NEEDS = ()
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     obj = context.workload("StatefulSet")
     if case.strategy != "RollingUpdate":
@@ -35,4 +36,4 @@ def plan(context: RemedyContext) -> Fix:
     else:
         risks = ["updated pods stay updated; once deleted, those below the partition come back on the old revision"]
     summary = f"set the partition of {case.label} from {case.partition} to {to}"
-    return Fix(ID, summary, (Step(summary, Patch(ref_of(obj, "statefulsets.apps"), body), obj),), tuple(risks))
+    return Plan(ID, summary, (PlanStep(summary, Patch(ObjectRef.of(obj), body), obj),), tuple(risks))

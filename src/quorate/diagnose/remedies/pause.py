@@ -1,7 +1,8 @@
 """Pauses a Deployment to stop a bad rollout. Running pods keep running."""
 
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
+from quorate.model.fix import ObjectRef, Patch
 
 ID = "pause"
 TITLE = "Pause the rollout"
@@ -9,13 +10,13 @@ PARAMETERS: dict[str, str] = {}
 NEEDS = ()
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     obj = context.workload("Deployment")
     if obj["spec"].get("paused"):
         raise RemedyError(f"{context.case.label} is paused already")
     summary = f"pause {context.case.label}"
-    step = Step(summary, Patch(ref_of(obj, "deployments.apps"), {"spec": {"paused": True}}), obj)
-    return Fix(
+    step = PlanStep(summary, Patch(ObjectRef.of(obj), {"spec": {"paused": True}}), obj)
+    return Plan(
         ID,
         summary,
         (step,),

@@ -6,10 +6,11 @@ from typing import Any
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.finding import Finding, RemedyRef
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
+from quorate.model.fix import ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -34,7 +35,7 @@ def suggest(case: Case, finding: Finding) -> RemedyRef | None:
     return None
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     quota = context.object("ResourceQuota", "resourcequotas", "quota")
     name = quota["metadata"]["name"]
@@ -52,12 +53,12 @@ def plan(context: RemedyContext) -> Fix:
         raise RemedyError(f"quota {name} has room for the missing pods of {case.label}: raising it would not help")
     used = (quota.get("status") or {}).get("used") or {}
     summary = f"raise quota {name}: " + ", ".join(f"{k} from {hard[k]} to {v}" for k, v in sorted(raised.items()))
-    step = Step(summary, Patch(ref_of(quota, "resourcequotas"), {"spec": {"hard": raised}}), quota)
+    step = PlanStep(summary, Patch(ObjectRef.of(quota), {"spec": {"hard": raised}}), quota)
     facts = tuple(
         f"{k}: {used.get(k, '?')} of {hard[k]} used, {plural(case.missing_count, 'pod')} of {case.label} missing"
         for k in sorted(raised)
     )
-    return Fix(ID, summary, (step,), ("a quota may be there to protect other tenants: ask its owner",), facts)
+    return Plan(ID, summary, (step,), ("a quota may be there to protect other tenants: ask its owner",), facts)
 
 
 def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:

@@ -3,9 +3,9 @@
 from typing import Any
 
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Create, Delete, Fix, MissingValueError, RemedyError, Step, WaitFor, ref_of
-from quorate.diagnose.workload import WORKLOADS
+from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.kube import go_yaml
+from quorate.model.fix import Create, Delete, ObjectRef, Wait
 
 Obj = dict[str, Any]
 
@@ -18,7 +18,7 @@ GONE = ("uid", "resourceVersion", "generation", "creationTimestamp", "managedFie
 IDENTITY = ("spec.selector", "spec.template.metadata.labels")
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
     meta = obj["metadata"]
@@ -49,17 +49,17 @@ def plan(context: RemedyContext) -> Fix:
         "metadata": {k: v for k, v in meta.items() if k not in GONE},
         "spec": spec,
     }
-    ref = ref_of(obj, WORKLOADS[case.kind])
+    ref = ObjectRef.of(obj)
     changes = ", ".join(f"{p} = {v}" for p, v in context.parameters.items())
-    return Fix(
+    return Plan(
         ID,
         f"re-create {case.label} without deleting its pods, with {changes}",
         (
-            Step(
+            PlanStep(
                 f"delete {case.label} alone: its pods and claims stay (--cascade=orphan)", Delete(ref, orphan=True), obj
             ),
-            Step(f"wait until {case.label} is gone", WaitFor(ref, "gone", meta["uid"])),
-            Step(f"re-create {case.label} with {changes}", Create(ref, new)),
+            PlanStep(f"wait until {case.label} is gone", Wait(ref, "gone", meta["uid"])),
+            PlanStep(f"re-create {case.label} with {changes}", Create(ref, new)),
         ),
         (
             "until it is re-created, failed pods are not replaced",

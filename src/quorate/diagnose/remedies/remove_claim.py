@@ -4,11 +4,12 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Delete, Fix, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.diagnose.reading import ListRequest
 from quorate.diagnose.workload import desired_pods
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.pod import claim_names
+from quorate.model.fix import Delete, ObjectRef
 
 Obj = dict[str, Any]
 
@@ -23,7 +24,7 @@ NEEDS = (
 )
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     claim = context.object("PersistentVolumeClaim", "persistentvolumeclaims", "claim")
     name = claim["metadata"]["name"]
@@ -49,10 +50,10 @@ def plan(context: RemedyContext) -> Fix:
         if is_deleted
         else "its volume is kept (Retain), released and not bound to a claim"
     )
-    return Fix(
+    return Plan(
         ID,
         summary,
-        (Step(summary, Delete(ref_of(claim, "persistentvolumeclaims")), claim),),
+        (PlanStep(summary, Delete(ObjectRef.of(claim)), claim),),
         (risk,),
         _holds(claim, volume),
         needs_yes=True,

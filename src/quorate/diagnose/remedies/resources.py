@@ -4,9 +4,9 @@ from typing import Any
 
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.revisions import come_back_unchanged, delete_blocking_pods, reached_too_late
-from quorate.diagnose.fixing.steps import Fix, MissingValueError, Patch, RemedyError, Step, ref_of
-from quorate.diagnose.workload import WORKLOADS
+from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.kube.quantity import compare
+from quorate.model.fix import ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -22,7 +22,7 @@ PARAMETERS = {
 NEEDS = ()
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
     index, container = _container(context)
@@ -54,8 +54,8 @@ def plan(context: RemedyContext) -> Fix:
     path = f"/spec/template/spec/containers/{index}/resources"
     body = [{"op": "replace" if "resources" in container else "add", "path": path, "value": new}]
     summary = f"give container {container['name']} of {case.label} " + ", ".join(f"{k}={v}" for k, v in amounts.items())
-    step = Step(summary, Patch(ref_of(obj, WORKLOADS[case.kind]), body, "json"), obj)
-    return Fix(ID, summary, (step, *delete_blocking_pods(case)), ("all its pods are replaced, one after the other",))
+    step = PlanStep(summary, Patch(ObjectRef.of(obj), body, "json"), obj)
+    return Plan(ID, summary, (step, *delete_blocking_pods(case)), ("all its pods are replaced, one after the other",))
 
 
 def _container(context: RemedyContext) -> tuple[int, Obj]:

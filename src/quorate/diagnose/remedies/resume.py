@@ -1,7 +1,8 @@
 """Resumes a paused Deployment, which rolls out its pending changes."""
 
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
+from quorate.model.fix import ObjectRef, Patch
 
 ID = "resume"
 TITLE = "Resume the rollout"
@@ -9,10 +10,10 @@ PARAMETERS: dict[str, str] = {}
 NEEDS = ()
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     obj = context.workload("Deployment")
     if not obj["spec"].get("paused"):
         raise RemedyError(f"{context.case.label} is not paused")
     summary = f"resume {context.case.label}"
-    step = Step(summary, Patch(ref_of(obj, "deployments.apps"), {"spec": {"paused": None}}), obj)
-    return Fix(ID, summary, (step,), ("all changes made while it was paused are rolled out at once",))
+    step = PlanStep(summary, Patch(ObjectRef.of(obj), {"spec": {"paused": None}}), obj)
+    return Plan(ID, summary, (step,), ("all changes made while it was paused are rolled out at once",))

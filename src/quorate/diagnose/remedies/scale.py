@@ -3,10 +3,10 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.disruption import scale_down_blocker
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, MissingValueError, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.managed_fields import managed_fields_of
 from quorate.diagnose.reading import ListRequest
-from quorate.diagnose.workload import KINDS
+from quorate.model.fix import ObjectRef, Patch
 
 ID = "scale"
 TITLE = "Change the number of replicas"
@@ -14,7 +14,7 @@ PARAMETERS = {"to": "how many replicas"}
 NEEDS = (ListRequest("horizontalpodautoscalers.autoscaling"),)
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     obj = context.workload("StatefulSet", "Deployment", "ReplicaSet")
     to = context.number("to")
@@ -33,8 +33,8 @@ def plan(context: RemedyContext) -> Fix:
     if to > case.desired:
         risks.append("the new pods need room on the nodes and in the quotas")
     summary = f"scale {case.label} from {case.desired} to {to}"
-    step = Step(summary, Patch(ref_of(obj, KINDS[case.kind]), {"spec": {"replicas": to}}), obj)
-    return Fix(ID, summary, (step,), tuple(risks))
+    step = PlanStep(summary, Patch(ObjectRef.of(obj), {"spec": {"replicas": to}}), obj)
+    return Plan(ID, summary, (step,), tuple(risks))
 
 
 def _autoscaled(case: Case) -> str | None:

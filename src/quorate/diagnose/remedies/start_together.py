@@ -7,8 +7,9 @@ Without publishNotReadyAddresses no pod has a DNS name before it is ready. So bo
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding, RemedyRef
 from quorate.diagnose.fixing.remedy_context import RemedyContext
-from quorate.diagnose.fixing.steps import Fix, Patch, RemedyError, Step, ref_of
+from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.diagnose.remedies import recreate
+from quorate.model.fix import ObjectRef, Patch
 
 ID = "start-together"
 TITLE = "Let the pods of a StatefulSet start together and find each other"
@@ -20,7 +21,7 @@ def suggest(case: Case, finding: Finding) -> RemedyRef | None:
     return RemedyRef(ID, case.label) if finding.cause == "bootstrap-deadlock" else None
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     context.workload("StatefulSet")
     name = str(case.spec.get("serviceName") or "")
@@ -28,13 +29,13 @@ def plan(context: RemedyContext) -> Fix:
     if service is None:
         problem = "does not exist" if case.evidence.was_read("services", case.namespace) else "was not read"
         raise RemedyError(f"Service/{name} {problem}: without it the pods of {case.label} have no names to be found by")
-    steps: list[Step] = []
+    steps: list[PlanStep] = []
     summaries: list[str] = []
     risks: tuple[str, ...] = ()
     if not service["spec"].get("publishNotReadyAddresses"):
         summaries.append(f"publish the addresses of pods that are not ready in Service/{name}")
-        change = Patch(ref_of(service, "services"), {"spec": {"publishNotReadyAddresses": True}})
-        steps.append(Step(summaries[0], change, service))
+        change = Patch(ObjectRef.of(service), {"spec": {"publishNotReadyAddresses": True}})
+        steps.append(PlanStep(summaries[0], change, service))
         risks = (f"clients that resolve {name} also get pods that are not ready",)
     if case.ordered:
         recreation = recreate.plan(RemedyContext(case, context.target, {"spec.podManagementPolicy": "Parallel"}))
@@ -43,4 +44,4 @@ def plan(context: RemedyContext) -> Fix:
         risks += (*recreation.risks, "a Parallel StatefulSet starts and stops pods without waiting for each other")
     if not steps:
         raise RemedyError(f"{case.label} starts its pods together already, and Service/{name} publishes them")
-    return Fix(ID, "; ".join(summaries), tuple(steps), risks)
+    return Plan(ID, "; ".join(summaries), tuple(steps), risks)

@@ -10,7 +10,7 @@ from quorate.diagnose.fixing.revisions import (
     revert,
     suggest_rollback,
 )
-from quorate.diagnose.fixing.steps import Fix, RemedyError
+from quorate.diagnose.fixing.steps import Plan, RemedyError
 
 ID = "undo"
 TITLE = "Go back to an earlier revision"
@@ -22,7 +22,7 @@ def suggest(case: Case, finding: Finding) -> RemedyRef | None:
     return suggest_rollback(ID, case, finding)
 
 
-def plan(context: RemedyContext) -> Fix:
+def plan(context: RemedyContext) -> Plan:
     case = context.case
     context.workload(*KINDS_WITH_REVISIONS)
     if case.kind == "Deployment" and case.spec.get("paused"):
@@ -39,7 +39,7 @@ def plan(context: RemedyContext) -> Fix:
             f"a rollback of {case.label} would not reach its broken pods first, but restart {first.name}, which still serves: "
             f"set updateStrategy OnDelete, roll back, delete {names(broken)}, and set it back when all are ready"
         )
-    return Fix(
+    return Plan(
         ID,
         f"go back to revision {to.number} of {case.label}",
         (revert(case, to),),

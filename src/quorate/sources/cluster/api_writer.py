@@ -6,11 +6,11 @@ from urllib.parse import quote
 
 import orjson
 
-from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch, Ref
 from quorate.kube import api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.times import without_null_times
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.sources.cluster.client import ClusterClient, ClusterError, path_of
 from quorate.sources.cluster.cluster_writer import RequestError
 
@@ -85,7 +85,7 @@ class ApiWriter:
     def wait(self, by: Duration) -> None:
         self.clock.wait(by)
 
-    def read(self, ref: Ref) -> Obj | None:
+    def read(self, ref: ObjectRef) -> Obj | None:
         code, body = self.transport.request("GET", _path(ref), {}, "", b"")
         return None if code == 404 else without_null_times(_decode(code, body))
 
@@ -137,7 +137,7 @@ def _kind(resource: str) -> APIResource:
     return api_resources.by_resource(resource) or EXTERNAL[resource]
 
 
-def _path(ref: Ref) -> str:
+def _path(ref: ObjectRef) -> str:
     return f"{path_of(_kind(ref.resource), ref.namespace)}/{quote(ref.name)}"
 
 

@@ -2,8 +2,8 @@
 
 from typing import Any, Protocol
 
-from quorate.diagnose.fixing.steps import Create, Delete, Evict, Patch, Ref
 from quorate.kube.clock import Duration, Instant
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -31,7 +31,7 @@ class ClusterWriter(Protocol):
 
     def wait(self, by: Duration) -> None: ...
 
-    def read(self, ref: Ref) -> Obj | None:
+    def read(self, ref: ObjectRef) -> Obj | None:
         """Return the object; None if it does not exist."""
         ...
 

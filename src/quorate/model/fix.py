@@ -1,0 +1,391 @@
+"""A fix is data: what to do to which objects.
+
+    Fix(title, steps, risk)
+    Action = Patch | Create | Delete | Evict | Wait | Manual
+
+Everything else is derived from the actions: the objects afterwards (`apply_actions`), the commands (kubectl.py), the pods
+that go down (disruption.py), and the requests that `--fix` sends.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache, reduce
+from typing import Any, Literal, assert_never
+
+from quorate.kube import api_resources, go_yaml
+from quorate.kube.api_resources import resource_of
+from quorate.kube.clock import MINUTE, Duration
+from quorate.kube.patch import apply_patch, apply_plain_patch
+from quorate.kube.patch.difference import strategic_difference
+from quorate.model.command import Command
+
+Obj = dict[str, Any]
+
+RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+ALL_CONTAINERS = "*"
+"""Stands for the name of a container in a workload whose containers were not read."""
+
+
+@cache
+def _built_in(kind: str) -> api_resources.APIResource | None:
+    return next((r for r in api_resources.built_in_resources() if r.kind == kind and r.stored), None)
+
+
+@dataclass(frozen=True, slots=True)
+class ObjectRef:
+    """An object by its name. `namespace` is "" if its kind is cluster-scoped.
+
+    `resource` is e.g. "statefulsets.apps". It follows from a built-in kind, and does not count in comparisons.
+    """
+
+    kind: str
+    namespace: str
+    name: str
+    resource: str = field(default="", compare=False, repr=False)
+
+    def __post_init__(self) -> None:
+        if not self.resource and (known := _built_in(self.kind)) is not None:
+            object.__setattr__(self, "resource", known.group_resource)
+
+    @classmethod
+    def of(cls, obj: Obj) -> "ObjectRef":
+        """Return the reference to an object."""
+        meta = obj["metadata"]
+        name = meta.get("name") or meta.get("generateName") or ""
+        return cls(obj["kind"], meta.get("namespace") or "", name, resource_of(obj) if obj.get("apiVersion") else "")
+
+    @property
+    def label(self) -> str:
+        """For sentences: "StatefulSet/db"."""
+        return f"{self.kind}/{self.name}"
+
+    @property
+    def argument(self) -> str:
+        """As kubectl takes it: "statefulset/db", "kafka.kafka.strimzi.io/prod"."""
+        group = "" if api_resources.by_resource(self.resource) else self.resource.partition(".")[2]
+        return f"{self.kind.lower()}{f'.{group}' if group else ''}/{self.name}"
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+
+@dataclass(frozen=True, slots=True)
+class Patch:
+    """A change of an object.
+
+    type       "merge", "strategic" and "json" are those of the API. With "text" the body is (old, new): a replacement
+               within the lines of its YAML, for a value that is too long or too secret to be repeated
+    recreate   the field is immutable, so the object is deleted and created again; "orphan" keeps its pods. A pod
+               gets `grace_seconds` to stop
+    revision   the number of the revision whose pod template it restores
+    old, new   the whole object before and after, if it was made by `between`
+    place      where the object is written: "k8s/db.yaml:12"; "" in a cluster
+    """
+
+    ref: ObjectRef
+    body: Any = field(hash=False)
+    type: Literal["merge", "strategic", "json", "text"] = "merge"
+    subresource: str = ""
+    recreate: Literal["", "orphan", "cascade"] = ""
+    revision: int | None = None
+    grace_seconds: int = 30
+    old: Obj | None = field(default=None, compare=False, repr=False)
+    new: Obj | None = field(default=None, compare=False, repr=False)
+    place: str = ""
+
+    @classmethod
+    def between(cls, old: Obj, new: Obj) -> "Patch":
+        """Return the patch that makes `new` of `old`: a strategic merge patch, or a merge patch for a custom resource."""
+        resource = api_resources.by_kind(new["apiVersion"], new["kind"])
+        if resource is None:
+            return cls(ObjectRef.of(new), _merge_difference(old, new), old=old, new=new)
+        return cls(ObjectRef.of(new), strategic_difference(resource.type, old, new), "strategic", old=old, new=new)
+
+
+@dataclass(frozen=True, slots=True)
+class Create:
+    """The creation of an object. `place` is where it belongs in manifests: "k8s/db.yaml:12"."""
+
+    ref: ObjectRef
+    obj: Obj = field(hash=False)
+    place: str = ""
+
+    @classmethod
+    def of(cls, obj: Obj) -> "Create":
+        """Return the creation of this object."""
+        return cls(ObjectRef.of(obj), obj)
+
+
+@dataclass(frozen=True, slots=True)
+class Delete:
+    """A deletion with the object's own grace period. `orphan` keeps its dependents.
+
+    `wait` is false if the object stays until a later step is done, as a PVC does until its pod is gone.
+    """
+
+    ref: ObjectRef
+    orphan: bool = False
+    wait: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Evict:
+    """The eviction of a pod, which respects its PodDisruptionBudgets."""
+
+    ref: ObjectRef
+
+
+@dataclass(frozen=True, slots=True)
+class Wait:
+    """A wait of at most `within`, until an object is
+
+    observed     its controller has processed its newest spec
+    gone         no object with this `uid` is left
+    replaced     a pod of its name, but not with this `uid`, is ready
+    ready        the workload has so many ready `replicas`
+    rolled-out   all pods of the workload are updated and available
+    """
+
+    ref: ObjectRef
+    until: Literal["observed", "gone", "replaced", "ready", "rolled-out"]
+    uid: str = ""
+    within: Duration = 5 * MINUTE
+    replicas: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Manual:
+    """A change that only a person can make: with a value, a file or a tool that we do not have.
+
+    command    how to make it, if there is one; else the title of the fix says it
+    ref        the object that it changes, if that is known
+    restarts   it changes the pod template of `ref`
+    """
+
+    command: Command | None = None
+    ref: ObjectRef | None = None
+    restarts: bool = False
+
+
+Action = Patch | Create | Delete | Evict | Wait | Manual
+
+
+@dataclass(frozen=True, slots=True)
+class Chain:
+    """Actions of which each needs the one before to have succeeded. They are printed as one command."""
+
+    actions: tuple[Action, ...]
+
+
+Step = Action | Chain | Command
+"""A bare Command only reads."""
+
+
+@dataclass(frozen=True, slots=True)
+class Remedy:
+    """How `diagnose --fix` makes a fix: the name for --remedy, its target ("Pod/web-0") and its parameters.
+
+    `to_set`: what a person has to give with --set, as it is proposed ("memory=1Gi"); None if it would be refused now.
+    """
+
+    name: str
+    target: str
+    parameters: tuple[tuple[str, Any], ...] = ()
+    to_set: tuple[str, ...] | None = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Fix:
+    """What to do about a finding.
+
+    title      in the imperative
+    steps      in order; empty if only a person can decide
+    risk       what it costs, or what to check first
+    remedies   those that `diagnose --fix` tries, in order
+    immutable  the field that a running object does not accept, e.g. "spec.serviceName"; else ""
+    withheld   its actions would cost quorum or data now, so no command is given for them; `risk` says why
+    written    when `audit --fix` writes it into manifests. Applying some does what manifests do not show
+    """
+
+    title: str
+    steps: tuple[Step, ...] = ()
+    risk: str = ""
+    remedies: tuple[Remedy, ...] = ()
+    immutable: str = ""
+    withheld: bool = False
+    written: Literal["always", "if named", "never"] = "always"
+
+    @property
+    def actions(self) -> tuple[Action, ...]:
+        """Its steps without the commands that only read."""
+        flat = (inner for step in self.steps for inner in (step.actions if isinstance(step, Chain) else (step,)))
+        return tuple(step for step in flat if not isinstance(step, Command))
+
+
+def pod_template_path(kind: str) -> tuple[str, ...]:
+    """Return the fields under which a workload has its pod template; none for a pod."""
+    return {"Pod": (), "CronJob": ("spec", "jobTemplate", "spec", "template")}.get(kind, ("spec", "template"))
+
+
+def nested(path: Iterable[str], value: Any) -> Any:
+    """Return a value under these fields: {"spec": {"paused": True}} for ("spec", "paused") and True."""
+    return reduce(lambda inner, key: {key: inner}, reversed(tuple(path)), value)
+
+
+def value_at(tree: Any, path: Iterable[str]) -> Any:
+    """Return the value under these fields; None if one is missing."""
+    return reduce(lambda inner, key: inner.get(key) if isinstance(inner, dict) else None, path, tree)
+
+
+def patch_template(workload: ObjectRef, fields: Obj) -> Patch:
+    """Return the strategic merge patch for a pod template: its "metadata" or its "spec"."""
+    return Patch(workload, nested(pod_template_path(workload.kind), fields), "strategic")
+
+
+def patch_pod_spec(workload: ObjectRef, **fields: Any) -> Patch:
+    """Return the strategic merge patch for the spec of a pod template."""
+    return patch_template(workload, {"spec": fields})
+
+
+def patch_container(workload: Obj, name: str, **fields: Any) -> Patch:
+    """Return the strategic merge patch for a container or init container; for "" of all containers."""
+    spec = value_at(workload, (*pod_template_path(workload["kind"]), "spec")) or {}
+    is_init = any(container.get("name") == name for container in spec.get("initContainers") or ())
+    names = [name] if name else [c["name"] for c in spec.get("containers") or ()] or [ALL_CONTAINERS]
+    entries = [{"name": each, **fields} for each in names]
+    return patch_pod_spec(ObjectRef.of(workload), **{"initContainers" if is_init else "containers": entries})
+
+
+def set_env(workload: Obj, container: str, values: Mapping[str, str | None]) -> Patch:
+    """Return the patch that sets variables of a container. None removes one."""
+    env = [
+        {"name": name, "$patch": "delete"} if value is None else {"name": name, "value": value, "valueFrom": None}
+        for name, value in values.items()
+    ]
+    return patch_container(workload, container, env=env)
+
+
+def set_resources(workload: Obj, container: str, **amounts: Mapping[str, str]) -> Patch:
+    """Return the patch that sets `limits` or `requests` of a container; for "" of all containers."""
+    return patch_container(workload, container, resources={kind: dict(of) for kind, of in amounts.items() if of})
+
+
+def scale(workload: ObjectRef, replicas: int) -> Patch:
+    """Return the patch that sets the number of replicas."""
+    return Patch(workload, {"spec": {"replicas": replicas}})
+
+
+def restart(workload: ObjectRef) -> Patch:
+    """Return the patch that replaces all pods by a rolling update. kubectl writes the time in place of "now"."""
+    return patch_template(workload, {"metadata": {"annotations": {RESTARTED_AT: "now"}}})
+
+
+def cordon(node: str, unschedulable: bool = True) -> Patch:
+    """Return the patch that cordons a node, or uncordons it."""
+    return Patch(ObjectRef("Node", "", node), {"spec": {"unschedulable": unschedulable or None}})
+
+
+def set_labels(ref: ObjectRef, labels: Mapping[str, str | None]) -> Patch:
+    """Return the patch that sets labels. None removes one."""
+    return Patch(ref, {"metadata": {"labels": dict(labels)}})
+
+
+def set_annotations(ref: ObjectRef, annotations: Mapping[str, str | None]) -> Patch:
+    """Return the patch that sets annotations. None removes one."""
+    return Patch(ref, {"metadata": {"annotations": dict(annotations)}})
+
+
+def changes_template(step: Step) -> bool:
+    """Whether a step changes the pod template of a workload, or the spec of a pod."""
+    if not isinstance(step, Patch):
+        return isinstance(step, Manual) and step.restarts
+    path = pod_template_path(step.ref.kind) or ("spec",)
+    if step.type == "json":
+        return any(f"{operation['path']}/".startswith(f"/{'/'.join(path)}/") for operation in step.body)
+    if step.type == "text":
+        return step.ref.resource.endswith((".apps", ".batch")) or step.ref.kind == "Pod"
+    return not step.subresource and value_at(step.body, path) is not None
+
+
+def patched(obj: Obj, patch: Patch) -> Obj:
+    """Return the object after a patch. Raises PatchError if the patch does not fit it."""
+    if patch.old is not None:
+        # A patch replaces most lists as a whole, and would take back what another fix has added to one.
+        merged: Obj = merge_three(obj, patch.old, patch.new)
+        return merged
+    if patch.type == "text":
+        old, new = patch.body
+        lines = go_yaml.dump(obj, width=1_000_000).split("\n")
+        replaced: Obj = go_yaml.load("\n".join(line.replace(old, new, 1) for line in lines))
+        return replaced
+    resource = api_resources.by_resource(patch.ref.resource)
+    if resource is None:
+        return apply_plain_patch(obj, patch.body, patch.type)
+    return apply_patch(resource, obj, patch.body, patch.type)
+
+
+def apply_actions(objects: Iterable[Obj], actions: Iterable[Action]) -> tuple[Obj, ...]:
+    """Return the objects after the actions, in their order, and new ones last. No controller reacts.
+
+    An action on an object that is not among them changes nothing. Raises PatchError if a patch does not fit.
+    """
+    by_ref = {ObjectRef.of(obj): obj for obj in objects}
+    for action in actions:
+        match action:
+            case Patch(ref):
+                if ref in by_ref:
+                    by_ref[ref] = patched(by_ref[ref], action)
+            case Create(ref, obj):
+                by_ref[ref] = obj
+            case Delete(ref) | Evict(ref):
+                by_ref.pop(ref, None)
+            case Wait() | Manual():
+                pass
+            case _:
+                assert_never(action)
+    return tuple(by_ref.values())
+
+
+def merge_three(current: Any, old: Any, new: Any) -> Any:
+    """Return `current` with what differs between `old` and `new`.
+
+    Items of lists are matched by their names; maps without names by position if no list has more; else by value.
+    """
+    if old == new:
+        return current
+    if current == old:
+        return new
+    if isinstance(current, dict) and isinstance(new, dict):
+        old = old if isinstance(old, dict) else {}
+        kept = {k: v for k, v in current.items() if k in new or k not in old}
+        return kept | {k: merge_three(current.get(k), old.get(k), v) for k, v in new.items() if old.get(k) != v}
+    if isinstance(current, list) and isinstance(new, list):
+        old = old if isinstance(old, list) else []
+        if all(_have_different_names(items) for items in (current, old, new)):
+            return list(merge_three(*({item_name(i): i for i in items} for items in (current, old, new))).values())
+        if len(current) == len(old) == len(new) and all(isinstance(item, dict) for item in (*current, *old, *new)):
+            return list(map(merge_three, current, old, new))
+        return [
+            *(i for i in current if i in new or i not in old),
+            *(i for i in new if i not in old and i not in current),
+        ]
+    return new
+
+
+def item_name(item: Any) -> str:
+    """Return the name of an item of a list, such as a container or a claim template; "" if it has none."""
+    named = item.get("metadata", item) if isinstance(item, dict) else None
+    return str(named.get("name") or "") if isinstance(named, dict) else ""
+
+
+def _have_different_names(items: Sequence[Any]) -> bool:
+    return len(set(map(item_name, items)) - {""}) == len(items)
+
+
+def _merge_difference(old: Any, new: Any) -> Any:
+    if not (isinstance(old, dict) and isinstance(new, dict)):
+        return new
+    removed = {key: None for key in old if key not in new}
+    return removed | {
+        key: _merge_difference(old.get(key), value) for key, value in new.items() if old.get(key) != value
+    }
