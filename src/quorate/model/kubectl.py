@@ -170,24 +170,19 @@ def _setting(patch: Patch) -> tuple[str, tuple[str, ...]] | None:
     spec = _only(patch.body, *pod_template_path(patch.ref.kind), "spec")
     if patch.type != "strategic" or not isinstance(spec, dict) or len(spec) != 1:
         return None
-    match spec.get("containers") or spec.get("initContainers"):
-        case [{"name": name, **fields}] if len(fields) == 1:
-            container = () if name == ALL_CONTAINERS else ("-c", name)
-        case _:
-            return None
-    match fields:
-        case {"image": str(image)} if pairs := _pairs({name: image}):
-            return "image", pairs
-        case {"env": [*env]} if all(
-            ("value" in e or e.get("$patch") == "delete") and not e.get("valueFrom") for e in env
-        ) and (pairs := _pairs({e["name"]: e.get("value") for e in env})):
-            return "env", (*container, *pairs)
-        case {"resources": {**kinds}} if kinds and all(
-            kind in ("limits", "requests") and amounts and all(amounts.values()) for kind, amounts in kinds.items()
-        ):
-            return "resources", (*container, *(f"--{kind}={','.join(_pairs(of))}" for kind, of in kinds.items()))
-        case _:
-            return None
+    entries = spec.get("containers") or spec.get("initContainers") or ()
+    if len(entries) != 1 or len(entries[0]) != 2:
+        return None
+    name, image, env, kinds = (entries[0].get(key) for key in ("name", "image", "env", "resources"))
+    container = () if name == ALL_CONTAINERS else ("-c", name)
+    if image and (pairs := _pairs({name: image})):
+        return "image", pairs
+    is_plain = env and all(("value" in e or e.get("$patch") == "delete") and not e.get("valueFrom") for e in env)
+    if is_plain and (pairs := _pairs({e["name"]: e.get("value") for e in env})):
+        return "env", (*container, *pairs)
+    if kinds and all(kind in ("limits", "requests") and of and all(of.values()) for kind, of in kinds.items()):
+        return "resources", (*container, *(f"--{kind}={','.join(_pairs(of))}" for kind, of in kinds.items()))
+    return None
 
 
 def _create(ref: ObjectRef, obj: Obj, as_yaml: bool) -> Command:
