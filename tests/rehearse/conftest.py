@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 import yaml
 
-from quorate.drills.application_spec import Judgement
 from quorate.drills.drill import default_drills, drill_named
+from quorate.model.application import Judgement
 from quorate.rehearse.engine import Report
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import Manifest

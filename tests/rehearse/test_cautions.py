@@ -6,8 +6,8 @@ import pytest
 import yaml
 from rich.console import Console
 
-from quorate.drills.application_spec import NO_JUDGEMENT
-from quorate.drills.applications import application_specs
+from quorate.model.application import NO_JUDGEMENT
+from quorate.model.grouping import application_specs
 from quorate.model.manifests import Manifest
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.report.terminal import print_report

@@ -4,10 +4,10 @@ import copy
 
 import pytest
 
-from quorate.drills.application_spec import Judgement
 from quorate.drills.drill import default_drills
 from quorate.drills.drill_file import parse_drill
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.application import Judgement
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.advice import what_to_do
 from quorate.sources.manifests.reader import Manifest

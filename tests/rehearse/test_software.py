@@ -8,8 +8,8 @@ import re
 
 import pytest
 
-from quorate.drills.application_spec import Judgement
 from quorate.drills.drill import drill_named
+from quorate.model.application import Judgement
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import manifests_in
 

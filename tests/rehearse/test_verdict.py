@@ -2,19 +2,17 @@
 
 import pytest
 
-from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec
-from quorate.drills.applications import application_specs
 from quorate.drills.drill import Drill
 from quorate.drills.drill_runner import DrillLog
 from quorate.drills.models.history import GroupReport
 from quorate.drills.unavailability import Unavailability, UnavailableMember, deletion_cause, describe, join_words, worst
 from quorate.drills.verdict import judge
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND
+from quorate.model.application import NO_JUDGEMENT, Application
+from quorate.model.grouping import application_specs
 
 
-def spec(
-    image: str = "etcd", replicas: int = 3, claims: bool = True, command: str = "stolon-keeper"
-) -> ApplicationSpec:
+def spec(image: str = "etcd", replicas: int = 3, claims: bool = True, command: str = "stolon-keeper") -> Application:
     """An application with one StatefulSet db."""
     templates = [{"metadata": {"name": "data"}}] if claims else []
     container = {"image": image, "command": [command]}
@@ -31,7 +29,7 @@ def spec(
     return found
 
 
-def sentinel() -> ApplicationSpec:
+def sentinel() -> Application:
     return spec("redis", command="redis-server --sentinel")
 
 

@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING
 from quorate.audit.changes import ObjectRef
 from quorate.diagnose.external_owners import Owner, owner_of_object
 from quorate.diagnose.managed_fields import spec_writes
-from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec
-from quorate.drills.applications import applications_of, software_set
 from quorate.drills.deployments import as_rehearsed, holds_data, mounts_claim
 from quorate.drills.member_sets import pod_labels
-from quorate.drills.operator_sets import with_equivalent_sets
-from quorate.drills.workload import AnnotationError, Workload, title_of
 from quorate.kube.config_references import config_references
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished
 from quorate.kube.selectors import matches
+from quorate.model.application import NO_JUDGEMENT, Application
+from quorate.model.grouping import applications_of, software_set
 from quorate.model.manifests import Manifest
+from quorate.model.operator_sets import with_equivalent_sets
+from quorate.model.workload import AnnotationError, Workload, title_of
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import SettingError
 
@@ -40,7 +40,7 @@ class AuditedWorkload:
     def __init__(self, scope: "Scope", obj: Obj, is_equivalent: bool) -> None:
         self.scope, self.obj, self.is_equivalent = scope, obj, is_equivalent
         self.ref, self.title = ObjectRef.of(obj), title_of(obj)
-        self.application: ApplicationSpec | None = None
+        self.application: Application | None = None
         self.problem = ""
         self.peers: tuple[AuditedWorkload, ...] = (self,)
 

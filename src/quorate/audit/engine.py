@@ -16,7 +16,7 @@ from quorate.audit.unjudged import unjudged
 from quorate.checks import Check, check_named
 from quorate.drills.ports import Mapper
 from quorate.drills.verdict import without_counts
-from quorate.drills.workload import REHEARSED
+from quorate.model.workload import REHEARSED
 from quorate.simulator.runtime.plan import Obj
 
 NEEDS_CLUSTER = "needs a cluster or a dump"

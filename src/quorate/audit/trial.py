@@ -7,14 +7,14 @@ from typing import Protocol
 
 from quorate.audit.changes import Change, with_changes
 from quorate.audit.finding import AuditProof, Severity
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill, drill_named
-from quorate.drills.durations import short_duration
 from quorate.drills.ports import RehearsalError, World
 from quorate.drills.severity import severity, verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import Instant
+from quorate.model.application import Application
+from quorate.model.wording import short_duration
 from quorate.rehearse.alerts.report import Alert
 from quorate.simulator.runtime.plan import Obj
 
@@ -71,7 +71,7 @@ class Trial:
     def fixed(self) -> tuple[Obj, ...]:
         return with_changes(self.objects, self.changes)
 
-    def application(self, objects: Sequence[Obj]) -> ApplicationSpec:
+    def application(self, objects: Sequence[Obj]) -> Application:
         """Return the workload's application as it is deployed. Raises RehearsalError."""
         specs = self.simulator.deploy(objects).workloads
         return next(s for s in specs if any(w.title == self.workload for w in s.workloads))
@@ -151,12 +151,12 @@ def built_in_drill(name: str) -> Drill:
     return drill
 
 
-def supported_severity(outcome: Outcome, application: ApplicationSpec) -> Severity:
+def supported_severity(outcome: Outcome, application: Application) -> Severity:
     """Of software that is not known, only a failed drill proves an error."""
     return "error" if application.is_known or outcome.verdict == "fail" else "warning"
 
 
-def consequence(outcome: Outcome, application: ApplicationSpec) -> str:
+def consequence(outcome: Outcome, application: Application) -> str:
     """Return the harm of a drill as a predicate: "stops writes for 16s"."""
     duration = short_duration(outcome.longest_outage)
     if outcome.lost_writes:

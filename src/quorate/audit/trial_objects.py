@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterable, Iterator
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, patched, patched_pod_spec
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
-from quorate.drills.application_spec import NO_JUDGEMENT
-from quorate.drills.applications import SETTINGS, software_set
 from quorate.drills.deployments import as_rehearsed
 from quorate.drills.live_objects import without_server_fields
-from quorate.drills.workload import named_claims
 from quorate.kube.claims import storage_class_name
+from quorate.model.application import NO_JUDGEMENT
+from quorate.model.grouping import SETTINGS, software_set
 from quorate.model.manifests import Manifest
+from quorate.model.workload import named_claims
 from quorate.rehearse.fixes import Fix as RehearsedFix
 from quorate.simulator.nodes.simulated.images import name_error
 from quorate.simulator.runtime.plan import Obj

@@ -7,7 +7,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched
 from quorate.audit.finding import AuditProof, Play
 from quorate.audit.trial import Trial
-from quorate.drills.application_spec import ApplicationSpec
+from quorate.model.application import Application
 
 THIRD_VOTER = "if a third voter is added"
 
@@ -25,7 +25,7 @@ class Assuming:
         return replace(proof, text=f"{proof.text} ({self.condition})") if is_said else proof
 
 
-def third_voter(peers: Sequence[AuditedWorkload], application: ApplicationSpec) -> tuple[Change, ...]:
+def third_voter(peers: Sequence[AuditedWorkload], application: Application) -> tuple[Change, ...]:
     """Return a change for a set of two members that only vote and must both serve. As it is, they fail every drill,
     which hides what happens to the members with data. The check members-even reports them.
     """
@@ -36,7 +36,7 @@ def third_voter(peers: Sequence[AuditedWorkload], application: ApplicationSpec) 
     return tuple(patched(w.obj, {"spec": {"replicas": 3}}) for w in peers if w.title in titles)
 
 
-def separate_servers(application: ApplicationSpec) -> str:
+def separate_servers(application: Application) -> str:
     """Return the first half of a sentence. Several pods of a web application may well be a cluster."""
     if application.software.web_application:
         return "if they are separate servers, not copies (no cluster is recognised)"

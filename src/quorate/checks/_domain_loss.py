@@ -7,16 +7,16 @@ from functools import partial
 from quorate.audit.changes import Change, patched_pod_spec, with_changes
 from quorate.audit.finding import AuditProof
 from quorate.audit.trial import Trial, again_with_others_fixed, built_in_drill, consequence, supported_severity
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.cluster_size import CPU, MEMORY
 from quorate.drills.conditions import DOWN
 from quorate.drills.drill import Drill, Step
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.severity import LONG_OUTAGE, severity, verdict_texts
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
-from quorate.drills.workload import is_rehearsed
 from quorate.kube import quantity
 from quorate.kube.pod_resources import totals
+from quorate.model.application import Application
+from quorate.model.workload import is_rehearsed
 from quorate.simulator.runtime.plan import Obj
 
 ROOM = {"cpu": CPU, "memory": MEMORY}
@@ -30,7 +30,7 @@ def by_domain(domains: Mapping[str, str]) -> dict[str, list[str]]:
     return out
 
 
-def are_too_many(application: ApplicationSpec, members: Collection[str]) -> bool:
+def are_too_many(application: Application, members: Collection[str]) -> bool:
     """Whether the loss of these members together stops what survives the loss of any one of them."""
     if len(members) < 2:
         return False
@@ -40,7 +40,7 @@ def are_too_many(application: ApplicationSpec, members: Collection[str]) -> bool
     return any(not survives(members) and all(survives([m]) for m in members) for survives in tests)
 
 
-def crowded_domain(application: ApplicationSpec, domains: Mapping[str, str]) -> str | None:
+def crowded_domain(application: Application, domains: Mapping[str, str]) -> str | None:
     """Return a domain with too many members. `domains`: member -> its domain."""
     return next((d for d, members in by_domain(domains).items() if d and are_too_many(application, members)), None)
 
@@ -52,7 +52,7 @@ def is_less_harm(before: Outcome, after: Outcome) -> bool:
     )
 
 
-def harm(outcome: Outcome, application: ApplicationSpec) -> str:
+def harm(outcome: Outcome, application: Application) -> str:
     """Return e.g. "stops writes for 15m35s"."""
     if outcome.recovery is None and outcome.longest_outage > LONG_OUTAGE and not outcome.lost_writes:
         return f"stops {'writes' if application.holds_data else 'the service'} until a person steps in"

@@ -8,15 +8,15 @@ from quorate.audit.finding import AuditProof
 from quorate.audit.resources import BUDGETS, PODS, SETS
 from quorate.audit.trial import Comparison, Trial, built_in_drill
 from quorate.checks._budgets import PodGroup
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.drill import Drill
-from quorate.drills.durations import short_duration
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_ready
+from quorate.model.application import Application
+from quorate.model.wording import short_duration
 from quorate.simulator.runtime.plan import Obj
 
 NAMESPACE = "default"
@@ -114,7 +114,7 @@ def drill_with(name: str, step_name: str, **arguments: object) -> Drill:
     return replace(drill, steps=tuple(steps))
 
 
-def fewest_that_stop(application: ApplicationSpec) -> int:
+def fewest_that_stop(application: Application) -> int:
     """Return how many members must be away at once to stop it, if those with data go first."""
     names = [member.name for member in application.members]
     return next((n for n in range(1, len(names)) if not application.are_enough_without(names[:n])), len(names))

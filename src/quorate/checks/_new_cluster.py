@@ -6,13 +6,13 @@ from quorate.audit.changes import patched
 from quorate.audit.trial import Trial
 from quorate.drills.deploy import create_manifest
 from quorate.drills.ports import RehearsalError
-from quorate.drills.workload import RESOURCES, is_rehearsed, namespace_of, title_of
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import is_ready
 from quorate.model.manifests import Manifest, in_creation_order
 from quorate.model.references import DRIVER
+from quorate.model.workload import RESOURCES, is_rehearsed, namespace_of, title_of
 from quorate.simulator.dns.answer import answer
 from quorate.simulator.dns.indexes import BY_SERVICE, ENDPOINT_SLICES, INDEXES, SERVICES
 from quorate.simulator.dns.records import ZONE

@@ -12,12 +12,12 @@ from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.audit.trial import Trial
 from quorate.checks._new_cluster import NewCluster
 from quorate.drills.pod_data import hosts_of_volume
-from quorate.drills.workload import named_claims
 from quorate.kube.attachments import CSI_DRIVERS, driver_of
 from quorate.kube.claims import storage_class_name
 from quorate.kube.node_labels import HOSTNAME
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import matches
+from quorate.model.workload import named_claims
 from quorate.simulator.runtime.plan import Obj
 
 TEMPLATE_FIELDS = ("accessModes", "storageClassName", "volumeMode", "resources")

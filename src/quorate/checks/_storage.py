@@ -9,9 +9,9 @@ from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
-from quorate.drills.workload import named_claims, title_of
 from quorate.kube.claims import default_class, has_class, storage_class_name
 from quorate.kube.pod import claim_names
+from quorate.model.workload import named_claims, title_of
 from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.runtime.plan import Obj
 

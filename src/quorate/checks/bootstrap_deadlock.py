@@ -26,8 +26,8 @@ from quorate.checks._member_names import (
 )
 from quorate.checks._new_cluster import START_TIMEOUT, NewCluster
 from quorate.diagnose.commands import patch_command
-from quorate.drills.durations import short_duration
 from quorate.drills.severity import verdict_texts
+from quorate.model.wording import short_duration
 from quorate.simulator.runtime.plan import Obj
 
 ID = "bootstrap-deadlock"

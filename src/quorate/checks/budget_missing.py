@@ -12,9 +12,8 @@ from quorate.checks._assumptions import THIRD_VOTER, Assuming, separate_servers,
 from quorate.checks._budget_selectors import misdirected_budgets, selector_of, with_selector
 from quorate.checks._budgets import is_covered, one_at_a_time
 from quorate.checks._evictions import Drains, fewest_that_stop
-from quorate.drills.application_spec import ApplicationSpec
-from quorate.drills.judged_as import who_must_serve
 from quorate.kube.selectors import matches
+from quorate.model.application import Application, who_must_serve
 from quorate.rehearse.fixes.budget import API_VERSION
 
 ID = "budget-missing"
@@ -65,7 +64,7 @@ def detect(scope: Scope) -> Iterator[Finding]:
         )
 
 
-def _drains(peers: Sequence[AuditedWorkload], application: ApplicationSpec) -> Play:
+def _drains(peers: Sequence[AuditedWorkload], application: Application) -> Play:
     harmless = f"{separate_servers(application)}: {SEPARATE}" if application.are_separate_servers else ""
     voter = third_voter(peers, application)
     drains = Drains(fewest_that_stop(application), setup=voter, harmless=harmless)

@@ -15,12 +15,11 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Comparison, Trial
 from quorate.checks._budgets import Budget, budgets_of, one_at_a_time
 from quorate.checks._evictions import Drains, drill_with
-from quorate.drills.application_spec import ApplicationSpec
-from quorate.drills.judged_as import who_must_serve
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
 from quorate.drills.unavailability import join_words
 from quorate.kube.selectors import matches
+from quorate.model.application import Application, who_must_serve
 from quorate.simulator.runtime.plan import Obj
 
 ID = "budget-too-loose"
@@ -53,7 +52,7 @@ def detect(scope: Scope) -> Iterator[Finding]:
             yield from _together(own, first, first.application)
 
 
-def _too_many(budget: Budget, workload: AuditedWorkload, application: ApplicationSpec) -> int:
+def _too_many(budget: Budget, workload: AuditedWorkload, application: Application) -> int:
     """Return the fewest members that the budget lets go and the others cannot do without; 0 if there is no such number."""
     if len(workload.budgets) > 1:
         return 0
@@ -64,26 +63,26 @@ def _too_many(budget: Budget, workload: AuditedWorkload, application: Applicatio
     return next((n for n in range(2, min(budget.allowed, len(names)) + 1) if not are_enough(names[:n])), 0)
 
 
-def _members(budget: Budget, workload: AuditedWorkload, application: ApplicationSpec) -> list[str]:
+def _members(budget: Budget, workload: AuditedWorkload, application: Application) -> list[str]:
     titles = {peer.title for peer in workload.peers if budget.obj in peer.budgets}
     return [member.name for member in application.members if member.workload.title in titles]
 
 
-def _are_enough_without(application: ApplicationSpec) -> Callable[[Sequence[str]], bool]:
+def _are_enough_without(application: Application) -> Callable[[Sequence[str]], bool]:
     software = application.software
     counts_copies = not software.copies or software.needed != "one" or software.needed_setting
     is_told = application.workloads[0].has_quorum
     return application.are_enough_without if counts_copies or is_told else application.can_decide_without
 
 
-def _has_quorum(application: ApplicationSpec) -> bool:
+def _has_quorum(application: Application) -> bool:
     if application.workloads[0].has_quorum:
         return True
     is_group = application.is_known and application.can_take_over and not application.rules.shards
     return is_group and application.holds_data
 
 
-def _finding(budget: Budget, workload: AuditedWorkload, application: ApplicationSpec, away: int) -> Finding:
+def _finding(budget: Budget, workload: AuditedWorkload, application: Application, away: int) -> Finding:
     scope = workload.scope
     # The pods of stateless workloads count for the budget, too.
     stateless = (scope.get(DEPLOYMENTS, g.ref.name) for g in budget.groups if scope.workload(g.ref) is None)
@@ -105,7 +104,7 @@ def _finding(budget: Budget, workload: AuditedWorkload, application: Application
     )
 
 
-def _together(budgets: list[Budget], first: AuditedWorkload, application: ApplicationSpec) -> Iterator[Finding]:
+def _together(budgets: list[Budget], first: AuditedWorkload, application: Application) -> Iterator[Finding]:
     """Yield a finding if the budgets together let more members go than the others can do without."""
     if not _has_quorum(application) or any(len(w.budgets) > 1 or w.ref.kind != "StatefulSet" for w in first.peers):
         return

@@ -23,12 +23,12 @@ from quorate.checks._slow_starts import (
 )
 from quorate.checks._updates import container_field, restart_caveat
 from quorate.diagnose.case import plural
-from quorate.drills.durations import short_duration
 from quorate.drills.member_sets import main_container
 from quorate.drills.steps import conditions
-from quorate.drills.workload import is_rehearsed, title_of
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.times import duration_text
+from quorate.model.wording import short_duration
+from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.fixes import startup
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of

@@ -11,12 +11,12 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._domain_loss import harm, is_less_harm, node_crash, power_off
 from quorate.checks._given_placement import outcome_at
-from quorate.drills.application_spec import ApplicationSpec, Member
 from quorate.drills.drill import Step
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
-from quorate.drills.workload import QUORUM, title_of, workload_of
+from quorate.model.application import Application, Member
+from quorate.model.workload import QUORUM, title_of, workload_of
 from quorate.simulator.runtime.plan import Obj
 
 ID = "members-even"
@@ -67,11 +67,11 @@ def detect(scope: Scope) -> Iterator[Finding]:
         )
 
 
-def _voters(application: ApplicationSpec) -> list[Member]:
+def _voters(application: Application) -> list[Member]:
     return [m for i, m in enumerate(application.members) if i not in application.rules.no_vote]
 
 
-def _votes_by_majority(application: ApplicationSpec, voters: list[Member]) -> bool:
+def _votes_by_majority(application: Application, voters: list[Member]) -> bool:
     """Whether the number of these members is chosen for their votes. A Deployment beside the sets may be a mere gateway."""
     software = application.software
     if not software.known or application.rules.votes != len(voters) // 2 + 1:
@@ -82,7 +82,7 @@ def _votes_by_majority(application: ApplicationSpec, voters: list[Member]) -> bo
     return only_vote or (software.votes == "majority" and (software.leadership == "elected" or software.all_vote))
 
 
-def _needs_both_copies(application: ApplicationSpec) -> bool:
+def _needs_both_copies(application: Application) -> bool:
     """Whether two members are too few for the number of copies, of software that has this number in its manifests."""
     software = application.software
     if not software.copies or not software.settings[software.copies].read or software.needed != "majority":
@@ -91,7 +91,7 @@ def _needs_both_copies(application: ApplicationSpec) -> bool:
     return is_pair and not software.needed_setting and not application.are_enough_without([application.members[0].name])
 
 
-def _fix(workload: AuditedWorkload, application: ApplicationSpec, count: int) -> Fix:
+def _fix(workload: AuditedWorkload, application: Application, count: int) -> Fix:
     """No object is changed: most software must be told of a new member, or the majority is lost."""
     replicas = workload.replicas
     title = f"run {replicas + 1} members" + (f", or {replicas - 1}" if count > 2 and replicas > 1 else "")
@@ -103,7 +103,7 @@ def _fix(workload: AuditedWorkload, application: ApplicationSpec, count: int) ->
 class HalfOfTheVoters:
     """A Play: each member has its own node, and the nodes of half of the voters lose power."""
 
-    application: ApplicationSpec
+    application: Application
 
     def __call__(self, trial: Trial) -> AuditProof:
         count = len(_voters(self.application))

@@ -17,12 +17,11 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, built_in_drill
 from quorate.checks._domain_loss import by_domain, crowded_domain, harm, is_less_harm, node_crash
 from quorate.checks._given_placement import Places, outcome_at
-from quorate.drills.application_spec import ApplicationSpec
-from quorate.drills.judged_as import who_must_serve
 from quorate.drills.severity import verdict_texts
 from quorate.drills.unavailability import join_words
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.model.application import Application, who_must_serve
 from quorate.simulator.runtime.plan import Obj
 
 ID = "members-together-now"
@@ -187,7 +186,7 @@ def _eviction(pod: Obj, others: list[str], nodes: list[str]) -> tuple[str, ...]:
 class LivePlacement:
     """A Play: the loss of the worst node or zone, with the members where they are, and where they could be."""
 
-    application: ApplicationSpec
+    application: Application
     key: str
     now: Places
     better: Places

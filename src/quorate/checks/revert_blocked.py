@@ -17,12 +17,12 @@ from quorate.checks._updates import (
     status_of,
     target_of,
 )
-from quorate.drills.judged_as import who_must_serve
 from quorate.drills.members import BAD, revision_hash
 from quorate.drills.steps import workload as steps
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.pod import condition, is_ready
+from quorate.model.application import who_must_serve
 from quorate.model.events import instant
 from quorate.simulator.runtime.plan import Obj
 

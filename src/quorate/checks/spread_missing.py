@@ -36,8 +36,8 @@ from quorate.checks._assumptions import THIRD_VOTER, Assuming, separate_servers,
 from quorate.checks._domain_loss import DomainLoss, crowded_domain, node_crash
 from quorate.checks._evictions import fewest_that_stop
 from quorate.checks._idle_rules import idle_rules
-from quorate.drills.judged_as import who_must_serve
 from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.model.application import who_must_serve
 
 ID = "spread-missing"
 TITLE = "Members may share a node"

@@ -24,9 +24,9 @@ from quorate.audit.trial_objects import proposed_changes
 from quorate.checks._domain_loss import DomainLoss, crowded_domain
 from quorate.checks._idle_rules import idle_rules
 from quorate.checks.spread_missing import may_share_a_node
-from quorate.drills.judged_as import who_must_serve
 from quorate.kube.claims import storage_class_name
 from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.model.application import who_must_serve
 from quorate.rehearse.fixes import zones
 
 ID = "zones-missing"

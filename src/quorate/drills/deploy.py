@@ -7,19 +7,16 @@ each when no pending pod fits on the nodes before. Only the manifests' own rules
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from quorate.drills.application import ZONE, Application
-from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement
-from quorate.drills.applications import application_specs
-from quorate.drills.durations import short_duration
-from quorate.drills.judged_as import judged_as
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.ports import RehearsalError, World
+from quorate.drills.simulated_application import ZONE, SimulatedApplication
 from quorate.drills.stores import stores_of
-from quorate.drills.workload import AnnotationError, is_rehearsed, namespace_of, workload_of
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.ports import Writer
+from quorate.model.application import NO_JUDGEMENT, Application, Judgement, judged_as
+from quorate.model.grouping import application_specs
 from quorate.model.manifests import (
     AUTOSCALERS,
     Manifest,
@@ -30,6 +27,8 @@ from quorate.model.manifests import (
     not_served_warning,
     placeholder_hint,
 )
+from quorate.model.wording import short_duration
+from quorate.model.workload import AnnotationError, is_rehearsed, namespace_of, workload_of
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.checkpoint import Checkpoint
@@ -43,7 +42,7 @@ DEFAULT_DELAYS = {"sim.quorate.dev/start-after": "5s", "sim.quorate.dev/stop-aft
 WITHOUT_EFFECT = frozenset({"Ingress", "NetworkPolicy"})
 """Kinds that change nothing for a StatefulSet here. Many repositories keep them with placeholders, such as the host HOSTNAME."""
 
-Deployed = Checkpoint[tuple[World, list[Application]]]
+Deployed = Checkpoint[tuple[World, list[SimulatedApplication]]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +50,7 @@ class DeployedWorld:
     """A world in which all workloads serve. Each drill loads its own copy of the checkpoint."""
 
     checkpoint: Deployed
-    workloads: tuple[ApplicationSpec, ...]
+    workloads: tuple[Application, ...]
     warnings: tuple[str, ...]
 
 
@@ -79,7 +78,7 @@ def deploy(
         skipped = next((w for w in warnings if ": StatefulSet " in w), "")
         raise RehearsalError(skipped) if skipped else NothingToRehearseError(nothing_to_rehearse(manifests))
     warnings += cautions(created, [w for s in specs for w in s.workloads])
-    applications = [Application(world, s) for s in specs]
+    applications = [SimulatedApplication(world, s) for s in specs]
     by_title = {a.spec.title: a for a in applications}
     for application in applications:
         application.depend_on([by_title[title] for title in application.spec.stores])
@@ -89,7 +88,7 @@ def deploy(
     return DeployedWorld(checkpoint_of(world, applications), tuple(specs), tuple(warnings))
 
 
-def checkpoint_of(world: World, applications: list[Application]) -> Deployed:
+def checkpoint_of(world: World, applications: list[SimulatedApplication]) -> Deployed:
     unchanging = [
         part
         for a in applications
@@ -98,7 +97,7 @@ def checkpoint_of(world: World, applications: list[Application]) -> Deployed:
     return world.checkpoint((world, applications), *unchanging)
 
 
-def _application_specs(created: list[Manifest], judgement: Judgement) -> list[ApplicationSpec]:
+def _application_specs(created: list[Manifest], judgement: Judgement) -> list[Application]:
     """The applications, in the order of the manifests. The API server has already validated the StatefulSets."""
     objects = [m.obj for m in created]
     stateful_sets = [m for m in created if is_rehearsed(m.obj)]
@@ -177,7 +176,7 @@ def with_default_delays(stateful_set: Obj) -> Obj:
         return stateful_set  # the API server reports the malformed field
 
 
-def _wait_until_serving(world: World, applications: list[Application], nodes: list[str]) -> None:
+def _wait_until_serving(world: World, applications: list[SimulatedApplication], nodes: list[str]) -> None:
     """Advance the world until all members serve. Open the next node whenever a pod is unschedulable, at the end all.
 
     With several StatefulSets only one node at a time is open, and the first one again when all pods have a node: else a rule that
@@ -217,11 +216,11 @@ def _is_unschedulable(pod: Obj) -> bool:
     return scheduled is not None and scheduled["status"] == "False"
 
 
-def _ready_members(application: Application) -> int:
+def _ready_members(application: SimulatedApplication) -> int:
     return sum(is_ready(p) for p in application.member_pods().values())
 
 
-def _never_ready_message(applications: list[Application]) -> str:
+def _never_ready_message(applications: list[SimulatedApplication]) -> str:
     application = next(a for a in applications if not a.all_serving())
     ready = _ready_members(application)
     progress = f"{ready} of {len(application.members)} after {short_duration(READY_TIMEOUT)}"

@@ -4,10 +4,10 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from quorate.drills.applications import JUDGED_AS
 from quorate.drills.cluster_size import replicas_of
-from quorate.drills.workload import REHEARSED, services_of, shared_claim, title_of
+from quorate.model.grouping import JUDGED_AS
 from quorate.model.manifests import Manifest
+from quorate.model.workload import REHEARSED, services_of, shared_claim, title_of
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of
 from quorate.software.recognition import recognise

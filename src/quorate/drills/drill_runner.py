@@ -4,12 +4,12 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.drills.application import Application
 from quorate.drills.conditions import HUNG
 from quorate.drills.drill import Drill, Step
 from quorate.drills.members import REVISION, revision_hash
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.ports import World
+from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.steps.errors import NotApplicableError, StepError
 from quorate.drills.steps.nodes import zone_of
 from quorate.kube.clock import SECOND, Duration, Instant
@@ -48,7 +48,7 @@ class DrillRunner:
     startup                        how long a member that starts answers nobody (slow-start)
     """
 
-    def __init__(self, world: World, application: Application) -> None:
+    def __init__(self, world: World, application: SimulatedApplication) -> None:
         self.world, self.application = world, application
         self.workload = application.workload
         self.client = world.client("drill", "rehearsal")

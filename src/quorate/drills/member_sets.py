@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.application_spec import ApplicationSpec
-from quorate.drills.workload import is_rehearsed, namespace_of, title_of
 from quorate.kube.selectors import matches
+from quorate.model.application import Application
+from quorate.model.workload import is_rehearsed, namespace_of, title_of
 from quorate.simulator.runtime.plan import Obj
 
 
-def selector_of_members(objects: Sequence[Obj], spec: ApplicationSpec, stateful_set: Obj) -> Obj | None:
+def selector_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj) -> Obj | None:
     """Return a selector of all the application's pods and no others; None if their labels allow none.
 
     A rule must concern all of them: two budgets would let two members be evicted at the same time.
@@ -43,7 +43,7 @@ def _without(strangers: Sequence[dict[str, str]], selector: Obj, labels: dict[st
     return {**selector, "matchExpressions": expressions} if expressions else selector
 
 
-def sets_of_members(objects: Sequence[Obj], spec: ApplicationSpec, stateful_set: Obj) -> list[Obj]:
+def sets_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj) -> list[Obj]:
     """Return the StatefulSets that one rule must concern: those of the application whose members this set's can stand in for."""
     if spec.software.watchers:
         return [stateful_set]

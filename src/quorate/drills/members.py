@@ -2,16 +2,16 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.conditions import has_power, is_hung
 from quorate.drills.pod_data import claims_of, data_identity, hosts_of_volume
 from quorate.drills.ports import World
-from quorate.drills.workload import Workload
 from quorate.kube.clock import Instant
 from quorate.kube.identity_cache import by_identity
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
+from quorate.model.application import Application
+from quorate.model.workload import Workload
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.entry import Loss
 
@@ -28,7 +28,7 @@ class Members:
     all_names  name of a Deployment's pod -> the member that it is, or was
     """
 
-    def __init__(self, world: World, spec: ApplicationSpec) -> None:
+    def __init__(self, world: World, spec: Application) -> None:
         self.world, self.spec, self.workload = world, spec, spec.workloads[0]
         self.members = {m.name: m for m in spec.members}
         self._losses: dict[str, Loss] = {}

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable
 
-from quorate.drills.application import Application
+from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.unavailability import join_words
-from quorate.drills.workload import claims_of_pod
 from quorate.kube.pod import is_ready
+from quorate.model.workload import claims_of_pod
 from quorate.simulator.runtime.plan import Obj
 
 SCHEDULER_DETAILS = (". no new claims to deallocate", " preemption: ", " Preemption ", ", preemption: ")
@@ -13,7 +13,7 @@ SCHEDULER_DETAILS = (". no new claims to deallocate", " preemption: ", " Preempt
 MAX_LENGTH = 300
 
 
-def not_ready_reason(application: Application) -> str:
+def not_ready_reason(application: SimulatedApplication) -> str:
     """Return the reason for the first pod that is not ready, else for the StatefulSet, its claims or its members."""
     world, workload = application.world, application.workload
     pods = application.member_pods()
@@ -84,7 +84,7 @@ def _volume_in_use(pod: Obj, strangers: Iterable[Obj]) -> str:
     return ""
 
 
-def _last_claim_warning(warnings: list[Obj], application: Application) -> str:
+def _last_claim_warning(warnings: list[Obj], application: SimulatedApplication) -> str:
     workload = application.workload
     names = {f"{template}-{workload.pod_name(o)}" for template in workload.claim_templates for o in workload.ordinals}
     own = [

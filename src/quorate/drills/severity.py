@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.durations import short_duration
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import MINUTE
+from quorate.model.wording import short_duration
 
 LONG_OUTAGE = 5 * MINUTE
 """A longer outage means that nobody took over until the lost machine was back or given up."""

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from quorate.drills.application_spec import Judgement
 from quorate.drills.deploy import Deployed, DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.drill_runner import DrillRunner
@@ -13,6 +12,7 @@ from quorate.drills.stores import effects_on_dependents
 from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import Outcome, judge
 from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.model.application import Judgement
 from quorate.model.manifests import Manifest
 from quorate.rehearse.trace import Trace
 

@@ -4,14 +4,13 @@ import re
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.drill import Drill
 from quorate.drills.drill_runner import DrillLog
-from quorate.drills.durations import short_duration
-from quorate.drills.judged_as import voters_needed, who_must_serve
 from quorate.drills.models.history import GroupReport, length
 from quorate.drills.unavailability import Unavailability, describe, join_words, worst
 from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.model.application import Application, voters_needed, who_must_serve
+from quorate.model.wording import short_duration
 
 Verdict = Literal["pass", "degraded", "fail", "skipped"]
 
@@ -63,7 +62,7 @@ class Outcome:
 
 
 def judge(
-    spec: ApplicationSpec,
+    spec: Application,
     drill: Drill,
     log: DrillLog,
     report: GroupReport,
@@ -106,7 +105,7 @@ def judge(
 
 
 def _verdict(
-    spec: ApplicationSpec, drill: Drill, log: DrillLog, report: GroupReport, unavailabilities: list[Unavailability]
+    spec: Application, drill: Drill, log: DrillLog, report: GroupReport, unavailabilities: list[Unavailability]
 ) -> tuple[Verdict, str]:
     if log.skipped:
         return "skipped", log.skipped
@@ -133,7 +132,7 @@ def _verdict(
     return "pass", "; ".join((_pass_reason(spec, drill, log, outage), *log.notes[:1]))
 
 
-def _max_outage(spec: ApplicationSpec, drill: Drill, unavailabilities: list[Unavailability]) -> Duration:
+def _max_outage(spec: Application, drill: Drill, unavailabilities: list[Unavailability]) -> Duration:
     """The longest outage that is no "fail"."""
     if spec.software.without_it:
         return NO_LIMIT  # the others go on
@@ -149,7 +148,7 @@ def _max_outage(spec: ApplicationSpec, drill: Drill, unavailabilities: list[Unav
     return MAX_UNPLANNED_OUTAGE
 
 
-def _are_all_down(spec: ApplicationSpec, unavailabilities: list[Unavailability]) -> bool:
+def _are_all_down(spec: Application, unavailabilities: list[Unavailability]) -> bool:
     return any(len(u.members) == len(spec.members) for u in unavailabilities)
 
 
@@ -157,7 +156,7 @@ def _joined(*parts: str) -> str:
     return "; ".join(part for part in parts if part)
 
 
-def _lost_writes(spec: ApplicationSpec, report: GroupReport) -> str:
+def _lost_writes(spec: Application, report: GroupReport) -> str:
     lost_with = "the volumes" if spec.has_volumes else "the pods, since they have no volumes"
     if any(w.stays_on_nodes for w in spec.workloads):
         lost_with = "the nodes that the pods have left, since they are in a hostPath"
@@ -173,7 +172,7 @@ def without_counts(why: str) -> str:
     return re.sub(r"\b\d+ (?=acknowledged writes)| \(\d+ at \d+ a second\)", "", why)
 
 
-def _shared_data(spec: ApplicationSpec, duration: Duration) -> str:
+def _shared_data(spec: Application, duration: Duration) -> str:
     claim = next(w.shared_claim for w in spec.workloads if w.shared_claim)
     return (
         f"another server wrote to the volume of claim {claim}, too, for {short_duration(duration)}: {spec.software.name} does not "
@@ -181,7 +180,7 @@ def _shared_data(spec: ApplicationSpec, duration: Duration) -> str:
     )
 
 
-def _newest_lost(spec: ApplicationSpec, report: GroupReport) -> str:
+def _newest_lost(spec: Application, report: GroupReport) -> str:
     if not report.lost_newest:
         return ""
     if report.newest_lost_by == "empty primary":
@@ -196,7 +195,7 @@ def _newest_lost(spec: ApplicationSpec, report: GroupReport) -> str:
     return f"the newest writes were lost ({count}): {reason[report.newest_lost_by]}"
 
 
-def _outage_reason(spec: ApplicationSpec, report: GroupReport, unavailabilities: list[Unavailability]) -> str:
+def _outage_reason(spec: Application, report: GroupReport, unavailabilities: list[Unavailability]) -> str:
     """Describe the longest outage: its length, the unavailable members and who must serve."""
     since, until = max(report.outages, key=length)
     unavailability = worst(unavailabilities, since, until)
@@ -229,7 +228,7 @@ def _outage_reason(spec: ApplicationSpec, report: GroupReport, unavailabilities:
     return f"no writes{extent} for {duration}{down}; {who_must_serve(spec)}"
 
 
-def _concerns_a_part(spec: ApplicationSpec, away: int, are_enough: bool) -> bool:
+def _concerns_a_part(spec: Application, away: int, are_enough: bool) -> bool:
     """Whether other data took writes: that with other leaders, or with enough copies on the members that were left."""
     rules, left = spec.rules, len(spec.members) - away
     if not spec.software.copies or not away:
@@ -237,13 +236,13 @@ def _concerns_a_part(spec: ApplicationSpec, away: int, are_enough: bool) -> bool
     return are_enough or (left >= rules.votes and left >= rules.copies - (len(spec.members) - rules.quorum) > 0)
 
 
-def _end_of_outage(spec: ApplicationSpec, report: GroupReport, successor: str) -> str:
+def _end_of_outage(spec: Application, report: GroupReport, successor: str) -> str:
     """Say who ended the longest outage: a successor, or the leader that was back before one could take over."""
     fastest = min((low for low, _ in spec.rules.takeover.values()), default=0)
     return "it was back" if spec.rules.resumes and report.longest_outage < fastest else f"{successor} took over"
 
 
-def _shards_outage(spec: ApplicationSpec, report: GroupReport, are_enough: bool, down: str) -> str:
+def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, down: str) -> str:
     """Say how many shards the longest outage concerned, and why no copy took over, or only then."""
     shards, away, duration = spec.rules.shards, report.shards_away, short_duration(report.longest_outage)
     extent = f" to {'one' if away == 1 else away} of {shards} shards" if away < shards else ""
@@ -256,7 +255,7 @@ def _shards_outage(spec: ApplicationSpec, report: GroupReport, are_enough: bool,
     return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report, 'a copy')}{down}"
 
 
-def _pass_reason(spec: ApplicationSpec, drill: Drill, log: DrillLog, outage: Duration) -> str:
+def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duration) -> str:
     if log.refused_evictions:
         return "the budget delayed evictions until they were safe"
     if outage > MAX_TAKEOVER_OUTAGE and spec.software.without_it:

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 
 from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
-from quorate.drills.workload import is_rehearsed, namespace_of
 from quorate.kube.claims import storage_class_name
 from quorate.kube.config_references import config_references
+from quorate.model.workload import is_rehearsed, namespace_of
 from quorate.simulator.runtime.plan import Obj
 
 DRIVER = "csi.sim.quorate.dev"

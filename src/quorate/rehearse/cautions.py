@@ -5,10 +5,10 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from quorate.drills.unavailability import join_words
-from quorate.drills.workload import Workload, budgets_for, is_rehearsed, named_claims, namespace_of
 from quorate.kube.selectors import matches
 from quorate.kube.strings import strings_in
 from quorate.model.manifests import Manifest, name_of
+from quorate.model.workload import Workload, budgets_for, is_rehearsed, named_claims, namespace_of
 from quorate.simulator.runtime.plan import Obj
 
 NEVER_STARTS = "the first start never completes"

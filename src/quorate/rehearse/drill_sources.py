@@ -8,10 +8,10 @@ from pathlib import Path
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill, drills, in_order
 from quorate.drills.drill_file import DrillFileError, parse_drill
-from quorate.drills.workload import is_rehearsed
 from quorate.kube import yaml_documents
 from quorate.kube.go_yaml import YamlError
 from quorate.model.manifests import Manifest as GivenManifest
+from quorate.model.workload import is_rehearsed
 from quorate.rehearse.experiments import Document, drills_of, is_experiment
 from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.reader import Manifest

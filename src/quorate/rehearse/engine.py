@@ -4,15 +4,15 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec, Judgement
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill
 from quorate.drills.ports import CreateWorld, Mapper
 from quorate.drills.timeline import Timeline
 from quorate.drills.trial import NO_RECORDING, DrillResult, Recording, Trial, drill_tasks, run_drill
 from quorate.drills.verdict import Outcome
-from quorate.drills.workload import is_rehearsed, title_of
+from quorate.model.application import NO_JUDGEMENT, Application, Judgement
 from quorate.model.manifests import Manifest
+from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.fix_evaluation import FixEvaluation, evaluate_fixes
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ class Report:
     """
 
     seed: int
-    workloads: tuple[ApplicationSpec, ...]
+    workloads: tuple[Application, ...]
     warnings: tuple[str, ...]
     outcomes: tuple[Outcome, ...]
     sources: tuple[str, ...]

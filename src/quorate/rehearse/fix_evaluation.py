@@ -12,8 +12,8 @@ from quorate.drills.severity import Case, Outcomes, by_drill, improvement, sever
 from quorate.drills.trial import Trial, drill_task, run_drill
 from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import Outcome
-from quorate.drills.workload import is_rehearsed, title_of
 from quorate.model.manifests import Manifest
+from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.fixes import Fix, ManifestChange, can_change, combine, failing_sets, publish
 from quorate.rehearse.related_sets import related_sets

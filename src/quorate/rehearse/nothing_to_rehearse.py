@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from shlex import quote
 from typing import Any
 
-from quorate.drills.applications import JUDGED_AS
 from quorate.drills.ports import RehearsalError
-from quorate.drills.workload import namespace_of, title_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.grouping import JUDGED_AS
 from quorate.model.manifests import Manifest, is_custom, name_of
+from quorate.model.workload import namespace_of, title_of
 from quorate.simulator.runtime.plan import Obj
 
 RUNS_PODS = ("Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob")

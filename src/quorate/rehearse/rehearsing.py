@@ -4,23 +4,23 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from quorate.drills.application_spec import NO_JUDGEMENT, Judgement
 from quorate.drills.cluster_options import DEFAULT_CLUSTER, ZONES, ClusterOptions, with_replicas
 from quorate.drills.cluster_size import MAX_NODES, check_size, node_capacity, nodes_needed, zones_needed
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill
 from quorate.drills.live_objects import to_manifests
-from quorate.drills.operator_sets import with_equivalent_sets
 from quorate.drills.ports import Mapper, RehearsalError
 from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
 from quorate.drills.trial import NO_RECORDING, Recording
-from quorate.drills.workload import is_rehearsed, shared_claim
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.claims import DEFAULT_CLASS
 from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.model.application import NO_JUDGEMENT, Judgement
 from quorate.model.manifests import Manifest, latest
+from quorate.model.operator_sets import with_equivalent_sets
 from quorate.model.references import DRIVER
 from quorate.model.retired_versions import read_as_successors
+from quorate.model.workload import is_rehearsed, shared_claim
 from quorate.rehearse.chart_values.offering import offer_values
 from quorate.rehearse.chart_values.replication import offer_replication
 from quorate.rehearse.engine import Report, rehearse

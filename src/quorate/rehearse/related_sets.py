@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
-from quorate.drills.workload import is_rehearsed, named_claims, namespace_of, title_of
 from quorate.kube.selectors import matches
+from quorate.model.workload import is_rehearsed, named_claims, namespace_of, title_of
 from quorate.simulator.runtime.plan import Obj
 
 

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import Literal
 
-from quorate.drills.durations import short_duration
 from quorate.drills.timeline import MemberSituation, Timeline
 from quorate.kube.clock import Duration
+from quorate.model.wording import short_duration
 
 Alert = tuple[Duration, str]
 """(when it fires, in microseconds since the start of the drill; its name)."""

@@ -5,12 +5,12 @@ import copy
 import pytest
 
 from quorate.drills.verdict import Outcome
-from quorate.drills.workload import REHEARSED, is_rehearsed
 from quorate.kube.api_resources import by_kind
 from quorate.kube.patch.difference import strategic_difference
 from quorate.kube.patch.strategic import apply_strategic_patch
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
+from quorate.model.workload import REHEARSED, is_rehearsed
 from quorate.rehearse.fixes import combine, proposers
 from quorate.rehearse.fixes.budget import allowed_disruptions
 

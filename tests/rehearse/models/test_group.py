@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorate.drills.models.group import Group, MemberState
-from quorate.drills.models.rules import GroupRules
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND
+from quorate.model.replication import GroupRules
 
 States = dict[int, MemberState]
 UP = 60 * SECOND

@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 
 from quorate.drills.models.copies import MemberState
-from quorate.drills.models.rules import GroupRules
 from quorate.drills.models.sharded import ShardedGroup, shards_of
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.replication import GroupRules
 
 RULES = GroupRules(
     "shared",

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from quorate.drills.application_spec import NO_JUDGEMENT
-from quorate.drills.applications import application_specs
 from quorate.drills.verdict import Outcome
+from quorate.model.application import NO_JUDGEMENT
+from quorate.model.grouping import application_specs
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import FixEvaluation
 from quorate.rehearse.report.advice import what_to_do

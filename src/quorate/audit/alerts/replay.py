@@ -7,8 +7,8 @@ from quorate.audit.alerts.rules import RULES
 from quorate.audit.finding import AuditProof
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, built_in_drill
-from quorate.drills.durations import short_duration
 from quorate.drills.ports import RehearsalError
+from quorate.model.wording import short_duration
 from quorate.monitoring.alerting import rule_groups, rules
 from quorate.monitoring.promql import selectors
 from quorate.rehearse.alerts.report import QUIET_SEVERITIES, Alert

@@ -16,10 +16,10 @@ from quorate.diagnose.attachments import ATTACHMENTS
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose_case
-from quorate.drills.judged_as import who_must_serve
 from quorate.kube import selectors
 from quorate.kube.ages import human_duration
 from quorate.kube.pod import claim_names, is_ready, is_terminating
+from quorate.model.application import who_must_serve
 from quorate.model.pod_state import Stage
 
 MAX_EVENTS = 3

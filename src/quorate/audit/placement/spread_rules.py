@@ -9,11 +9,11 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, patched_pod_spec
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.deployments import as_rehearsed
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube.node_labels import HOSTNAME
 from quorate.kube.selectors import matches
+from quorate.model.application import Application
 from quorate.simulator.runtime.plan import Obj
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
@@ -110,7 +110,7 @@ def allowed_values(pod_spec: Obj, key: str) -> set[str] | None:
 class MemberGroup:
     """The workloads of an application whose members stand in for each other, such as a primary and its copies."""
 
-    application: ApplicationSpec
+    application: Application
     workloads: tuple[AuditedWorkload, ...]
 
     @property

@@ -5,8 +5,8 @@ from math import comb
 from typing import Literal, Protocol
 
 from quorate.drills.models.history import GroupHistory, LossCause
-from quorate.drills.models.rules import GroupRules, Range
 from quorate.kube.clock import MILLISECOND, SECOND, Duration, Instant
+from quorate.model.replication import GroupRules, Range
 from quorate.software.entry import Loss
 
 

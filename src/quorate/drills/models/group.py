@@ -12,8 +12,8 @@ from collections.abc import Mapping
 
 from quorate.drills.models.copies import Copies, MemberState, Peer, RandomSource
 from quorate.drills.models.history import GroupReport
-from quorate.drills.models.rules import GroupRules
 from quorate.kube.clock import SECOND, Instant
+from quorate.model.replication import GroupRules
 from quorate.software.entry import Loss
 
 __all__ = ["Group", "MemberState"]

@@ -12,8 +12,8 @@ from quorate.drills.models.copies import MemberState, RandomSource
 from quorate.drills.models.group import Group
 from quorate.drills.models.history import GroupReport, length
 from quorate.drills.models.intervals import Intervals
-from quorate.drills.models.rules import GroupRules
 from quorate.kube.clock import Duration, Instant
+from quorate.model.replication import GroupRules
 
 
 def shards_of(members: int, shards: int) -> tuple[tuple[int, ...], ...]:

@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from quorate.drills.steps.arguments import Members
 from quorate.drills.steps.errors import NotApplicableError, StepError
-from quorate.drills.workload import Workload
 from quorate.kube.claims import PROVISIONED_BY, storage_class_name
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_terminating
 from quorate.kube.times import micro_time_text
+from quorate.model.workload import Workload
 from quorate.simulator.nodes.simulated.annotations import KILLED_AT
 from quorate.simulator.runtime.plan import Obj
 

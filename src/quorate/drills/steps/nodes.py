@@ -3,13 +3,11 @@
 from typing import TYPE_CHECKING
 
 from quorate.drills.conditions import DOWN
-from quorate.drills.durations import short_duration
 from quorate.drills.not_ready_reason import shorten
 from quorate.drills.steps.arguments import Members, Time
 from quorate.drills.steps.errors import StepError
 from quorate.drills.steps.members import begin_empty
 from quorate.drills.unavailability import join_words
-from quorate.drills.workload import budgets_of_pod
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.node_labels import HOSTNAME, ZONE
@@ -17,6 +15,8 @@ from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import parse_duration
+from quorate.model.wording import short_duration
+from quorate.model.workload import budgets_of_pod
 from quorate.simulator.nodes.simulated.node import healthy_conditions, internal_ip
 from quorate.simulator.runtime.plan import Obj
 

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import Outcomes, by_drill, improvement, severity
-from quorate.drills.workload import title_of
 from quorate.model.manifests import check_fields
+from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.candidates import merged
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.chart_values.release import Release, release_of

@@ -6,11 +6,11 @@ The chart is rendered with them, and the drills are played on what helm made of 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import severity, verdict_texts
 from quorate.drills.verdict import Outcome
-from quorate.drills.workload import title_of
+from quorate.model.application import Application
+from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.chart_values.offering import Play, Prepare
 from quorate.rehearse.chart_values.release import release_of
@@ -31,7 +31,7 @@ def offer_replication(report: Report, documents: Sequence[ManifestDocument], pre
 
 
 def _with_offer(
-    report: Report, application: ApplicationSpec, documents: Sequence[ManifestDocument], prepare: Prepare, play: Play
+    report: Report, application: Application, documents: Sequence[ManifestDocument], prepare: Prepare, play: Play
 ) -> Report:
     from quorate.rehearse.chart_values.known import replicating_values
 
@@ -78,12 +78,12 @@ def _changes(before: Iterable[Outcome], after: Sequence[Outcome]) -> Iterable[tu
             yield severity(old) - severity(new), VerdictChange(old.workload, old.drill, *verdict_texts(old, new))
 
 
-def _sets(applications: Iterable[ApplicationSpec], title: str = "") -> set[tuple[str, str]]:
+def _sets(applications: Iterable[Application], title: str = "") -> set[tuple[str, str]]:
     """Return the StatefulSets and Deployments of this application, by default of all."""
     return {(w.kind, w.title) for a in applications if title in ("", a.title) for w in a.workloads}
 
 
-def _texts(application: ApplicationSpec, keeps_volumes: bool) -> tuple[str, str]:
+def _texts(application: Application, keeps_volumes: bool) -> tuple[str, str]:
     """Return the title of the fix and its reason."""
     if application.can_take_over:
         title = f"Keep copies of the data of {application.name}"

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.drills.workload import title_of
+from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.candidates import candidates, merged, nested, words_of
 from quorate.rehearse.chart_values.fields import Field, changed_fields
 from quorate.rehearse.chart_values.release import Release

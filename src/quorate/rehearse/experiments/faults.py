@@ -5,10 +5,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
-from quorate.drills.workload import namespace_of
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.selectors import Selector
 from quorate.kube.times import duration_text, parse_duration
+from quorate.model.workload import namespace_of
 from quorate.simulator.runtime.plan import Obj
 
 StepData = Mapping[str, Any] | str

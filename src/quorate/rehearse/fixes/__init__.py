@@ -8,11 +8,11 @@ from pathlib import Path
 from shlex import quote
 from typing import Any
 
-from quorate.drills.application_spec import NO_JUDGEMENT, ApplicationSpec
-from quorate.drills.applications import application_specs
 from quorate.drills.verdict import Outcome
-from quorate.drills.workload import is_rehearsed, title_of
+from quorate.model.application import NO_JUDGEMENT, Application
+from quorate.model.grouping import application_specs
 from quorate.model.manifests import Manifest
+from quorate.model.workload import is_rehearsed, title_of
 from quorate.simulator.runtime.plan import Obj
 
 REPLICATE = "replicate"
@@ -89,11 +89,11 @@ def _rank(entry: tuple[str, Any]) -> tuple[int, str]:
     return entry[1].RANK, entry[0]
 
 
-_applications: dict[tuple[int, ...], tuple[tuple[Manifest, ...], list[ApplicationSpec]]] = {}
+_applications: dict[tuple[int, ...], tuple[tuple[Manifest, ...], list[Application]]] = {}
 """The applications of the manifests that were asked for last, by the identities of their objects."""
 
 
-def application_at(manifests: tuple[Manifest, ...], position: int) -> ApplicationSpec | None:
+def application_at(manifests: tuple[Manifest, ...], position: int) -> Application | None:
     """Return the application to which the StatefulSet at this position belongs; None if it has no replicas."""
     key = tuple(id(m.obj) for m in manifests)
     if key not in _applications:

@@ -2,13 +2,12 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.application_spec import ApplicationSpec
-from quorate.drills.judged_as import who_must_serve
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.drills.unavailability import join_words
-from quorate.drills.workload import budgets_for, namespace_of, title_of
 from quorate.kube.int_or_percent import scaled_value
+from quorate.model.application import Application, who_must_serve
 from quorate.model.manifests import Manifest
+from quorate.model.workload import budgets_for, namespace_of, title_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at
 from quorate.simulator.runtime.plan import Obj
 
@@ -55,7 +54,7 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     return Fix("budget", RANK, title_of(stateful_set), title, why, (ManifestChange(budget_position, new, new),))
 
 
-def _add(spec: ApplicationSpec, stateful_set: Obj, selector: Obj, objects: Sequence[Obj]) -> Fix:
+def _add(spec: Application, stateful_set: Obj, selector: Obj, objects: Sequence[Obj]) -> Fix:
     """Add a budget. One that has the name of the set already selects other pods, and stays."""
     meta = stateful_set["metadata"]
     is_apart = len(sets_of_members(objects, spec, stateful_set)) == 1
@@ -74,7 +73,7 @@ def _add(spec: ApplicationSpec, stateful_set: Obj, selector: Obj, objects: Seque
     return Fix("budget", RANK, title_of(stateful_set), title, why, (ManifestChange(None, new, new),))
 
 
-def _tolerated(spec: ApplicationSpec, stateful_set: Obj) -> int:
+def _tolerated(spec: Application, stateful_set: Obj) -> int:
     """Return how many members of this set may be away at once, at least one. Those of other sets may have other tasks."""
     names = [m.name for m in spec.members if m.workload.title == title_of(stateful_set)]
     enough = [n for n in range(1, len(names) + 1) if spec.are_enough_without(names[:n])]

@@ -1,7 +1,7 @@
 """Use podManagementPolicy Parallel: a revert then replaces a broken pod instead of waiting for it (kubernetes/kubernetes#67250)."""
 
-from quorate.drills.workload import workload_of
 from quorate.model.manifests import Manifest
+from quorate.model.workload import workload_of
 from quorate.rehearse.fixes import Fix, application_at, change_spec, how_to_replace
 
 RANK = 6

@@ -1,7 +1,7 @@
 """Remove the partition: without a reminder, the members below it keep the old revision for good."""
 
-from quorate.drills.workload import workload_of
 from quorate.model.manifests import Manifest
+from quorate.model.workload import workload_of
 from quorate.rehearse.fixes import Fix, change_spec
 
 RANK = 9

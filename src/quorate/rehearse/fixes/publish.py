@@ -1,7 +1,7 @@
 """Publish members that are not ready, so that members which need their peers to become ready can find them."""
 
-from quorate.drills.workload import namespace_of, title_of
 from quorate.model.manifests import Manifest
+from quorate.model.workload import namespace_of, title_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at, snippet_of
 
 RANK = 8

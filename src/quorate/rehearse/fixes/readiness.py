@@ -4,9 +4,9 @@ import re
 from collections.abc import Sequence
 
 from quorate.drills.member_sets import main_container
-from quorate.drills.workload import namespace_of, workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.manifests import Manifest
+from quorate.model.workload import namespace_of, workload_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import image_name

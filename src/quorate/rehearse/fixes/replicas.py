@@ -1,6 +1,6 @@
 """Run enough members that the application survives the loss of one, if its software makes a group of them by itself."""
 
-from quorate.drills.judged_as import who_must_serve
+from quorate.model.application import who_must_serve
 from quorate.model.manifests import Manifest
 from quorate.rehearse.fixes import Fix, application_at, change_spec
 

@@ -4,12 +4,12 @@ import re
 from collections.abc import Sequence
 
 from quorate.drills.member_sets import main_container
-from quorate.drills.workload import title_of, workload_of
 from quorate.kube.api_resources import by_kind
 from quorate.kube.images import full_name
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.difference import strategic_difference
 from quorate.model.manifests import Manifest
+from quorate.model.workload import title_of, workload_of
 from quorate.rehearse.fixes import (
     Fix,
     ManifestChange,

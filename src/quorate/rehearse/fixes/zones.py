@@ -1,7 +1,7 @@
 """Let a workload that is restricted to one zone use all zones, so that it survives the loss of that zone."""
 
-from quorate.drills.workload import workload_of
 from quorate.model.manifests import Manifest
+from quorate.model.workload import workload_of
 from quorate.rehearse.fixes import Fix, ManifestChange, change_pod_spec
 from quorate.rehearse.fixes.spread import STEPS as PLACEMENT_STEPS
 from quorate.rehearse.fixes.spread import ZONE

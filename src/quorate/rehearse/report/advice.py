@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from quorate.drills.application_spec import ApplicationSpec
 from quorate.drills.unavailability import AWAITS_NODE, join_words
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
+from quorate.model.application import Application
 from quorate.rehearse.cautions import NEVER_STARTS
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
@@ -111,7 +111,7 @@ def _other_software(report: Report) -> Iterator[str]:
     yield from _lost_node(report)
 
 
-def _other_architecture(application: ApplicationSpec, report: Report) -> Iterator[str]:
+def _other_architecture(application: Application, report: Report) -> Iterator[str]:
     fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
     is_replicated = any(REPLICATE in f.fix.ids and f.fix.workload == application.title for f in fixes)
     if not application.needs_other_software or is_replicated:
@@ -124,7 +124,7 @@ def _other_architecture(application: ApplicationSpec, report: Report) -> Iterato
     yield f"{reason} To change that: {application.needs_other_software}."
 
 
-def _second_member(application: ApplicationSpec) -> Iterator[str]:
+def _second_member(application: Application) -> Iterator[str]:
     is_without_data = application.is_known and not application.holds_data and not application.software.without_it
     if application.is_single and is_without_data:
         name, has_volumes = application.name, application.has_volumes
@@ -132,7 +132,7 @@ def _second_member(application: ApplicationSpec) -> Iterator[str]:
         yield f"{name} {data}: if it may run twice, a second member goes on. Try --replicas {name}=2."
 
 
-def _manual_step(application: ApplicationSpec) -> Iterator[str]:
+def _manual_step(application: Application) -> Iterator[str]:
     if application.avoids_manual_step:
         yield (
             f"After each restart a member of {application.name} waits for a person. "
@@ -140,7 +140,7 @@ def _manual_step(application: ApplicationSpec) -> Iterator[str]:
         )
 
 
-def _copies_on_one_node(application: ApplicationSpec, report: Report) -> Iterator[str]:
+def _copies_on_one_node(application: Application, report: Report) -> Iterator[str]:
     """Say how a copy is left to promote, unless a fix sees to it."""
     fixes = report.fix_evaluation.fixes if report.fix_evaluation is not None else ()
     sets = {w.title for w in application.workloads}
@@ -172,7 +172,7 @@ def _failing(report: Report) -> set[str]:
     return {o.workload for o in report.outcomes if o.verdict in ("fail", "degraded")}
 
 
-def _no_ready_hook(application: ApplicationSpec) -> Iterator[str]:
+def _no_ready_hook(application: Application) -> Iterator[str]:
     """Say that a preStop hook would help where the one that the fix `handover` proposes does not work."""
     hook, recognised = application.software.handover_hook, application.recognised
     if (
@@ -187,7 +187,7 @@ def _no_ready_hook(application: ApplicationSpec) -> Iterator[str]:
         )
 
 
-def _slow_takeover(application: ApplicationSpec) -> Iterator[str]:
+def _slow_takeover(application: Application) -> Iterator[str]:
     """Say which settings make each takeover after a crash so long that it counts as a failure, although the usual ones do not."""
     software, wait = application.software, application.software.takeover.get("killed")
     if wait is None or not application.can_take_over or application.rules.takeover["killed"][1] <= MAX_UNPLANNED_OUTAGE:

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.drills.durations import short_duration
 from quorate.kube.clock import SECOND
+from quorate.model.wording import short_duration
 from quorate.rehearse.engine import Report
 
 MAX_REASONS = 5

@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from quorate.drills.durations import short_duration
-from quorate.drills.workload import title
 from quorate.kube import go_yaml
 from quorate.kube.clock import SECOND
+from quorate.model.wording import short_duration
+from quorate.model.workload import title
 from quorate.rehearse.report.alerts import alert_notes, alert_rows
 
 Obj = dict[str, Any]

@@ -8,12 +8,12 @@ from functools import partial
 from textwrap import wrap as wrap_text
 from typing import Any
 
-from quorate.drills.application_spec import ApplicationSpec
-from quorate.drills.durations import short_duration
 from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import Outcome
 from quorate.kube import go_yaml
 from quorate.kube.clock import Duration
+from quorate.model.application import Application
+from quorate.model.wording import short_duration
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.report.advice import drill_name, snippets, what_to_do
@@ -54,7 +54,7 @@ def _print(console: AnyConsole, line: StyledText | str) -> None:
 # -- the table
 
 
-def _title(workload: ApplicationSpec) -> str:
+def _title(workload: Application) -> str:
     members = "1 member" if workload.replicas == 1 else f"{workload.replicas} members"
     sets = workload.workloads
     return f"{workload.title}: {members}{f' of {join_words(s.name for s in sets)}' if len(sets) > 1 else ''}"

@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from math import ceil, log10
 
-from quorate.drills.durations import short_duration
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
+from quorate.model.wording import short_duration
 from quorate.rehearse.report.page.document import badge, document, table
 from quorate.rehearse.report.page.markup import Markup, tag
 from quorate.rehearse.sweep.replay_command import ReplayCommand

@@ -5,9 +5,9 @@ import io
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from quorate.drills.durations import short_duration
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import SECOND, Duration
+from quorate.model.wording import short_duration
 from quorate.rehearse.report.markdown import escaped
 from quorate.rehearse.sweep.grid import Combination
 from quorate.rehearse.sweep.replay_command import ReplayCommand

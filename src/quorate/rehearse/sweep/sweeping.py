@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol, TypeVar
 
-from quorate.drills.application_spec import Judgement
 from quorate.drills.cluster_options import ClusterOptions
 from quorate.drills.drill import Drill
 from quorate.drills.ports import RehearsalError
+from quorate.model.application import Judgement
 from quorate.rehearse.rehearsing import PreparedManifests, prepare
 from quorate.rehearse.sweep.grid import Case, Combination
 from quorate.rehearse.sweep.results import CaseResult, case_result

@@ -4,15 +4,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from quorate.drills.application import Application
 from quorate.drills.deploy import Deployed, checkpoint_of
 from quorate.drills.drill_runner import DrillRunner
-from quorate.drills.durations import short_duration
+from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.steps.errors import NotApplicableError, StepError
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE
-from quorate.drills.workload import claims_of_pod
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
+from quorate.model.wording import short_duration
+from quorate.model.workload import claims_of_pod
 from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.simulator.faults.injection.fault import FaultError
 from quorate.watch.alert_tests import built_in, made_up, steps
@@ -71,7 +71,7 @@ def with_deployments(deployed: Deployed) -> Deployed:
 
 def play(task: PlayTask) -> PlayedDrill:
     world, applications = task.deployed.load()
-    application: Application = applications[task.index]
+    application: SimulatedApplication = applications[task.index]
     drill, title = task.drill, application.spec.title
     run = DrillRunner(world, application)
     pods = list(run.member_pods().values())

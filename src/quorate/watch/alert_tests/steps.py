@@ -5,9 +5,9 @@ from typing import TYPE_CHECKING, Any, Protocol, cast
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.steps import conditions, waits
 from quorate.drills.steps.errors import NotApplicableError, StepError
-from quorate.drills.workload import REHEARSED, budgets_of_pod, claims_of_pod
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.server_fields import SERVER_FIELDS
+from quorate.model.workload import REHEARSED, budgets_of_pod, claims_of_pod
 from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:

@@ -11,11 +11,11 @@ from quorate.kube.owners import controller_reference
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.pod_resources import amounts, pod_requests
 from quorate.kube.times import time_text
+from quorate.model.pod_owner import POD_NAME, REPLICATED
 from quorate.simulator.nodes.csi.classes import csi_driver
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions
 from quorate.simulator.runtime.plan import Obj
-from quorate.watch.pod_owner import POD_NAME, REPLICATED
 from quorate.watch.questions.owners import (
     BUDGETS,
     REVISION,

@@ -3,14 +3,14 @@
 from collections.abc import Callable, Iterator
 from typing import Literal
 
-from quorate.drills.durations import short_duration
 from quorate.drills.unavailability import join_words
 from quorate.kube.clock import Duration
 from quorate.kube.pod import is_terminating
+from quorate.model.pod_owner import REPLICATED
+from quorate.model.wording import short_duration
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import Recognised
 from quorate.watch.needs import members_needed, needs_of
-from quorate.watch.pod_owner import REPLICATED
 from quorate.watch.questions.owners import name_of, node_of
 from quorate.watch.questions.play import PLAYED, Play, Record
 from quorate.watch.questions.software import cautions, fixed_primary, software_of_owner

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.durations import short_duration
 from quorate.drills.unavailability import join_words
 from quorate.kube.clock import SECOND
+from quorate.model.wording import short_duration
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Loss
 from quorate.software.recognition import Recognised, recognise

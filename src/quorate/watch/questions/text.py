@@ -3,8 +3,8 @@
 from dataclasses import asdict
 from textwrap import fill
 
-from quorate.drills.durations import short_duration
 from quorate.kube.clock import SECOND, Duration
+from quorate.model.wording import short_duration
 from quorate.simulator.runtime.plan import Obj
 from quorate.watch.what_if import Answer, Effect
 

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import zip_longest
 from urllib.parse import quote
 
-from quorate.drills.application_spec import ApplicationSpec
-from quorate.drills.durations import short_duration
 from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import Outcome
 from quorate.kube import go_yaml
+from quorate.model.application import Application
+from quorate.model.wording import short_duration
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.report.advice import fixes_of, snippets, what_to_do
@@ -74,7 +74,7 @@ def _summary(report: Report) -> Markup:
 # -- an application
 
 
-def _workload(workload: ApplicationSpec, report: Report, alerts: Alerts | None) -> Markup:
+def _workload(workload: Application, report: Report, alerts: Alerts | None) -> Markup:
     rows = [row for row in zip_longest(report.outcomes, report.timelines) if row[0].workload == workload.title]
     legend = [join(_swatch(kind), f" {text}") for kind, text in LEGEND]
     return tag(

@@ -7,9 +7,9 @@ phone has appears only in wider pictures: see WIDTHS.
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from quorate.drills.durations import short_duration
 from quorate.drills.timeline import MemberSituation, Span, Timeline
 from quorate.kube.clock import Duration
+from quorate.model.wording import short_duration
 from quorate.rehearse.report.page.markup import Markup, tag
 from quorate.rehearse.story import Alert, is_waiting, reason_text
 from quorate.rehearse.time_axis import TimeAxis, time_axis

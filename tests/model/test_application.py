@@ -4,11 +4,10 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.application_spec import ApplicationSpec, Judgement
-from quorate.drills.applications import application_specs
-from quorate.drills.judged_as import judged_as
 from quorate.drills.stores import stores_of
 from quorate.kube.clock import SECOND
+from quorate.model.application import Application, Judgement, judged_as
+from quorate.model.grouping import application_specs
 from quorate.software.recognition import SettingError
 
 Obj = dict[str, Any]
@@ -36,7 +35,7 @@ def stateful_set(
     }
 
 
-def specs(*objects: Obj, **judgement: Any) -> list[ApplicationSpec]:
+def specs(*objects: Obj, **judgement: Any) -> list[Application]:
     sets = [o for o in objects if o["kind"] == "StatefulSet"]
     return application_specs(sets, objects, Judgement(**judgement))
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from quorate.drills.workload import AnnotationError, budgets_for, peer_service, workload_of
 from quorate.kube.clock import SECOND
+from quorate.model.workload import AnnotationError, budgets_for, peer_service, workload_of
 
 
 @pytest.mark.parametrize(("replicas", "quorum"), [(None, 1), (1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (7, 4)])

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.operator_sets import with_equivalent_sets
 from quorate.model.manifests import Manifest
+from quorate.model.operator_sets import with_equivalent_sets
 
 Obj = dict[str, Any]
 

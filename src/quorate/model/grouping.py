@@ -4,9 +4,9 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from quorate.drills.application_rules import START, TAKEOVER, SoftwareSet, spec_of
-from quorate.drills.application_spec import ApplicationSpec, Judgement
-from quorate.drills.workload import missing_service, services_of, workload_of
+from quorate.model.application import Application, Judgement
+from quorate.model.replication import START, TAKEOVER, SoftwareSet, spec_of
+from quorate.model.workload import missing_service, services_of, workload_of
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of, names_server
 from quorate.software.entry import Software, catalogue
@@ -21,9 +21,7 @@ CONSENSUS, INTERCHANGEABLE = "consensus", "interchangeable"
 """The entries for unknown software of which somebody has said how many members must serve: several, or one."""
 
 
-def application_specs(
-    stateful_sets: Sequence[Obj], objects: Sequence[Obj], judgement: Judgement
-) -> list[ApplicationSpec]:
+def application_specs(stateful_sets: Sequence[Obj], objects: Sequence[Obj], judgement: Judgement) -> list[Application]:
     """Return the applications of these StatefulSets and Deployments, in their order. `objects`: all objects of the manifests.
 
     Raises AnnotationError and SettingError.
@@ -31,7 +29,7 @@ def application_specs(
     return applications_of([software_set(s, objects, judgement) for s in stateful_sets], judgement)
 
 
-def applications_of(found: Sequence[SoftwareSet], judgement: Judgement) -> list[ApplicationSpec]:
+def applications_of(found: Sequence[SoftwareSet], judgement: Judgement) -> list[Application]:
     """Return the applications that these sets form. Raises SettingError."""
     unknown = set(judgement.settings) - {TAKEOVER, START} - {name for f in found for name in f.recognised.settings}
     if unknown:

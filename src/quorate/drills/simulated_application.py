@@ -9,7 +9,6 @@ from collections.abc import Iterable
 from typing import Any
 
 from quorate.drills import unavailability
-from quorate.drills.application_spec import ApplicationSpec, Member
 from quorate.drills.conditions import has_power, is_disk_full, is_hung, network_of
 from quorate.drills.members import BAD, Members, revision_hash, revision_of
 from quorate.drills.models.copies import MemberState
@@ -18,18 +17,19 @@ from quorate.drills.models.sharded import create_group
 from quorate.drills.ports import World
 from quorate.drills.timeline import MemberSituation, TimelineRecorder
 from quorate.drills.unavailability import Unavailability, UnavailableMember
-from quorate.drills.workload import Workload
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.node_labels import ZONE
 from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.model.application import Application, Member
+from quorate.model.workload import Workload
 from quorate.simulator.loop import TimerHandle
 from quorate.simulator.runtime.plan import Obj
 
 READY = "sim.quorate.dev/ready"
 
 
-class Application(Members):
+class SimulatedApplication(Members):
     """The members of one application. After `start` it updates through the world's simulation loop.
 
     workload            its first StatefulSet or Deployment, which has the data
@@ -41,7 +41,7 @@ class Application(Members):
     dependents          the applications that depend on it
     """
 
-    def __init__(self, world: World, spec: ApplicationSpec) -> None:
+    def __init__(self, world: World, spec: Application) -> None:
         super().__init__(world, spec)
         self._numbers = {m.name: i for i, m in enumerate(spec.members)}
         rng = world.rng.stream(f"group/{self.workload.namespace}/{self.workload.name}")
@@ -50,8 +50,8 @@ class Application(Members):
         self.unavailabilities: list[Unavailability] = []
         self.shared_data = Intervals()
         self.recorder: TimelineRecorder | None = None
-        self.stores: list[Application] = []
-        self.dependents: list[Application] = []
+        self.stores: list[SimulatedApplication] = []
+        self.dependents: list[SimulatedApplication] = []
         self._client = world.client("system:serviceaccount:default:application", "application")
         self._reported_ready: dict[str, bool] = {}
         self._failing_since: dict[str, Instant] = {}
@@ -63,7 +63,7 @@ class Application(Members):
         self._update_pending = False
         self._timer: TimerHandle | None = None
 
-    def depend_on(self, stores: list["Application"]) -> None:
+    def depend_on(self, stores: list["SimulatedApplication"]) -> None:
         self.stores = stores
         for store in stores:
             store.dependents.append(self)

@@ -9,10 +9,10 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.drills.workload import namespace_of
 from quorate.kube.api_resources import by_kind
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
+from quorate.model.workload import namespace_of
 from quorate.simulator.runtime.plan import Obj
 
 SET_FIELDS = (
