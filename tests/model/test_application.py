@@ -4,10 +4,9 @@ from typing import Any
 
 import pytest
 
-from quorate.drills.stores import stores_of
 from quorate.kube.clock import SECOND
-from quorate.model.application import Application, Judgement, judged_as
-from quorate.model.grouping import application_specs
+from quorate.model.application import Application, applications_of
+from quorate.model.workload import Judgement, Workload
 from quorate.software.recognition import SettingError
 
 Obj = dict[str, Any]
@@ -37,7 +36,10 @@ def stateful_set(
 
 def specs(*objects: Obj, **judgement: Any) -> list[Application]:
     sets = [o for o in objects if o["kind"] == "StatefulSet"]
-    return application_specs(sets, objects, Judgement(**judgement))
+    workloads = [Workload(s, objects, Judgement(**judgement)) for s in sets]
+    for workload in workloads:
+        workload.check()
+    return applications_of(workloads)
 
 
 CONFIG = {
@@ -110,7 +112,7 @@ RS = "mongod --replSet rs0"
 )
 def test_judged_as(objects: list[Obj], text: str) -> None:
     (spec,) = specs(*objects)
-    assert judged_as(spec).startswith(text)
+    assert spec.judged_as.startswith(text)
 
 
 def test_what_gives_the_data_more_copies() -> None:
@@ -138,8 +140,8 @@ SENTINEL = "redis-sentinel /c --sentinel monitor main {} 6379 2 --sentinel down-
 def test_redis_and_the_sentinels_that_watch_it_are_one_application(data: Obj, watched: str) -> None:
     sentinels = stateful_set("sentinel", "redis", command=SENTINEL.format(watched))
     (spec,) = specs(sentinels, data)
-    assert (spec.title, len(spec.members), spec.quorum) == ("redis", 6, 1)
-    assert judged_as(spec).startswith(
+    assert (spec.title, len(spec.members), spec.needed_for_writes) == ("redis", 6, 1)
+    assert spec.judged_as.startswith(
         "Redis, watched by Sentinels beside it; one of 3 is enough (2 of 3 in sentinel for a takeover)"
     )
     assert spec.rules.takeover["killed"][0] == 5.4 * SECOND
@@ -165,7 +167,7 @@ def test_members_with_data_and_an_arbiter_are_one_group() -> None:
     arbiter = stateful_set("notes-arbiter", "mongo:7", 1, RS, labels={"app": "notes"}, serviceName="notes")
     (spec,) = specs(arbiter, stateful_set("notes", "mongo:7", 2, RS))
     assert [m.name for m in spec.members] == ["notes-0", "notes-1", "notes-arbiter-0"]
-    assert (spec.title, spec.quorum, spec.rules.arbiters) == ("notes", 2, frozenset({2}))
+    assert (spec.title, spec.needed_for_writes, spec.rules.arbiters) == ("notes", 2, frozenset({2}))
 
 
 def test_two_groups_with_the_usual_name_stay_apart() -> None:
@@ -186,7 +188,7 @@ def test_sets_that_name_each_others_members_are_one_group() -> None:
     servers = "server.1=east-0.east:2888 server.2=west-0.west:2888 server.3=west-1.west:2888"
     env = {"ZOO_SERVERS": servers}
     (spec,) = specs(stateful_set("east", "zookeeper", 1, env=env), stateful_set("west", "zookeeper", 2, env=env))
-    assert (spec.replicas, spec.quorum) == (3, 2)
+    assert (spec.replicas, spec.needed_for_writes) == (3, 2)
 
 
 def test_brokers_with_a_set_each_are_one_group_if_they_share_their_zookeeper() -> None:
@@ -202,9 +204,9 @@ def test_managers_and_nodes_with_data_are_one_group() -> None:
         return stateful_set(name, "elasticsearch", replicas, env=env, labels={"release": "logs"})
 
     (spec,) = specs(nodes("logs-master", 3, "master"), nodes("logs-data", 2, "data"), nodes("logs-ingest", 2, ""))
-    assert judged_as(spec).partition("; ")[2].startswith("one of the 2 with data and 2 of the 3 that vote must serve")
+    assert spec.judged_as.partition("; ")[2].startswith("one of the 2 with data and 2 of the 3 that vote must serve")
     both = specs(nodes("logs", 2, "master,data"))[0]
-    assert judged_as(both).partition("; ")[2].startswith("2 of 2 must serve"), "one of two cannot elect itself"
+    assert both.judged_as.partition("; ")[2].startswith("2 of 2 must serve"), "one of two cannot elect itself"
 
 
 def test_a_guess_from_ports_is_called_one() -> None:
@@ -245,7 +247,7 @@ def test_the_primary_is_a_deployment_that_the_copies_know_by_its_service() -> No
     server = {**stateful_set("server", "redis", 1), "kind": "Deployment"}
     del server["spec"]["serviceName"]
     service = {"kind": "Service", "metadata": {"name": "write"}, "spec": {"selector": {"app": "server"}}}
-    (spec,) = application_specs([copies, server], [copies, server, service], Judgement())
+    (spec,) = applications_of([Workload(s, [service]) for s in (copies, server)])
     assert [m.name for m in spec.members] == ["server", "copies-0", "copies-1"]
 
 
@@ -289,9 +291,9 @@ def test_the_user_knows_better() -> None:
     (spec,) = specs(redis, software="etcd", settings={"takeover": "7s", "start": "1m"})
     assert spec.rules.takeover["killed"] == (7 * SECOND, 7 * SECOND) and spec.start == 60 * SECOND
     (spec,) = specs(stateful_set("a", "example.org/x:1"), quorum=2)
-    assert judged_as(spec).startswith("a consensus group; 2 of 3 must serve")
+    assert spec.judged_as.startswith("a consensus group; 2 of 3 must serve")
     (spec,) = specs(stateful_set("a", "example.org/x:1"), quorum=1)
-    assert judged_as(spec) == "members that replace each other; one of 3 is enough"
+    assert spec.judged_as == "members that replace each other; one of 3 is enough"
 
 
 @pytest.mark.parametrize(

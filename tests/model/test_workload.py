@@ -3,34 +3,36 @@
 import pytest
 
 from quorate.kube.clock import SECOND
-from quorate.model.workload import AnnotationError, budgets_for, peer_service, workload_of
+from quorate.model.application import applications_of
+from quorate.model.workload import AnnotationError, Judgement, Workload, budgets_for
 
 
 @pytest.mark.parametrize(("replicas", "quorum"), [(None, 1), (1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (7, 4)])
 def test_a_majority_is_the_quorum(etcd, replicas, quorum: int) -> None:
     etcd.spec["replicas"] = replicas
-    assert workload_of(etcd.set).quorum == quorum
+    assert applications_of([Workload(etcd.set)])[0].needed == quorum
 
 
 @pytest.mark.parametrize(("annotation", "requested", "quorum"), [("3", None, 3), ("1", 2, 2), (None, 1, 1)])
 def test_a_quorum_can_be_requested(etcd, annotation, requested, quorum: int) -> None:
     if annotation:
         etcd.set["metadata"]["annotations"] = {"quorate.dev/quorum": annotation}
-    assert workload_of(etcd.set, requested).quorum == quorum
+    assert applications_of([Workload(etcd.set, (), Judgement(requested))])[0].needed == quorum
 
 
 @pytest.mark.parametrize("value", ["0", "4", "-1", "two", ""])
 def test_an_impossible_quorum_is_refused(etcd, value: str) -> None:
     etcd.set["metadata"]["annotations"] = {"quorate.dev/quorum": value}
     with pytest.raises(AnnotationError, match=r"StatefulSet etcd: "):
-        workload_of(etcd.set)
+        Workload(etcd.set).check()
+    assert Workload(etcd.set).quorum is None
 
 
 def test_the_rest_of_it(etcd) -> None:
     etcd.set["metadata"] |= {"namespace": "prod", "annotations": {"quorate.dev/failover": "1m30s"}}
     etcd.spec.update({"ordinals": {"start": 4}, "updateStrategy": {"rollingUpdate": {"partition": 1}}})
-    made = workload_of(etcd.set, objects=etcd.docs())
-    assert (made.title, made.has_readiness_probe, made.claim_templates, made.first_ordinal) == (
+    made = Workload(etcd.set, context=etcd.docs())
+    assert (made.title, made.has_readiness_probe, made.claim_templates, made.ordinals.start) == (
         "prod/etcd",
         True,
         ("data",),
@@ -55,11 +57,11 @@ def test_the_rest_of_it(etcd) -> None:
 )
 def test_peer_service(etcd, text: str, by_name: bool) -> None:
     etcd.container["command"] = ["etcd", text]
-    assert peer_service(etcd.set, []) == ("etcd" if by_name else "")
+    assert Workload(etcd.set, []).service == ("etcd" if by_name else "")
     etcd.container["command"] = ["etcd"]
     config = {"kind": "ConfigMap", "metadata": {"name": "c"}, "data": {"conf": f"peers={text}\n"}}
-    assert peer_service(etcd.set, [config]) == ("etcd" if by_name else "")
-    assert peer_service(etcd.set, [{**config, "metadata": {"name": "c", "namespace": "other"}}]) == ""
+    assert Workload(etcd.set, [config]).service == ("etcd" if by_name else "")
+    assert Workload(etcd.set, [{**config, "metadata": {"name": "c", "namespace": "other"}}]).service == ""
 
 
 @pytest.mark.parametrize(
@@ -75,7 +77,7 @@ def test_peer_service(etcd, text: str, by_name: bool) -> None:
 )
 def test_volumes_that_outlive_a_pod(etcd, volume, keeps: bool) -> None:
     etcd.without_claims().pod["volumes"] = [{"name": "data", **volume}]
-    assert workload_of(etcd.set).has_volumes == keeps
+    assert Workload(etcd.set).has_volumes == keeps
 
 
 def test_a_claim_of_the_pod_template_keeps_the_data(etcd, rehearse) -> None:

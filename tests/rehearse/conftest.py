@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from quorate.drills.drill import default_drills, drill_named
-from quorate.model.application import Judgement
+from quorate.model.workload import Judgement
 from quorate.rehearse.engine import Report
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import Manifest

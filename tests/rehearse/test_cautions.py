@@ -6,9 +6,9 @@ import pytest
 import yaml
 from rich.console import Console
 
-from quorate.model.application import NO_JUDGEMENT
-from quorate.model.grouping import application_specs
+from quorate.model.application import applications_of
 from quorate.model.manifests import Manifest
+from quorate.model.workload import Workload
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.report.terminal import print_report
 
@@ -16,7 +16,7 @@ from quorate.rehearse.report.terminal import print_report
 def warnings_for(etcd) -> list[str]:
     docs = etcd.docs()
     given = [Manifest(f"a.yaml:{i + 1}", d) for i, d in enumerate(docs)]
-    specs = application_specs([d for d in docs if d["kind"] == "StatefulSet"], docs, NO_JUDGEMENT)
+    specs = applications_of([Workload(d, docs) for d in docs if d["kind"] == "StatefulSet"])
     return list(cautions(given, [w for s in specs for w in s.workloads]))
 
 

@@ -10,7 +10,7 @@ from quorate.drills.ports import RehearsalError
 
 def test_replicas_replace_those_of_the_manifest(etcd, rehearse) -> None:
     report = rehearse(etcd, "pod-delete", cluster=ClusterOptions(replicas={"": 5}))
-    assert report.workloads[0].replicas == 5 and report.workloads[0].quorum == 3
+    assert report.workloads[0].replicas == 5 and report.workloads[0].needed == 3
     assert etcd.spec["replicas"] == 3
 
 

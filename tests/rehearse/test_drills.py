@@ -7,7 +7,7 @@ import pytest
 from quorate.drills.drill import default_drills
 from quorate.drills.drill_file import parse_drill
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.model.application import Judgement
+from quorate.model.workload import Judgement
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.advice import what_to_do
 from quorate.sources.manifests.reader import Manifest
@@ -289,9 +289,9 @@ def test_the_quorum_can_be_set(etcd, rehearse) -> None:
     assert verdicts(rehearse(etcd, "node-drain", quorum=1)) == {"node-drain": "pass"}
     etcd.set["metadata"]["annotations"] = {"quorate.dev/quorum": "1"}
     report = rehearse(etcd, "node-drain")
-    assert verdicts(report) == {"node-drain": "pass"} and report.workloads[0].quorum == 1
+    assert verdicts(report) == {"node-drain": "pass"} and report.workloads[0].needed == 1
     # The command line takes precedence over the manifest.
-    assert rehearse(etcd, "node-drain", quorum=3).workloads[0].quorum == 3
+    assert rehearse(etcd, "node-drain", quorum=3).workloads[0].needed == 3
 
 
 def test_all_must_serve_if_the_quorum_is_all(etcd, rehearse) -> None:

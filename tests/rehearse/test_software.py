@@ -9,7 +9,7 @@ import re
 import pytest
 
 from quorate.drills.drill import drill_named
-from quorate.model.application import Judgement
+from quorate.model.workload import Judgement
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import manifests_in
 

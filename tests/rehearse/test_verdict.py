@@ -5,11 +5,12 @@ import pytest
 from quorate.drills.drill import Drill
 from quorate.drills.drill_runner import DrillLog
 from quorate.drills.models.history import GroupReport
-from quorate.drills.unavailability import Unavailability, UnavailableMember, deletion_cause, describe, join_words, worst
+from quorate.drills.unavailability import Unavailability, UnavailableMember, deletion_cause, describe, worst
 from quorate.drills.verdict import judge
 from quorate.kube.clock import MILLISECOND, MINUTE, SECOND
-from quorate.model.application import NO_JUDGEMENT, Application
-from quorate.model.grouping import application_specs
+from quorate.model.application import Application, applications_of
+from quorate.model.wording import join_words
+from quorate.model.workload import Workload
 
 
 def spec(image: str = "etcd", replicas: int = 3, claims: bool = True, command: str = "stolon-keeper") -> Application:
@@ -25,7 +26,7 @@ def spec(image: str = "etcd", replicas: int = 3, claims: bool = True, command: s
             "template": {"spec": {"containers": [container]}},
         },
     }
-    (found,) = application_specs([stateful_set], [stateful_set], NO_JUDGEMENT)
+    (found,) = applications_of([Workload(stateful_set)])
     return found
 
 

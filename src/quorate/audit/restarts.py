@@ -6,9 +6,9 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, with_changes
 from quorate.audit.resources import PODS
 from quorate.audit.scope import Scope
-from quorate.drills.unavailability import join_words
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import who_must_serve
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 

@@ -1,7 +1,6 @@
 """What a check sees: one namespace with its stateful workloads, and the objects of the cluster."""
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import suppress
 from functools import cached_property
 from typing import TypeVar
 
@@ -10,10 +9,9 @@ from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
 from quorate.audit.changes import ObjectRef
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.audit.finding import Undecided
-from quorate.audit.resources import BUDGETS, SERVICES, VOLUMES, is_namespaced
+from quorate.audit.resources import VOLUMES, is_namespaced
 from quorate.kube.clock import Instant
-from quorate.kube.selector_index import SelectorIndex
-from quorate.kube.selectors import Selector, of_labels, selector
+from quorate.model.discovery import Namespace
 from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 
@@ -98,19 +96,8 @@ class Scope:
         return {w.ref: w for w in self.workloads}
 
     @cached_property
-    def budget_index(self) -> SelectorIndex:
-        return SelectorIndex(_with_selectors(self.list(BUDGETS)))
-
-    @cached_property
-    def service_index(self) -> SelectorIndex:
-        selectors = (((s.get("spec") or {}).get("selector"), s) for s in self.list(SERVICES))
-        return SelectorIndex((of_labels(labels), service) for labels, service in selectors if labels)
-
-
-def _with_selectors(budgets: Sequence[Obj]) -> Iterator[tuple[Selector, Obj]]:
-    for budget in budgets:
-        with suppress(KeyError, ValueError):  # the check "schema" reports invalid selectors
-            yield selector((budget.get("spec") or {}).get("selector")), budget
+    def model(self) -> Namespace:
+        return Namespace(self.evidence, self.namespace, self.is_live)
 
 
 def scopes_of(given: AuditInput) -> list[Scope]:

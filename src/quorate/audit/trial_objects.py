@@ -6,13 +6,10 @@ from collections.abc import Callable, Iterable, Iterator
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, patched, patched_pod_spec
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
-from quorate.drills.deployments import as_rehearsed
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube.claims import storage_class_name
-from quorate.model.application import NO_JUDGEMENT
-from quorate.model.grouping import SETTINGS, software_set
 from quorate.model.manifests import Manifest
-from quorate.model.workload import named_claims
+from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
 from quorate.rehearse.fixes import Fix as RehearsedFix
 from quorate.simulator.nodes.simulated.images import name_error
 from quorate.simulator.runtime.plan import Obj
@@ -62,7 +59,7 @@ def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
     obj, application = as_rehearsed(workload.obj), workload.application
     if application is None or not application.software.depends_on:
         return obj
-    own = software_set(obj, workload.context, NO_JUDGEMENT).recognised
+    own = workload.own
     if own.software.id != application.software.id:
         return obj
     settings = [

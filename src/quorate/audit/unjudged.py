@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
-from quorate.audit.audited_workload import MOST_MEMBERS
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import Finding, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
 from quorate.checks import Check
 from quorate.kube.names import dns1123_label_errors
+from quorate.model.discovery import MOST_MEMBERS
 
 CORRECT_IT = "correct the manifest, or audit it with its placeholders filled in"
 

@@ -8,14 +8,13 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
-from quorate.drills.member_sets import pod_labels
+from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.selectors import matches, selector
-from quorate.rehearse.fixes.budget import allowed_disruptions
+from quorate.model.workload import pod_labels
 from quorate.simulator.runtime.plan import Obj
 
-LIMITS = ("minAvailable", "maxUnavailable")
 _ROLE = lazy_regex(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
 """Keys of labels that pods get while they run."""
 
@@ -76,7 +75,7 @@ def budgets_of(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
         return []
     selected: dict[int, list[PodGroup]] = {}
     for group in _pod_groups(scope, at_minimum):
-        for budget in scope.budget_index.matching(group.labels):
+        for budget in scope.model.budget_index.matching(group.labels):
             selected.setdefault(id(budget), []).append(group)
     return [Budget(b, tuple(selected.get(id(b), ()))) for b in scope.list(BUDGETS) if _is_valid(b)]
 
@@ -85,7 +84,7 @@ def _is_valid(budget: Obj) -> bool:
     """Whether its selector and its limit can be read. The check "schema" reports the others."""
     with suppress(KeyError, ValueError):
         selector(budget["spec"].get("selector"))
-        allowed_disruptions(budget["spec"], 1)
+        allowed_evictions(budget, 1)
         return not all(key in budget["spec"] for key in LIMITS)
     return False
 
@@ -108,12 +107,6 @@ def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
 def template_labels(workload: Obj) -> Mapping[str, str]:
     """Return the labels of the pods that a workload makes; those of a CronJob's Jobs."""
     return pod_labels((workload.get("spec") or {}).get("jobTemplate") or workload)
-
-
-def allowed_evictions(budget: Obj, pods: int) -> int:
-    """Return how many of these pods may go while all are healthy. Without a limit the controller expects no pods, and allows none."""
-    has_limit = any(key in budget["spec"] for key in LIMITS)
-    return max(0, allowed_disruptions(budget["spec"], pods)) if has_limit else 0
 
 
 def one_at_a_time(budget: Obj) -> Change:

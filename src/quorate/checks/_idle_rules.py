@@ -7,8 +7,8 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.placement.spread_rules import SpreadRule, rules_of
 from quorate.audit.resources import DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
-from quorate.drills.member_sets import pod_labels
 from quorate.kube.selectors import matches
+from quorate.model.workload import pod_labels
 from quorate.simulator.runtime.plan import Obj
 
 SIMILAR = 0.75

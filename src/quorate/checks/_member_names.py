@@ -12,10 +12,10 @@ from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
 from quorate.diagnose.commands import patch_command, quoted
-from quorate.drills.member_sets import pod_labels
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.strings import strings_in
+from quorate.model.workload import pod_labels
 from quorate.simulator.controllers.statefulset.names import pod_name
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import SET_NAME, Text, configuration_of

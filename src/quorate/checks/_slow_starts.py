@@ -9,10 +9,10 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import grace_period, is_ready
 from quorate.kube.times import parse_duration
-from quorate.model.grouping import SETTINGS
+from quorate.model.application import MIN_START
 from quorate.model.pod_state import exit_of
-from quorate.model.replication import MIN_START
 from quorate.model.wording import short_duration
+from quorate.model.workload import SETTINGS
 from quorate.rehearse.fixes.startup import HANDLERS
 from quorate.simulator.runtime.plan import Obj
 

@@ -56,7 +56,9 @@ def detect(scope: Scope) -> Iterator[Finding]:
         name = service["metadata"]["name"]
         if (together := _formed_together(workload, name)) is not None:
             assert workload.application is not None
-            yield _finding(workload, service, together, partial(_first_start, max(2, workload.application.quorum)))
+            yield _finding(
+                workload, service, together, partial(_first_start, max(2, workload.application.needed_for_writes))
+            )
         elif not rehearsed.ordered and rehearsed.service and (use := member_name_in_use(workload, name)) is not None:
             yield _finding(workload, service, use, _restart_all)
 

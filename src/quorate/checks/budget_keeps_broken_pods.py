@@ -59,7 +59,7 @@ def _finding(budget: Budget, workload: AuditedWorkload) -> Finding | None:
     is_shared = rehearsed.probe_tells in ("member", "group") and not application.is_single
     if len(broken) > budget.allowed or len(broken) == budget.pods:
         reason = f"{', '.join(broken)}: not ready for more than {BROKEN_AFTER // MINUTE} minutes"
-    elif is_shared and not application.are_enough_without([rehearsed.pod_name(rehearsed.first_ordinal)]):
+    elif is_shared and not application.are_enough_without([rehearsed.pod_name(rehearsed.ordinals.start)]):
         reason = "without one member the others are not ready either"
     else:
         return None

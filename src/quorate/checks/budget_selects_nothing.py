@@ -9,9 +9,10 @@ from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._budget_selectors import misdirected_budgets, selector_of, with_selector
-from quorate.checks._budgets import PodGroup, allowed_evictions, one_at_a_time
+from quorate.checks._budgets import PodGroup, one_at_a_time
 from quorate.checks._evictions import Drains, HealthyPods, fewest_that_stop
 from quorate.drills.ports import RehearsalError
+from quorate.kube.budgets import allowed_evictions
 from quorate.kube.selectors import matches, of_labels, selector
 
 ID = "budget-selects-nothing"

@@ -17,9 +17,9 @@ from quorate.checks._budgets import Budget, budgets_of, one_at_a_time
 from quorate.checks._evictions import Drains, drill_with
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
-from quorate.drills.unavailability import join_words
 from quorate.kube.selectors import matches
 from quorate.model.application import Application, who_must_serve
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "budget-too-loose"
@@ -71,12 +71,12 @@ def _members(budget: Budget, workload: AuditedWorkload, application: Application
 def _are_enough_without(application: Application) -> Callable[[Sequence[str]], bool]:
     software = application.software
     counts_copies = not software.copies or software.needed != "one" or software.needed_setting
-    is_told = application.workloads[0].has_quorum
+    is_told = application.workloads[0].quorum is not None
     return application.are_enough_without if counts_copies or is_told else application.can_decide_without
 
 
 def _has_quorum(application: Application) -> bool:
-    if application.workloads[0].has_quorum:
+    if application.workloads[0].quorum:
         return True
     is_group = application.is_known and application.can_take_over and not application.rules.shards
     return is_group and application.holds_data

@@ -8,10 +8,11 @@ from quorate.audit.finding import Finding, Fix
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.checks._budget_selectors import with_selector
-from quorate.checks._budgets import Budget, PodGroup, allowed_evictions, budgets_of, one_at_a_time
+from quorate.checks._budgets import Budget, PodGroup, budgets_of, one_at_a_time
 from quorate.checks._evictions import Eviction
-from quorate.drills.unavailability import join_words
+from quorate.kube.budgets import allowed_evictions
 from quorate.kube.selectors import matches, selector
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "budgets-overlap"
@@ -29,7 +30,7 @@ def detect(scope: Scope) -> Iterator[Finding]:
     valid, reported = {id(b.obj): b for b in budgets_of(scope)}, set()
     for workload in scope.workloads if len(valid) > 1 else ():
         for labels in (workload.pod_labels, *(pod["metadata"].get("labels") or {} for pod in workload.pods)):
-            budgets = [valid[id(b)] for b in scope.budget_index.matching(labels) if id(b) in valid]
+            budgets = [valid[id(b)] for b in scope.model.budget_index.matching(labels) if id(b) in valid]
             names = tuple(b.ref.name for b in budgets)
             if workload.replicas and len(budgets) > 1 and names not in reported:
                 reported.add(names)

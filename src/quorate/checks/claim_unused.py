@@ -9,11 +9,11 @@ from quorate.audit.scope import Scope
 from quorate.change.claims import DELETED, EVENTS, VELERO, WORKLOADS, Claim, Inventory, claims_of
 from quorate.checks._storage import names_in, size_text
 from quorate.diagnose.case import plural, verb
-from quorate.drills.unavailability import join_words
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import DAY
 from quorate.kube.pod import is_terminating
+from quorate.model.wording import join_words
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
 
 ID = "claim-unused"

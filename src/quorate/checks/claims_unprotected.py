@@ -17,9 +17,9 @@ from quorate.change.view import ordinals
 from quorate.checks._access import Grant, grants_to_delete
 from quorate.checks._api_server import BareServer
 from quorate.drills.live_objects import without_server_fields
-from quorate.drills.unavailability import join_words
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
+from quorate.model.wording import join_words
 from quorate.model.workload import named_claims
 from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
 from quorate.simulator.apiserver.access.user import User, user_named

@@ -11,8 +11,8 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._storage import audited_sources, claim_sources, class_of
 from quorate.checks._storage_trial import NAMESPACE, bound_claim
-from quorate.drills.unavailability import join_words
 from quorate.kube.errors import StatusError
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "class-cannot-grow"

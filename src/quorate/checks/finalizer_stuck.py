@@ -7,11 +7,11 @@ from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import CLAIMS, PODS, SETS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
-from quorate.drills.unavailability import join_words
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import CLAIM_PROTECTION
 from quorate.kube.clock import HOUR, Duration
 from quorate.model.events import instant
+from quorate.model.wording import join_words
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
 from quorate.simulator.runtime.plan import Obj
 

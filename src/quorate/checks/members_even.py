@@ -15,8 +15,9 @@ from quorate.drills.drill import Step
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
-from quorate.model.application import Application, Member
-from quorate.model.workload import QUORUM, title_of, workload_of
+from quorate.model.application import Application
+from quorate.model.replication import Member, majority
+from quorate.model.workload import QUORUM, Workload, title_of
 from quorate.simulator.runtime.plan import Obj
 
 ID = "members-even"
@@ -74,7 +75,7 @@ def _voters(application: Application) -> list[Member]:
 def _votes_by_majority(application: Application, voters: list[Member]) -> bool:
     """Whether the number of these members is chosen for their votes. A Deployment beside the sets may be a mere gateway."""
     software = application.software
-    if not software.known or application.rules.votes != len(voters) // 2 + 1:
+    if not software.known or application.rules.votes != majority(len(voters)):
         return False
     if any(m.workload.kind != "StatefulSet" for m in voters):
         return False
@@ -123,17 +124,17 @@ def _own_set(trial: Trial) -> Obj:
 
 
 def _can_shrink(trial: Trial) -> bool:
-    return workload_of(_own_set(trial)).replicas > 1
+    return Workload(_own_set(trial)).replicas > 1
 
 
 def _outcome(trial: Trial, more: int, lost: int) -> Outcome:
     own = _own_set(trial)
-    replicas = workload_of(own).replicas + more
+    replicas = Workload(own).replicas + more
     patch: Obj = {"spec": {"replicas": replicas}}
     if QUORUM in (own["metadata"].get("annotations") or {}):
-        patch["metadata"] = {"annotations": {QUORUM: str(replicas // 2 + 1)}}
+        patch["metadata"] = {"annotations": {QUORUM: str(majority(replicas))}}
     objects = with_changes(trial.objects, [patched(own, patch)])
-    sets = [workload_of(o) for o in objects if o["kind"] == "StatefulSet"]
+    sets = [Workload(o) for o in objects if o["kind"] == "StatefulSet"]
     places = {w.pod_name(o): (w.pod_name(o), "") for w in sets for o in w.ordinals}
     return outcome_at(trial, objects, places, node_crash(Step("crash", _crash_voters, {"count": lost})))
 

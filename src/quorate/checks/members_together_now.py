@@ -18,10 +18,10 @@ from quorate.audit.trial import Trial, built_in_drill
 from quorate.checks._domain_loss import by_domain, crowded_domain, harm, is_less_harm, node_crash
 from quorate.checks._given_placement import Places, outcome_at
 from quorate.drills.severity import verdict_texts
-from quorate.drills.unavailability import join_words
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import Application, who_must_serve
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "members-together-now"

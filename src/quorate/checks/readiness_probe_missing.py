@@ -16,9 +16,9 @@ from quorate.checks._member_names import is_headless, member_name_in_use
 from quorate.checks._updates import container_field, restart_caveat
 from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
-from quorate.drills.unavailability import join_words
 from quorate.kube.clock import MINUTE
 from quorate.model.application import who_must_serve
+from quorate.model.wording import join_words
 from quorate.rehearse.fixes import readiness
 from quorate.simulator.runtime.plan import Obj
 

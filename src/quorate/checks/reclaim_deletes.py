@@ -15,9 +15,9 @@ from quorate.checks._storage import claim_sources, claims_of_members, class_of, 
 from quorate.checks._storage_trial import NAMESPACE, bound_claim, new_class
 from quorate.diagnose.case import plural
 from quorate.drills.pod_data import NO_PROVISIONER
-from quorate.drills.unavailability import join_words
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "reclaim-deletes"

@@ -101,7 +101,7 @@ def _needs_its_last_member(workload: AuditedWorkload) -> bool:
     if workload.replicas < 2 or not rehearsed.has_readiness_probe or not rehearsed.updated_ordinals:
         return False
     last = [rehearsed.pod_name(rehearsed.ordinals[-1])]
-    lacks_quorum = rehearsed.has_quorum or (application.can_take_over and not application.can_decide_without(last))
+    lacks_quorum = bool(rehearsed.quorum) or (application.can_take_over and not application.can_decide_without(last))
     return lacks_quorum and not application.are_enough_without(last)
 
 

@@ -111,7 +111,7 @@ def _is_group(workload: AuditedWorkload) -> bool:
     ):
         return False
     if software.any_name:
-        return bool(software.second_server) and application.quorum > 1 and not application.has_volumes
+        return bool(software.second_server) and application.needed_for_writes > 1 and not application.has_volumes
     return bool(software.second_server or application.rules.shards or _data_mount(workload))
 
 

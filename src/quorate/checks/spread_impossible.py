@@ -25,8 +25,8 @@ from quorate.audit.resources import DEPLOYMENTS, NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._scheduling import bare_node, bare_pods, copy_of_node, left_pending
-from quorate.drills.unavailability import join_words
 from quorate.kube.node_labels import HOSTNAME
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "spread-impossible"

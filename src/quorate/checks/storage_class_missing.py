@@ -11,12 +11,12 @@ from quorate.checks._attachments import CSI_NODES
 from quorate.checks._storage import ClaimSource, claim_sources, class_of, names_in
 from quorate.checks._storage_trial import new_class, plain_set, simulated_class
 from quorate.checks._unbound_claims import NeverBound
-from quorate.drills.unavailability import join_words
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.claims import PROVISIONED_BY, STORAGE_PROVISIONER, annotation, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.suggestions import nearest
 from quorate.model.events import instant
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "storage-class-missing"

@@ -10,7 +10,6 @@ from quorate.audit.scope import Scope
 from quorate.checks._storage import ClaimSource, audited_sources, claim_sources, names_in
 from quorate.checks._storage_trial import new_class, plain_set, simulated_class
 from quorate.checks._unbound_claims import NeverBound
-from quorate.drills.unavailability import join_words
 from quorate.kube.claims import (
     BETA_DEFAULT_CLASS,
     DEFAULT_CLASS,
@@ -20,6 +19,7 @@ from quorate.kube.claims import (
     is_default,
     storage_class_name,
 )
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "storage-class-unset"

@@ -11,9 +11,9 @@ from quorate.audit.trial import Trial
 from quorate.change.view import record_ref
 from quorate.checks._storage import ClaimSource, claim_sources, class_of, names_in, resize_command
 from quorate.checks._storage_trial import NAMESPACE, new_class, plain_set, started, waiting_pod
-from quorate.drills.unavailability import join_words
 from quorate.kube import quantity
 from quorate.kube.claims import requested_storage, storage_class_name
+from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.runtime.plan import Obj
 

@@ -17,13 +17,13 @@ from quorate.checks._storage import (
     resize_command,
     size_text,
 )
-from quorate.drills.unavailability import join_words
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import requested_storage, volume_mode
 from quorate.kube.clock import DAY
 from quorate.kube.pod import claim_names, phase
 from quorate.model.measurements import VolumeStats
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 ID = "volume-full"

@@ -6,7 +6,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
-    from quorate.model.application import Judgement
+    from quorate.model.workload import Judgement
 
 
 def _complete(incomplete: str) -> list[str]:
@@ -35,7 +35,7 @@ SettingPairs = Annotated[
 
 def judgement(quorum: int | None, software: str, settings: list[str] | None) -> "Judgement":
     """Raises UsageError."""
-    from quorate.model.application import Judgement
+    from quorate.model.workload import Judgement
 
     pairs = {}
     for pair in settings or ():

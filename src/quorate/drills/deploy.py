@@ -5,18 +5,16 @@ each when no pending pod fits on the nodes before. Only the manifests' own rules
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.ports import RehearsalError, World
 from quorate.drills.simulated_application import ZONE, SimulatedApplication
-from quorate.drills.stores import stores_of
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.ports import Writer
-from quorate.model.application import NO_JUDGEMENT, Application, Judgement, judged_as
-from quorate.model.grouping import application_specs
+from quorate.model.application import Application, applications_of
 from quorate.model.manifests import (
     AUTOSCALERS,
     Manifest,
@@ -28,7 +26,7 @@ from quorate.model.manifests import (
     placeholder_hint,
 )
 from quorate.model.wording import short_duration
-from quorate.model.workload import AnnotationError, is_rehearsed, namespace_of, workload_of
+from quorate.model.workload import NO_JUDGEMENT, AnnotationError, Judgement, Workload, is_rehearsed, namespace_of
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.checkpoint import Checkpoint
@@ -73,7 +71,7 @@ def deploy(
             warnings.append(warning)
         else:
             created.append(manifest)
-    specs = _application_specs(created, judgement)
+    specs = _applications(created, judgement)
     if not specs:
         skipped = next((w for w in warnings if ": StatefulSet " in w), "")
         raise RehearsalError(skipped) if skipped else NothingToRehearseError(nothing_to_rehearse(manifests))
@@ -97,21 +95,19 @@ def checkpoint_of(world: World, applications: list[SimulatedApplication]) -> Dep
     return world.checkpoint((world, applications), *unchanging)
 
 
-def _application_specs(created: list[Manifest], judgement: Judgement) -> list[Application]:
-    """The applications, in the order of the manifests. The API server has already validated the StatefulSets."""
+def _applications(created: list[Manifest], judgement: Judgement) -> list[Application]:
+    """The applications, in the order of the manifests. The API server has already validated their workloads."""
     objects = [m.obj for m in created]
-    stateful_sets = [m for m in created if is_rehearsed(m.obj)]
-    for manifest in stateful_sets:
-        try:
-            workload_of(manifest.obj, judgement.quorum)
-        except AnnotationError as error:
-            raise RehearsalError(f"{manifest.source}: {error}") from None
+    sources = {Workload(m.obj, objects, judgement): m.source for m in created if is_rehearsed(m.obj)}
     try:
-        specs = application_specs([m.obj for m in stateful_sets], objects, judgement)
+        for workload, source in sources.items():
+            try:
+                workload.check()
+            except AnnotationError as error:
+                raise RehearsalError(f"{source}: {error}") from None
+        return applications_of(list(sources))
     except SettingError as error:
         raise RehearsalError(str(error)) from None
-    specs = [replace(s, stores=stores_of(s, specs, objects)) for s in specs]
-    return [replace(s, judged_as=judged_as(s)) for s in specs]
 
 
 def _cordon_nodes(world: World) -> list[str]:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
-from quorate.model.workload import is_rehearsed, namespace_of, title_of
+from quorate.model.workload import is_rehearsed, namespace_of, pod_labels, title_of
 from quorate.simulator.runtime.plan import Obj
 
 
@@ -62,9 +62,3 @@ def main_container(stateful_set: Obj) -> Obj:
     servers = [c for c in containers if "sentinel" not in c["name"]] or containers
     has_data = (c for c in servers if any(m.get("name") in claims for m in c.get("volumeMounts") or ()))
     return next(has_data, servers[0])
-
-
-def pod_labels(obj: Obj) -> dict[str, str]:
-    """Return the labels of the pods that a controller makes."""
-    template = (obj.get("spec") or {}).get("template")
-    return ((template.get("metadata") or {}).get("labels") or {}) if isinstance(template, dict) else {}

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from quorate.drills.conditions import has_power, is_hung
-from quorate.drills.pod_data import claims_of, data_identity, hosts_of_volume
+from quorate.drills.pod_data import data_identity, hosts_of_volume
 from quorate.drills.ports import World
 from quorate.kube.clock import Instant
 from quorate.kube.identity_cache import by_identity
@@ -11,7 +11,7 @@ from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
-from quorate.model.workload import Workload
+from quorate.model.workload import Workload, claims_of
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.entry import Loss
 

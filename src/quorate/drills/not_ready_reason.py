@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 
 from quorate.drills.simulated_application import SimulatedApplication
-from quorate.drills.unavailability import join_words
 from quorate.kube.pod import is_ready
-from quorate.model.workload import claims_of_pod
+from quorate.model.wording import join_words
+from quorate.model.workload import claims_of
 from quorate.simulator.runtime.plan import Obj
 
 SCHEDULER_DETAILS = (". no new claims to deallocate", " preemption: ", " Preemption ", ", preemption: ")
@@ -76,7 +76,7 @@ def _last_warning(warnings: list[Obj], obj: Obj) -> str:
 def _volume_in_use(pod: Obj, strangers: Iterable[Obj]) -> str:
     """Return which claim of the pod another workload uses on another node; "" if none. Events may name pods that have gone."""
     for other in strangers:
-        used = set(claims_of_pod(pod)).intersection(claims_of_pod(other))
+        used = set(claims_of(pod)).intersection(claims_of(other))
         if used and other["spec"].get("nodeName") != pod["spec"].get("nodeName"):
             return (
                 f"it waits for the volume of claim {min(used)}, which {other['metadata']['name']} uses on another node"

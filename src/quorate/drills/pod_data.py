@@ -4,54 +4,16 @@ from collections.abc import Callable
 
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.node_labels import HOSTNAME
+from quorate.model.workload import keeps_data
 from quorate.simulator.runtime.plan import Obj
-
-REMOTE = frozenset(
-    {
-        "awsElasticBlockStore",
-        "azureDisk",
-        "azureFile",
-        "cephfs",
-        "cinder",
-        "fc",
-        "flexVolume",
-        "gcePersistentDisk",
-        "glusterfs",
-        "iscsi",
-        "nfs",
-        "portworxVolume",
-        "rbd",
-        "vsphereVolume",
-    }
-)
-"""Volumes that are the same wherever the pod runs."""
-SYSTEM_FOLDERS = ("/dev", "/etc", "/lib", "/proc", "/run", "/sys", "/usr", "/var/lib/docker", "/var/log", "/var/run")
-"""Folders of a node that pods mount for other reasons than to keep data."""
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
 _LOCAL = lazy_regex(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|directpv)(?:[-_./]|$)")
 
 
-def keeps_data(volume: Obj) -> bool:
-    """Whether a volume of a pod template outlives the pod."""
-    return "persistentVolumeClaim" in volume or not REMOTE.isdisjoint(volume) or is_folder_of_node(volume)
-
-
-def is_folder_of_node(volume: Obj) -> bool:
-    """Whether data stays on the node when the pod moves to another one."""
-    folder = (volume.get("hostPath") or {}).get("path", "")
-    return folder != "" and not any(f"{folder}/".startswith(f"{system}/") for system in SYSTEM_FOLDERS)
-
-
 def is_on_nodes(name: str) -> bool:
     """Whether the name of a provisioner or StorageClass tells that its volumes are on the disks of the nodes, like local-path."""
     return _LOCAL.search(name) is not None
-
-
-def claims_of(pod: Obj) -> list[str]:
-    """Return the names of the claims that the pod uses."""
-    volumes = pod["spec"].get("volumes") or ()
-    return [v["persistentVolumeClaim"]["claimName"] for v in volumes if v.get("persistentVolumeClaim")]
 
 
 def hosts_of_volume(volume: Obj) -> list[str]:

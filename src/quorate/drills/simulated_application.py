@@ -21,7 +21,8 @@ from quorate.kube.clock import Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.node_labels import ZONE
 from quorate.kube.pod import condition, is_ready, is_terminating
-from quorate.model.application import Application, Member
+from quorate.model.application import Application
+from quorate.model.replication import Member
 from quorate.model.workload import Workload
 from quorate.simulator.loop import TimerHandle
 from quorate.simulator.runtime.plan import Obj

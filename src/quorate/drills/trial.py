@@ -12,8 +12,8 @@ from quorate.drills.stores import effects_on_dependents
 from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import Outcome, judge
 from quorate.kube.clock import HOUR, MINUTE, Duration
-from quorate.model.application import Judgement
 from quorate.model.manifests import Manifest
+from quorate.model.workload import Judgement
 from quorate.rehearse.trace import Trace
 
 if TYPE_CHECKING:

@@ -1,11 +1,12 @@
 """Members that do not serve during an outage, and the reason for each."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.drills.members import revision_of
 from quorate.kube.clock import Instant
 from quorate.kube.pod import condition
+from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 EVICTED, UPDATED, SCALED_DOWN, DELETED = "evicted", "replaced by the update", "removed by the scale-down", "deleted"
@@ -84,16 +85,3 @@ def _cause(group: list[UnavailableMember]) -> str:
     if len(nodes) == 1:
         return f"{nodes[0]} lost power"
     return f"{join_words(zones)} lost power" if all(zones) else f"{join_words(nodes)} lost power"
-
-
-MAX_WORDS = 7
-"""So many members are named one by one."""
-
-
-def join_words(words: Iterable[str]) -> str:
-    """Return "a", "a and b", "a, b and c", or "a, b, c and 47 more"."""
-    named = [*words] or [""]
-    if len(named) > MAX_WORDS:
-        named = [*named[:3], f"{len(named) - 3} more"]
-    *start, last = named
-    return f"{', '.join(start)} and {last}" if start else last

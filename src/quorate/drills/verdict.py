@@ -7,10 +7,10 @@ from typing import Literal
 from quorate.drills.drill import Drill
 from quorate.drills.drill_runner import DrillLog
 from quorate.drills.models.history import GroupReport, length
-from quorate.drills.unavailability import Unavailability, describe, join_words, worst
+from quorate.drills.unavailability import Unavailability, describe, worst
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.model.application import Application, voters_needed, who_must_serve
-from quorate.model.wording import short_duration
+from quorate.model.wording import join_words, short_duration
 
 Verdict = Literal["pass", "degraded", "fail", "skipped"]
 
@@ -220,7 +220,11 @@ def _outage_reason(spec: Application, report: GroupReport, unavailabilities: lis
     extent = " to part of the data" if _concerns_a_part(spec, len(members), are_enough) else ""
     if stores and are_enough:
         return f"no writes for {duration}: it depends on {join_words(stores)}, which accepted none{down and f'; {down[2:]}'}"
-    if spec.can_take_over and spec.rules.votes > spec.quorum and not spec.can_decide_without([m.name for m in members]):
+    if (
+        spec.can_take_over
+        and spec.rules.votes > spec.needed_for_writes
+        and not spec.can_decide_without([m.name for m in members])
+    ):
         return f"no writes for {duration}{down}; a takeover needs {voters_needed(spec)}"
     if spec.can_take_over and members and are_enough:
         # Enough members were there, but none led yet.

@@ -1,78 +1,78 @@
-"""An application."""
+"""An application: the members of one or several workloads, their software, and which of them it can do without.
 
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+Every command asks this model. None counts a majority or recognises software by itself.
+"""
 
-from quorate.drills.models.sharded import shards_of
-from quorate.drills.unavailability import join_words
+import re
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from quorate.kube.budgets import Budget, budgets_selecting, is_healthy, refusal
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.pod import Obj
 from quorate.kube.times import duration_text
-from quorate.model.replication import GroupRules, Range
-from quorate.model.wording import short_duration
-from quorate.model.workload import Workload
+from quorate.model.grouping import grouped
+from quorate.model.replication import (
+    GroupRules,
+    Member,
+    Range,
+    copies_needed,
+    majority,
+    members_needed,
+    members_of,
+    needs_names,
+    rules_of,
+    shards_of,
+)
+from quorate.model.wording import join_words, short_duration
+from quorate.model.workload import START, TAKEOVER, Workload
 from quorate.software.entry import Software
-from quorate.software.recognition import Recognised, Value
+from quorate.software.recognition import Recognised, SettingError, Value
 
-# An application: its members, its software and the rules by which it works; and what the user says about it.
-
-
-@dataclass(frozen=True, slots=True)
-class Judgement:
-    """What the user says about the software, for all StatefulSets.
-
-    quorum     members that must serve; None: as the annotation or the software says
-    software   an id of the catalogue; "": recognise it
-    settings   setting -> value as text
-    """
-
-    quorum: int | None = None
-    software: str = ""
-    settings: Mapping[str, str] = field(default_factory=dict)
-
-
-NO_JUDGEMENT = Judgement()
+COPIES_ONLY = r"^\w*REPLICATION_MODE=(?:slave|replica|secondary)"
+"""In the configuration of a workload whose primary is in another one."""
+MIN_START = 10.0
+"""Seconds from the start of a member's containers until it takes part. Servers with little data need less, but a new pod has a new
+address, which reaches the others only when their DNS answers have expired."""
 
 
 @dataclass(frozen=True, slots=True)
-class Member:
-    """A member of an application: a pod of one of its StatefulSets or Deployments.
+class Decision:
+    """Whether pods may go now. It is true if they may.
 
-    arbiter   whether it votes, but holds no data
+    reason    why not. With a yes: the outage that no order of restarts avoids, of which the user must be told; mostly ""
     """
 
-    name: str
-    workload: Workload
-    ordinal: int
-    arbiter: bool = False
+    allowed: bool
+    reason: str = ""
+
+    def __bool__(self) -> bool:
+        return self.allowed
 
 
 @dataclass(frozen=True, slots=True)
-class Application:
-    """An application: one or several StatefulSets or Deployments whose members form a group.
+class Quorum:
+    """So many of these members must be up."""
 
-    workloads    these; first the one with its data, or its primary
-    members      the members in the order in which the model numbers them
-    recognised   the software, and its settings
-    start        how long a member's process opens its data and joins the others before it takes part
-    judged_as    the rules as text
-    stores       titles of the applications on which it depends, as far as they are in the manifests
-    loses_host_name  whether its data is in a directory with the name of the host, and each new pod has another one
-    needs_names  whether the members know each other by names, but are pods of a Deployment, which have new ones each time
-    """
-
-    workloads: tuple[Workload, ...]
     members: tuple[Member, ...]
-    recognised: Recognised
-    rules: GroupRules
-    start: Duration
-    judged_as: str = ""
-    stores: tuple[str, ...] = ()
-    needs_names: bool = False
-    loses_host_name: bool = False
+    needed: int
+
+
+class Application:
+    """One or several workloads whose members form a group.
+
+    workloads   first the one with its data, or its primary
+    stores      titles of the applications on which it depends, e.g. the ZooKeeper of a Kafka, as far as they are known
+    """
+
+    def __init__(self, workloads: Sequence[Workload]) -> None:
+        self.workloads = tuple(workloads)
+        self.stores: tuple[str, ...] = ()
 
     @property
     def title(self) -> str:
-        """The title of its first StatefulSet stands for all."""
+        """The title of its first workload stands for all."""
         return self.workloads[0].title
 
     @property
@@ -84,31 +84,9 @@ class Application:
         return self.workloads[0].name
 
     @property
-    def replicas(self) -> int:
-        return len(self.members)
-
-    @property
-    def quorum(self) -> int:
-        """How many members must serve."""
-        counts_votes = self.rules.arbiters and self.rules.has_leader and not self.software.watchers
-        return self.rules.votes if counts_votes else self.rules.quorum
-
-    def are_enough_without(self, away: Collection[str]) -> bool:
-        """Whether the others are enough for writes. `away`: names of members."""
-        up = [i for i, member in enumerate(self.members) if member.name not in away]
-        if self.rules.shards:
-            return all(not set(up).isdisjoint(shard) for shard in shards_of(len(self.members), self.rules.shards))
-        with_data = len([i for i in up if i not in self.rules.arbiters])
-        return with_data >= self.rules.quorum and self.can_decide_without(away)
-
-    def can_decide_without(self, away: Collection[str]) -> bool:
-        """Whether the others are enough to decide on a takeover. `away`: names of members."""
-        voters = [m for i, m in enumerate(self.members) if i not in self.rules.no_vote and m.name not in away]
-        return len(voters) >= self.rules.votes
-
-    @property
-    def missing_services(self) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(w.missing_service for w in self.workloads if w.missing_service))
+    def recognised(self) -> Recognised:
+        """The software, and its settings."""
+        return self.workloads[0].recognised
 
     @property
     def software(self) -> Software:
@@ -119,11 +97,209 @@ class Application:
         return self.software.known
 
     @property
+    def replicas(self) -> int:
+        return sum(w.size for w in self.workloads)
+
+    @property
+    def is_single(self) -> bool:
+        return self.replicas == 1
+
+    @cached_property
+    def members(self) -> tuple[Member, ...]:
+        return members_of(self.workloads)
+
+    @cached_property
+    def rules(self) -> GroupRules:
+        return rules_of(self.workloads[0], self.members)
+
+    # -- how many members it needs
+
+    @cached_property
+    def needed(self) -> int:
+        """Its quorum: with fewer members it is down. Where only some hold data it counts these, unless arbiters elect a leader."""
+        if len(self.workloads) == 1:
+            return members_needed(self.workloads[0], self.replicas)
+        return self._quorums[-1 if self._counts_votes else 0].needed
+
+    @property
+    def needed_for_writes(self) -> int:
+        """How many members must serve so that every write is accepted, while no failover is due.
+
+        It is more than `needed` if each member has only a part of the data, and less if only a failover needs a majority.
+        """
+        return self.rules.votes if self._counts_votes else self.rules.quorum
+
+    def needed_in(self, workload: Workload) -> int:
+        """Return how many members of one of its workloads it needs, beside those of the others that are up now."""
+        if len(self.workloads) == 1:
+            return self.needed
+        others = [m for m in self.members if m.workload is not workload and m.name in self.up]
+        own = (q for q in self._quorums if any(m.workload is workload for m in q.members))
+        return max([0, *(min(workload.size, q.needed - sum(m in q.members for m in others)) for q in own)])
+
+    @property
+    def _counts_votes(self) -> bool:
+        return bool(self.rules.arbiters) and self.rules.has_leader and not self.software.watchers
+
+    @cached_property
+    def _quorums(self) -> tuple[Quorum, ...]:
+        """One of all members; if they have different tasks, one of those with data and one of those that vote."""
+        data, voters = tuple(m for m in self.members if not m.arbiter), tuple(m for m in self.members if m.votes)
+        if len(data) == len(voters) == self.replicas:
+            return (Quorum(self.members, members_needed(self.workloads[0], self.replicas)),)
+        copies = self.workloads[0].quorum or copies_needed(self.recognised, len(data), len(data) < self.replicas)
+        return Quorum(data, copies), Quorum(voters, self.rules.votes)
+
+    def are_enough_without(self, away: Collection[str]) -> bool:
+        """Whether the others are enough for all writes, if they are up. `away`: names of members."""
+        up = [i for i, member in enumerate(self.members) if member.name not in away]
+        if self.rules.shards:
+            return all(not set(up).isdisjoint(shard) for shard in shards_of(len(self.members), self.rules.shards))
+        with_data = len([i for i in up if i not in self.rules.arbiters])
+        return with_data >= self.rules.quorum and self.can_decide_without(away)
+
+    def can_decide_without(self, away: Collection[str]) -> bool:
+        """Whether the others are enough to decide on a failover. `away`: names of members."""
+        return sum(m.votes and m.name not in away for m in self.members) >= self.rules.votes
+
+    # -- its members now
+
+    @cached_property
+    def pods(self) -> dict[str, Obj]:
+        """The pods that were read, by the names of the members. Of a Deployment's pods the ready ones come first."""
+        found: dict[str, Obj] = {}
+        for workload in self.workloads:
+            names, pods = [*map(workload.pod_name, workload.ordinals)], workload.pods_by_member
+            if workload.kind == "Deployment":
+                pods = dict(zip(names, sorted(pods.values(), key=is_healthy, reverse=True), strict=False))
+            found |= {name: pods[name] for name in names if name in pods}
+        return found
+
+    @cached_property
+    def up(self) -> frozenset[str]:
+        """The members that were seen ready and not terminating; for manifests all."""
+        ready = (name for name, pod in self.pods.items() if is_healthy(pod))
+        return frozenset((*ready, *(m.name for m in self.members if not m.workload.is_live)))
+
+    @property
+    def leader(self) -> str | None:
+        """The pod that leads, as the cluster tells; else a primary that never changes. None if it is unknown, or several lead."""
+        told = [pod for workload in self.workloads for pod in workload.leaders.pods]
+        if not told and self.has_copies_to_promote and not self.recognised.found(COPIES_ONLY):
+            return self.workloads[0].pod_name(self.workloads[0].ordinals[0])
+        return told[0] if len(told) == 1 else None
+
+    @cached_property
+    def budgets(self) -> tuple[Budget, ...]:
+        """The PodDisruptionBudgets that select some of its pods."""
+        found = {id(b): b for workload in self.workloads for b in workload.budgets_with_roles}
+        return tuple(map(self._budget, found.values()))
+
+    def _budget(self, obj: Obj) -> Budget:
+        replicas = sum(w.replicas for w in self.workloads if obj in w.budgets)
+        pods = [p for w in self.workloads for p in w.pods if budgets_selecting([obj], p["metadata"].get("labels"))]
+        is_read = all(w.pods_read for w in self.workloads)
+        return Budget(obj, replicas or len(pods), sum(map(is_healthy, pods)) if is_read else None)
+
+    def can_lose(self, pods: Collection[str], *, evict: bool = False, budgets: bool = True) -> Decision:
+        """Decide whether the pods with these names may be restarted or removed now, all at the same time.
+
+        A member that is seen to be down may always go. One that was not seen counts as down if it stays, and as up if it goes.
+        Where no member can go without an outage, as with a single server, one may go while all others are up.
+
+        evict     they are evicted, not deleted, so the rules of the Eviction API apply
+        budgets   False if PodDisruptionBudgets have no say, as in a scale-down
+        """
+        seen = {pod["metadata"]["name"]: pod for workload in self.workloads for pod in workload.pods}
+        member_of = {m.name: m.name for m in self.members if m.name not in self.pods}
+        member_of |= {pod["metadata"]["name"]: member for member, pod in self.pods.items()}
+        if strangers := [name for name in pods if name not in member_of and name not in seen]:
+            return Decision(False, f"{join_words(strangers)} is no known member of {self.title}")
+        unseen = {m.name for m in self.members if not m.workload.pods_read and m.name not in self.pods}
+        lost = {member_of[name] for name in pods if name in member_of} & (self.up | unseen)
+        decision = self._can_lose_members(lost, join_words(pods)) if lost else Decision(True)
+        if decision and budgets:
+            own = [budget.obj for budget in self.budgets]
+            if reason := refusal([seen[name] for name in pods if name in seen], own, evict=evict):
+                return Decision(False, reason)
+        return decision
+
+    def _can_lose_members(self, lost: set[str], names: str) -> Decision:
+        if self.is_single:
+            return Decision(True, f"{self.title} has one member: nothing serves while it restarts{self._data_loss()}")
+        if doubt := next(self._doubts(), ""):
+            return Decision(False, doubt)
+        left = self.up - lost
+        for quorum in (q for q in self._quorums if any(m.name in lost for m in q.members)):
+            remaining, total = sum(m.name in left for m in quorum.members), len(quorum.members)
+            # Unknown software may vote, and may have only two copies of a piece of data.
+            is_guess = not self.is_known and self.workloads[0].kind != "Deployment"
+            needed = max(majority(total), total - 1) if is_guess else quorum.needed
+            if remaining < needed:
+                rule = f"its majority is {needed}" if needed == majority(total) else f"it needs {needed}"
+                guess = " (its software is not known)" if is_guess and needed > quorum.needed else ""
+                count = f"{remaining} of {total} pods of {self.name}"
+                return Decision(False, f"without {names} {count} would be ready, and {rule}{guess}")
+        away = [m.name for m in self.members if m.name not in left]
+        if self.can_take_over and not self.can_decide_without(away):
+            return Decision(False, f"without {names} no failover is possible: that needs {voters_needed(self)}")
+        return self._can_lose_data_of(lost, len(away), names)
+
+    def _can_lose_data_of(self, lost: set[str], away: int, names: str) -> Decision:
+        """Decide for members whose loss leaves a quorum. Which of them share a piece of data is unknown, so only numbers count."""
+        data = [m.name for m in self.members if not m.arbiter]
+        loses_primary = self.has_copies_to_promote and (self.leader or data[0]) in lost
+        too_few = self.is_known and sum(name in self.up - lost for name in data) < self.rules.quorum
+        if lost.isdisjoint(data) or not (loses_primary or too_few):
+            return Decision(True)
+        what = "accepts no writes" if loses_primary else "may accept no writes for a part of its data"
+        outage = f"without {names} {self.name} {what}{self._data_loss()}"
+        return Decision(away == 1 and not self._data_loss(), outage)
+
+    def _data_loss(self) -> str:
+        return ", and data is lost, as it has no volumes" if self.holds_data and not self.has_volumes else ""
+
+    def _doubts(self) -> Iterator[str]:
+        """Yield why its quorum is not known."""
+        for workload in self.workloads:
+            if workload.problem:
+                yield workload.problem
+            if workload.unclaimed:
+                yield f"no pod uses PVC {join_words(workload.unclaimed)}: members of {workload.name} may be missing"
+            if workload.is_live and not workload.pods_read and len(workload.pods) < workload.size:
+                yield f"not all pods of {workload.name} were read"
+
+    # -- what its software can do
+
+    @property
+    def start(self) -> Duration:
+        """How long a member's process opens its data and joins the others before it takes part."""
+        stated = self.workloads[0].stated_duration(START)
+        opens = max(MIN_START, self.recognised.seconds(self.software.start)[1])
+        return round(opens * SECOND) if stated is None else stated
+
+    @property
+    def needs_names(self) -> bool:
+        """Whether the members know each other by names, but are pods of a Deployment, which have new ones each time."""
+        return needs_names(self.workloads[0], self.replicas)
+
+    @property
+    def loses_host_name(self) -> bool:
+        """Whether its data is in a directory with the name of the host, and each new pod has another one."""
+        main, named = self.workloads[0], self.software.host_data_unless
+        has_name = main.kind == "StatefulSet" or main.pod_spec.get("hostname")
+        return bool(named and main.shared_claim and not has_name and not self.recognised.found(named))
+
+    @property
+    def missing_services(self) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(w.missing_service for w in self.workloads if w.missing_service))
+
+    @property
     def has_volumes(self) -> bool:
         """Whether its members have volumes that outlive their pods."""
         return any(w.has_volumes for w in self.workloads)
 
-    @property
+    @cached_property
     def holds_data(self) -> bool:
         """Whether data can be lost with it. Unknown software without volumes is taken to have none that matter."""
         return self.recognised.holds_data and (self.is_known or self.has_volumes)
@@ -151,17 +327,17 @@ class Application:
     @property
     def can_take_over(self) -> bool:
         """Whether the software goes on without any one of its members."""
-        return not self.is_single and self.rules.leadership in ("elected", "shared")
+        return not self.is_single and self.software.leadership in ("elected", "shared")
 
     @property
     def are_separate_servers(self) -> bool:
         """Whether its members each keep data of their own, such as several replicas of the plain image of a database."""
-        return not self.is_single and self.is_known and self.holds_data and self.rules.leadership == "separate"
+        return not self.is_single and self.is_known and self.holds_data and self.software.leadership == "separate"
 
     @property
     def has_copies_to_promote(self) -> bool:
         """Whether nobody takes over from the primary, but a person can make a copy the new one."""
-        return not self.is_single and self.rules.leadership == "fixed"
+        return not self.is_single and self.software.leadership == "fixed"
 
     @property
     def unavoidable_outage(self) -> Duration:
@@ -184,86 +360,117 @@ class Application:
         group = f"three members that form a group, as the manual of {self.software.name} says" if is_group else ""
         return self.software.replicate_with or group
 
-    @property
-    def is_single(self) -> bool:
-        return len(self.members) == 1
+    @cached_property
+    def judged_as(self) -> str:
+        """Its rules as text: "Patroni; one of 3 is enough, takeover after 21s to 31s (ttl 30s, from ConfigMap patroni)"."""
+        return _judged_as(self)
 
 
-# Says in one sentence by which rules an application is judged, and where they come from.
+def applications_of(workloads: Sequence[Workload]) -> list[Application]:
+    """Return the applications that these workloads form, in their order. Those at 0 replicas belong to none.
+
+    Raises SettingError if their judgement has a setting that none of them knows.
+    """
+    if given := {name for workload in workloads for name in workload.judgement.settings}:
+        known = {TAKEOVER, START}.union(*(workload.own.settings for workload in workloads))
+        if unknown := sorted(given - known):
+            raise SettingError(f"no such setting: {', '.join(unknown)} (there are {', '.join(sorted(known))})")
+    applications = [Application(group) for group in grouped(workloads)]
+    for one in (a for a in applications if a.software.depends_on):
+        needed = (a for a in applications if a.software.id in one.software.depends_on and a is not one)
+        one.stores = tuple(store.title for store in needed if _mentions(one, store))
+    return applications
 
 
-def judged_as(spec: Application) -> str:
-    """Return e.g. "Patroni; one of 3 is enough, takeover after 21s to 31s (ttl 30s, from ConfigMap patroni)"."""
-    if not spec.is_known:
-        kept = " and keep their volumes" if spec.has_volumes else "; without volumes they keep nothing"
-        return f"{spec.software.name}: only by whether its members run{kept} (--as names it, --quorum says how many must serve)"
-    if spec.software.without_it:
-        return f"{spec.software.name}; it holds no data, and the others go on without it"
-    parts = [who_must_serve(spec)]
-    if spec.recognised.cache_by:
-        parts.append(f"a cache, as {spec.recognised.cache_by.partition(': ')[0]} lets it drop its data")
-    if spec.stores:
-        parts.append(f"depends on {join_words(spec.stores)}")
-    if spec.restart_needs_a_person:
+def _mentions(application: Application, store: Application) -> bool:
+    """Whether its configuration contains the name of a pod or a Service of the store."""
+    main = application.workloads[0]
+    hosts = (*(m.name for m in store.members), *(name for w in store.workloads for name in w.service_names))
+    patterns = (rf"(?<![\w.-]){re.escape(host)}(?![\w-])" for host in hosts if host.lower() in main.own_text)
+    return any(main.own.configuration.find(pattern, own=True) for pattern in patterns)
+
+
+# -- its rules in words
+
+
+def _judged_as(application: Application) -> str:
+    if not application.is_known:
+        kept = " and keep their volumes" if application.has_volumes else "; without volumes they keep nothing"
+        hint = "--as names it, --quorum says how many must serve"
+        return f"{application.software.name}: only by whether its members run{kept} ({hint})"
+    if application.software.without_it:
+        return f"{application.software.name}; it holds no data, and the others go on without it"
+    parts = [who_must_serve(application)]
+    if application.recognised.cache_by:
+        parts.append(f"a cache, as {application.recognised.cache_by.partition(': ')[0]} lets it drop its data")
+    if application.stores:
+        parts.append(f"depends on {join_words(application.stores)}")
+    if application.restart_needs_a_person:
         parts.append("a restarted member waits for a person")
-    if takeover := _takeover(spec):
+    if takeover := _takeover(application):
         parts.append(takeover)
-    settings = _settings(spec)
-    by = spec.recognised.by
+    settings = _settings(application)
+    by = application.recognised.by
     guess = f", as its {by} suggest" if by.startswith("ports ") else ""
-    text = f"{spec.software.name}{guess}; {', '.join(parts)}{f' ({settings})' if settings else ''}"
-    return f"{text}. Assumed: {assumption}" if (assumption := _assumption(spec)) else text
+    text = f"{application.software.name}{guess}; {', '.join(parts)}{f' ({settings})' if settings else ''}"
+    return f"{text}. Assumed: {assumption}" if (assumption := _assumption(application)) else text
 
 
-def _assumption(spec: Application) -> str:
+def _assumption(application: Application) -> str:
     """What is assumed of the software since nothing in the manifests and no setting of the user tells it."""
-    copies = spec.recognised.settings.get(spec.software.copies)
-    if spec.is_single or (copies is not None and copies.where) or spec.recognised.found(spec.software.known_if):
+    copies = application.recognised.settings.get(application.software.copies)
+    if (
+        application.is_single
+        or (copies is not None and copies.where)
+        or application.recognised.found(application.software.known_if)
+    ):
         return ""
-    return spec.software.assumes
+    return application.software.assumes
 
 
-def who_must_serve(spec: Application) -> str:
+def who_must_serve(application: Application) -> str:
     """Return e.g. "2 of 3 must serve"."""
-    rules, total = spec.rules, len(spec.members)
+    rules, total = application.rules, len(application.members)
     data = total - len(rules.arbiters)
     if total == 1:
-        return "a single server: nobody takes over" if spec.holds_data else "a single server without data"
+        return "a single server: nobody takes over" if application.holds_data else "a single server without data"
     if rules.leadership == "fixed":
-        return f"only {spec.members[0].name} takes writes, and nobody takes over"
+        return f"only {application.members[0].name} takes writes, and nobody takes over"
     if rules.leadership == "separate":
-        if spec.holds_data:
+        if application.holds_data:
             return f"{total} separate servers, each with data of its own"
         return f"one of {total} is enough, without data"
     if rules.shards:
         return _shards(total, rules.shards)
     if rules.shrinks:
         return f"a majority of {total} must serve, without those that stopped cleanly"
-    if rules.arbiters and spec.software.watchers:
-        return f"{_needed(rules.quorum, data)} ({voters_needed(spec)} for a takeover)"
+    if rules.arbiters and application.software.watchers:
+        return f"{_needed(rules.quorum, data)} ({voters_needed(application)} for a takeover)"
     if rules.arbiters and rules.has_leader:
         return _needed(rules.votes, total)
     text = _needed(rules.quorum, data)
     if rules.arbiters:
         voters = total - len(rules.no_vote)
         text = f"{_number(rules.quorum)} of the {data} with data and {rules.votes} of the {voters} that vote must serve"
-    if spec.software.writes_anywhere:
+    if application.software.writes_anywhere:
         text += " for new data"
     if (rules.has_leader or rules.takeover) and rules.votes > rules.quorum and not rules.arbiters:
         text += f" ({rules.votes} for a takeover)"
     if rules.copies:
-        whole = "" if spec.software.writes_anywhere else " for all data"
+        whole = "" if application.software.writes_anywhere else " for all data"
         text += f"{whole} (each piece has {_copies(rules.copies)})"
     return text
 
 
-def voters_needed(spec: Application) -> str:
+def voters_needed(application: Application) -> str:
     """Return e.g. "2 of 3 in sentinel", or "2 of 3" if all members vote."""
-    voters = [m for i, m in enumerate(spec.members) if i not in spec.rules.no_vote]
+    voters = [m for i, m in enumerate(application.members) if i not in application.rules.no_vote]
     sets = (
-        "" if len(voters) == len(spec.members) else f" in {join_words(dict.fromkeys(m.workload.name for m in voters))}"
+        ""
+        if len(voters) == len(application.members)
+        else f" in {join_words(dict.fromkeys(m.workload.name for m in voters))}"
     )
-    return f"{spec.rules.votes} of {len(voters)}{sets}"
+    return f"{application.rules.votes} of {len(voters)}{sets}"
 
 
 def _shards(members: int, shards: int) -> str:
@@ -274,7 +481,7 @@ def _shards(members: int, shards: int) -> str:
         which = "without copies" if alone == shards else f"{_number(alone)} of them without a copy"
         return f"{shards} shards, {which}: nobody takes over there"
     each = f"{shards} shards, each with a primary and {_copies(copies)}"
-    return f"{each}: one of them is enough, and {shards // 2 + 1} of {shards} primaries for a takeover"
+    return f"{each}: one of them is enough, and {majority(shards)} of {shards} primaries for a takeover"
 
 
 def _needed(needed: int, members: int) -> str:
@@ -289,9 +496,9 @@ def _copies(number: int) -> str:
     return "one copy" if number == 1 else f"{number} copies"
 
 
-def _takeover(spec: Application) -> str:
-    killed, hung = (spec.rules.takeover.get(loss) for loss in ("killed", "hung"))
-    if spec.is_single or killed is None or not killed[1]:
+def _takeover(application: Application) -> str:
+    killed, hung = (application.rules.takeover.get(loss) for loss in ("killed", "hung"))
+    if application.is_single or killed is None or not killed[1]:
         return ""
     text = f"takeover after {_range(killed)}"
     if hung is not None and hung[0] > 2 * killed[1]:
@@ -304,14 +511,18 @@ def _range(between: Range) -> str:
     return high if low == high or between[0] * 10 < between[1] else f"{low} to {high}"
 
 
-def _settings(spec: Application) -> str:
+def _settings(application: Application) -> str:
     """The settings that count, each with its place unless it is the default."""
-    if spec.is_single:
+    if application.is_single:
         return ""
-    found = {name: value for name, value in spec.recognised.settings.items() if value.where}
-    used = {name for wait in spec.software.takeover.values() for name in wait.settings} | {spec.software.copies}
-    shown = {**{n: spec.recognised.settings[n] for n in sorted(used - {""})}, **found}
-    texts = {name: _setting(name, value, bool(spec.software.settings[name].unit)) for name, value in shown.items()}
+    found = {name: value for name, value in application.recognised.settings.items() if value.where}
+    used = {name for wait in application.software.takeover.values() for name in wait.settings} | {
+        application.software.copies
+    }
+    shown = {**{n: application.recognised.settings[n] for n in sorted(used - {""})}, **found}
+    texts = {
+        name: _setting(name, value, bool(application.software.settings[name].unit)) for name, value in shown.items()
+    }
     read = [f"{texts[name]} from {value.where}" for name, value in shown.items() if value.where]
     defaults = [texts[name] for name, value in shown.items() if not value.where]
     return ", ".join((*read, f"{join_words(defaults)} by default") if defaults else read)

@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube.api_resources import by_kind
+from quorate.kube.pod import Obj
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
-from quorate.simulator.runtime.plan import Obj
 
 SET_FIELDS = (
     "replicas",
@@ -28,6 +28,7 @@ SET_FIELDS = (
 )
 OWN_SETS = (("apps.kruise.io/", "StatefulSet"), ("apps.k8s.appscode.com/", "PetSet"))
 """(group, kind) of custom resources with the fields of a StatefulSet, and more."""
+SETS_OF_OPERATORS = ("statefulsets.apps.kruise.io", "petsets.apps.k8s.appscode.com", "strimzipodsets.core.strimzi.io")
 ASSUMED_CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 SET_BY_SERVER = frozenset(
     {
@@ -84,6 +85,13 @@ def with_equivalent_sets(manifests: Sequence[Manifest]) -> tuple[list[Manifest],
         warnings.append(_warning(group))
     kept = [m for m in manifests if (m.obj["kind"], namespace_of(m.obj), name_of(m.obj)) not in replaced]
     return [*kept, *added], warnings
+
+
+def equivalent_sets(objects: Sequence[Obj], sets: Sequence[Obj]) -> list[Obj]:
+    """Return the StatefulSets that stand for the pods and custom sets among these objects. `sets`: the real ones."""
+    real = set(map(id, sets))
+    found, _ = with_equivalent_sets([Manifest("", obj) for obj in (*sets, *objects)])
+    return [m.obj for m in found if m.obj["kind"] == "StatefulSet" and id(m.obj) not in real]
 
 
 def _as_stateful_set(manifest: Manifest) -> Manifest:

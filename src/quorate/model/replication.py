@@ -1,21 +1,15 @@
-"""Rules."""
+"""The rules by which a group of members replicates and fails over: those of its software, with the settings of its manifests."""
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
 
-from quorate.drills.models.sharded import shards_of
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
-from quorate.model.application import Application, Member
-from quorate.model.workload import Workload
-from quorate.simulator.runtime.plan import Obj
-from quorate.software.configuration import SET_NAME
-from quorate.software.entry import Leadership, Loss, Wait
-from quorate.software.recognition import Recognised, number_of
+from quorate.model.workload import TAKEOVER, Workload
+from quorate.software.entry import Leadership, Loss, Software, Wait
+from quorate.software.recognition import Recognised
 
-# The rules by which a group of members works: the parameters of the model.
-
+MIN_SHARDS = 3
+"""A group in shards needs so many primaries: with fewer, no majority could decide on a failover."""
 Range = tuple[Duration, Duration]
 """(shortest, longest) duration; the model draws one between them."""
 
@@ -94,112 +88,81 @@ class GroupRules:
         return self.leadership in ("elected", "fixed")
 
 
-# The rules of an application: those of its software, with the settings of its manifests, for its number of members.
+@dataclass(frozen=True, slots=True)
+class Member:
+    """A member of an application: a pod of one of its workloads.
 
-TAKEOVER, START = "takeover", "start"
-"""Settings that all software has."""
-MIN_START = 10.0
-"""Seconds from the start of a member's containers until it takes part. Servers with little data need less, but a new pod has a new
-address, which reaches the others only when their DNS answers have expired."""
-MIN_SHARDS = 3
-"""A group in shards needs so many primaries: with fewer, no majority could decide on a takeover."""
-
-
-@dataclass(frozen=True)
-class SoftwareSet:
-    """A StatefulSet with its software.
-
-    settings   those that the user has given, as text
-    services   names of the Services that select its pods
-    watches    whether its members only decide on the takeovers of the others, like Sentinels
-    is_copied  whether the members of another set copy it
+    arbiter   whether it holds no data
+    votes     whether it takes part in the decision on a failover
     """
 
-    obj: Obj
+    name: str
     workload: Workload
-    recognised: Recognised
-    settings: Mapping[str, str]
-    services: frozenset[str] = frozenset()
-    watches: bool = False
-    is_copied: bool = False
-
-    def plays(self, pattern: str) -> bool:
-        """Whether the configuration or the name shows that its members have the role that the pattern describes."""
-        found = self.recognised.configuration.find(pattern, own=True) if pattern else None
-        return bool(pattern) and (found is not None or re.search(pattern, self.workload.name) is not None)
-
-    @cached_property
-    def own_text(self) -> str:
-        """All that its pod template has or mentions, in lower case."""
-        return "\n".join(t.text for t in self.recognised.configuration.texts if t.own).lower()
-
-    @cached_property
-    def cluster_name(self) -> tuple[str, bool]:
-        """The name of its cluster, and whether the configuration gives it, not only the name of the StatefulSet."""
-        pattern, find = self.recognised.software.groups_by, self.recognised.configuration.find
-        found = (find(pattern, own=True) or find(pattern)) if pattern else None
-        if found is None:
-            return "", False
-        return next((g for g in found[0].groups() if g), ""), found[1] != SET_NAME
-
-    @property
-    def is_arbiter(self) -> bool:
-        return self.watches or self.plays(self.recognised.software.arbiter)
+    ordinal: int
+    arbiter: bool = False
+    votes: bool = True
 
 
-def spec_of(sets: Sequence[SoftwareSet]) -> Application:
-    main = sets[0]
-    has_data = any(not s.is_arbiter for s in sets)  # else their data is in other manifests
-    members = [
-        Member(s.workload.pod_name(o), s.workload, o, has_data and s.is_arbiter)
-        for s in sets
-        for o in s.workload.ordinals
-    ]
-    others_decide = any(s.watches for s in sets)
-    without_vote = {
-        s.workload.title for s in sets if s.plays(s.recognised.software.no_vote) or (others_decide and not s.watches)
-    }
-    no_vote = frozenset(i for i, m in enumerate(members) if m.workload.title in without_vote)
-    rules = _rules(main, members, no_vote if len(no_vote) < len(members) else frozenset())
-    opens = max(MIN_START, main.recognised.seconds(main.recognised.software.start)[1])
-    start = _duration(main.settings, START, opens)
-    return Application(
-        tuple(s.workload for s in sets),
-        tuple(members),
-        main.recognised,
-        rules,
-        start,
-        needs_names=_needs_names(main, members),
-        loses_host_name=_loses_host_name(main),
-    )
+def majority(members: int) -> int:
+    return members // 2 + 1
 
 
-def _rules(main: SoftwareSet, members: Sequence[Member], no_vote: frozenset[int]) -> GroupRules:
-    """Return the rules of the software for a group with these members."""
-    recognised, software, workload = main.recognised, main.recognised.software, main.workload
+def members_of(workloads: Sequence[Workload]) -> tuple[Member, ...]:
+    """Return the members in the order in which `GroupRules` numbers them."""
+    has_data = any(not w.is_arbiter for w in workloads)  # else their data is in other manifests
+    others_decide = any(w.watches for w in workloads)
+    voting = [w for w in workloads if not w.plays(w.recognised.software.no_vote) and (w.watches or not others_decide)]
+    roles = [(w, has_data and w.is_arbiter, w in voting or not voting) for w in workloads]
+    return tuple(Member(w.pod_name(o), w, o, arbiter, votes) for w, arbiter, votes in roles for o in w.ordinals)
+
+
+def members_needed(workload: Workload, members: int) -> int:
+    """Return how many of so many members, which all hold data and vote, the workload's software needs to serve at all."""
+    recognised, software = workload.recognised, workload.recognised.software
+    if members < 2:
+        return members
+    if workload.quorum is not None:
+        return min(members, workload.quorum)
+    if not software.known:
+        # It may vote, unless its pods have no names by which they could. Two members cannot replace each other by a vote.
+        return 1 if workload.kind == "Deployment" else min(majority(members), members - 1)
+    if software.leadership in ("separate", "fixed"):
+        return 1
+    # Whoever runs two members of software that goes on without a vote has the voters elsewhere.
+    votes_count = members > 2 or _stops_without_votes(recognised) == 0
+    return max(copies_needed(recognised, members), _votes(software, members) if votes_count else 0)
+
+
+def copies_needed(recognised: Recognised, data: int, has_arbiters: bool = False) -> int:
+    """Return how many copies of a piece of data a write needs, if so many members hold data."""
+    software, copies = recognised.software, _copies(recognised, data)
+    if software.needed_setting:
+        return min(copies, round(recognised.settings[software.needed_setting].number))
+    if software.needed == "majority" and has_arbiters:
+        return 1
+    return {"majority": majority(copies), "one": 1, "all": copies}[software.needed]
+
+
+def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
+    """Return the rules of the main workload's software for a group with these members."""
+    recognised, software = main.recognised, main.recognised.software
     arbiters = frozenset(i for i, m in enumerate(members) if m.arbiter)
+    no_vote = frozenset(i for i, m in enumerate(members) if not m.votes)
     data = len(members) - len(arbiters)
-    copies = _copies(recognised, data)
-    needed = _needed(recognised, copies, bool(arbiters))
-    quorum = _quorum(recognised, data, copies, needed)
-    voters = len(members) - len(no_vote)
-    elsewhere = voters // 2 + 1 if arbiters else 0
-    votes = {"majority": voters // 2 + 1, "one": 1, "all": voters, "elsewhere": elsewhere}[software.votes]
-    form = _range(recognised, software.form)
-    if software.leadership == "separate":
-        votes, form = 0, (0, 0)  # there is no group
-    stops = None if software.stops_without_votes is None else _range(recognised, software.stops_without_votes)[1]
+    copies, needed = _copies(recognised, data), copies_needed(recognised, data, bool(arbiters))
+    quorum = _write_quorum(recognised, data, copies, needed)
+    votes = _votes(software, len(members) - len(no_vote), bool(arbiters))
+    stops = _stops_without_votes(recognised)
     if stops == 0 and not arbiters and not no_vote:
         quorum = max(quorum, votes)
     shards = 0
-    if workload.has_quorum:
-        quorum = votes = workload.quorum
+    if main.quorum is not None:
+        quorum = votes = min(main.quorum, main.size)
     elif software.members_copy and data >= MIN_SHARDS:
         shards = max(MIN_SHARDS, data // copies)
         quorum = data + 1 - min(map(len, shards_of(data, shards)))
-    synchronous = (software.synchronous or bool(recognised.found(software.synchronous_if))) and not (
-        arbiters and needed == 1
-    )
+    may_be_synchronous = software.synchronous or bool(recognised.found(software.synchronous_if))
+    synchronous = may_be_synchronous and not (arbiters and needed == 1)
     every_member_has_all = copies == data
     risk_level = quorum if every_member_has_all and synchronous else data - copies + 1
     return GroupRules(
@@ -217,24 +180,52 @@ def _rules(main: SoftwareSet, members: Sequence[Member], no_vote: frozenset[int]
         watched=software.watched,
         stops_without_votes=stops,
         takeover=_takeover(main),
-        form=form,
+        form=(0, 0) if software.leadership == "separate" else _range(recognised, software.form),
         resumes=software.resumes,
         by_address=software.by_address,
         shrinks=software.shrinks,
         by_zone=bool(recognised.found(software.zone_aware)),
         needs_bootstrap=recognised.manual_step("full stop", "lost majority") is not None,
         stays_blocked=recognised.manual_step("lost majority") is not None,
-        joins_empty=recognised.manual_step("lost disk") is None and not _needs_names(main, members),
+        joins_empty=recognised.manual_step("lost disk") is None and not needs_names(main, len(members)),
         copies_stay=software.leadership == "fixed" and not software.wipes_copies,
         unsaved=0 if recognised.found(software.saved_if) else round(software.unsaved * SECOND),
         stale_leader=_range(recognised, software.stale_leader),
         fences=software.synchronous or software.votes == "elsewhere",
-        replication_lag=0 if workload.has_quorum and quorum <= data // 2 else GroupRules().replication_lag,
+        replication_lag=0 if main.quorum is not None and quorum < majority(data) else GroupRules().replication_lag,
     )
 
 
-def _quorum(recognised: Recognised, data: int, copies: int, needed: int) -> int:
-    """How many members must serve so that writes go on."""
+def shards_of(members: int, shards: int) -> tuple[tuple[int, ...], ...]:
+    """Return the ordinals of each shard, the first primary first, as `redis-cli --cluster create` divides them.
+
+    The first members are primaries. The others copy them in turn, the first one of them the last primary.
+    """
+    copies = [*range(shards + 1, members), *range(shards, members)[:1]]
+    return tuple((shard, *copies[shard::shards]) for shard in range(shards))
+
+
+def needs_names(main: Workload, members: int) -> bool:
+    """Whether the members know each other by names that the pods of a Deployment do not keep."""
+    software = main.recognised.software
+    is_group = members > 1 and software.leadership in ("elected", "shared")
+    return is_group and main.kind == "Deployment" and not software.any_name
+
+
+def _votes(software: Software, voters: int, has_arbiters: bool = False) -> int:
+    """How many voters a failover needs; 0 if there is no group, or somebody else decides."""
+    if software.leadership == "separate" or (software.votes == "elsewhere" and not has_arbiters):
+        return 0
+    return {"one": 1, "all": voters}.get(software.votes, majority(voters))
+
+
+def _stops_without_votes(recognised: Recognised) -> Duration | None:
+    wait = recognised.software.stops_without_votes
+    return None if wait is None else _range(recognised, wait)[1]
+
+
+def _write_quorum(recognised: Recognised, data: int, copies: int, needed: int) -> int:
+    """How many members must serve so that all writes go on."""
     software = recognised.software
     if software.writes_anywhere:
         return needed
@@ -253,47 +244,18 @@ def _copies(recognised: Recognised, data: int) -> int:
     return max(1, min(data, round(recognised.settings[setting].number))) if setting else data
 
 
-def _needed(recognised: Recognised, copies: int, has_arbiters: bool) -> int:
-    """How many copies of a piece of data a write needs."""
-    software = recognised.software
-    if software.needed_setting:
-        return min(copies, round(recognised.settings[software.needed_setting].number))
-    if software.needed == "majority" and has_arbiters:
-        return 1
-    return {"majority": copies // 2 + 1, "one": 1, "all": copies}[software.needed]
-
-
-def _takeover(main: SoftwareSet) -> dict[Loss, Range]:
+def _takeover(main: Workload) -> dict[Loss, Range]:
     recognised, software = main.recognised, main.recognised.software
     out: dict[Loss, Range] = {loss: _range(recognised, wait) for loss, wait in software.takeover.items()}
     if recognised.hands_over:
         out["stopped"] = _range(recognised, software.handover_takes)
-    if main.workload.failover:
-        out["hung"] = (main.workload.failover + SECOND, main.workload.failover + 2 * SECOND)
-    if TAKEOVER in main.settings:
-        takes = _duration(main.settings, TAKEOVER, 0)
+    if main.failover:
+        out["hung"] = (main.failover + SECOND, main.failover + 2 * SECOND)
+    if (takes := main.stated_duration(TAKEOVER)) is not None:
         out |= {"killed": (takes, takes), "hung": (takes, takes)}
     return out
-
-
-def _needs_names(main: SoftwareSet, members: Sequence[Member]) -> bool:
-    """Whether the members know each other by names that the pods of a Deployment do not keep."""
-    software = main.recognised.software
-    is_group = len(members) > 1 and software.leadership in ("elected", "shared")
-    return is_group and main.workload.kind == "Deployment" and not software.any_name
-
-
-def _loses_host_name(main: SoftwareSet) -> bool:
-    """Whether the data is in a directory with the name of the host, which changes with each pod."""
-    named = main.recognised.software.host_data_unless
-    has_name = main.workload.kind == "StatefulSet" or main.obj["spec"]["template"]["spec"].get("hostname")
-    return bool(named and main.workload.shared_claim and not has_name and not main.recognised.found(named))
 
 
 def _range(recognised: Recognised, wait: Wait) -> Range:
     low, high = recognised.seconds(wait)
     return round(low * SECOND), round(high * SECOND)
-
-
-def _duration(settings: Mapping[str, str], name: str, default: float) -> Duration:
-    return round((number_of(settings[name], "s", name) if name in settings else default) * SECOND)

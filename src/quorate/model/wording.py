@@ -1,4 +1,6 @@
-"""Durations as a report prints them."""
+"""Durations and lists of names as messages have them."""
+
+from collections.abc import Iterable
 
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.times import duration_text
@@ -9,3 +11,16 @@ def short_duration(duration: Duration) -> str:
     step = SECOND // 10 if duration < MINUTE else SECOND
     text = duration_text(max(step, round(duration / step) * step))
     return text.removesuffix("0s") if text.endswith("m0s") else text
+
+
+MAX_WORDS = 7
+"""So many members are named one by one."""
+
+
+def join_words(words: Iterable[str]) -> str:
+    """Return "a", "a and b", "a, b and c", or "a, b, c and 47 more"."""
+    named = [*words] or [""]
+    if len(named) > MAX_WORDS:
+        named = [*named[:3], f"{len(named) - 3} more"]
+    *start, last = named
+    return f"{', '.join(start)} and {last}" if start else last

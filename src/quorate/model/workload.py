@@ -1,141 +1,454 @@
-"""The StatefulSets and Deployments that are rehearsed: their quorum, readiness probes, claims and update strategy."""
+"""One StatefulSet or Deployment: its software, pods, volumes, probes and update strategy."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 
-from quorate.drills.pod_data import is_folder_of_node, keeps_data
+from quorate.kube.budgets import budgets_selecting
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.pod import Obj, is_finished
 from quorate.kube.selectors import matches
 from quorate.kube.strings import strings_in
 from quorate.kube.times import parse_duration
-from quorate.simulator.runtime.plan import Obj
-from quorate.software.entry import Tells
+from quorate.model.leaders import NO_LEADERS, Leaders
+from quorate.software.configuration import SET_NAME, configuration_of
+from quorate.software.entry import Software, Tells, catalogue
+from quorate.software.recognition import UNKNOWN, Recognised, SettingError, as_software, number_of, recognise
 
 QUORUM = "quorate.dev/quorum"
-"""Annotation on a StatefulSet: how many members must serve. The default is a majority of the replicas."""
-
+"""Annotation on a workload: how many members must serve. Without it the software says so."""
 FAILOVER = "quorate.dev/failover"
-"""Annotation on a StatefulSet: how long its members wait for a leader whose node has lost power, e.g. "30s"."""
-
-
+"""Annotation on a workload: how long its members wait for a leader whose node has lost power, e.g. "30s"."""
+JUDGED_AS = "quorate.dev/judged-as"
+"""Annotation on a workload: its software, an id of the catalogue."""
+SETTINGS = "quorate.dev/settings"
+"""Annotation on a workload: settings of its software, e.g. "takeover=10s,start=30s"."""
 REHEARSED = "rehearsal.quorate.dev/rehearsed"
-"""Annotation on a Deployment that is rehearsed, see quorate.drills.deployments."""
+"""Annotation on a Deployment whose pods are members in a simulation."""
+
+TAKEOVER, START = "takeover", "start"
+"""Settings that all software has."""
+CHOSEN = "your choice"
+CONSENSUS, INTERCHANGEABLE = "consensus", "interchangeable"
+"""The entries for unknown software of which somebody has said how many members must serve: several, or one."""
 RESOURCES = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps"}
+
+REMOTE = frozenset(
+    {
+        "awsElasticBlockStore",
+        "azureDisk",
+        "azureFile",
+        "cephfs",
+        "cinder",
+        "fc",
+        "flexVolume",
+        "gcePersistentDisk",
+        "glusterfs",
+        "iscsi",
+        "nfs",
+        "portworxVolume",
+        "rbd",
+        "vsphereVolume",
+    }
+)
+"""Volumes that are the same wherever the pod runs."""
+SYSTEM_FOLDERS = ("/dev", "/etc", "/lib", "/proc", "/run", "/sys", "/usr", "/var/lib/docker", "/var/log", "/var/run")
+"""Folders of a node that pods mount for other reasons than to keep data."""
 
 
 class AnnotationError(ValueError):
-    """An annotation of a StatefulSet has an invalid value."""
+    """An annotation of a workload has an invalid value."""
 
 
 @dataclass(frozen=True, slots=True)
-class Workload:
-    """A StatefulSet or Deployment that is rehearsed.
+class Judgement:
+    """What the user says about the software of all workloads. It has precedence over their annotations.
 
-    replicas              how many members it has
-    shared_claim          the claim on which all its pods keep their data; "" if each has its own, or none
-    has_readiness_probe   whether any of its containers has one
-    has_volumes           whether its pods have volumes that outlive them
-    stays_on_nodes        whether these are folders of the nodes, which a pod loses when it moves
-    claim_templates       names of its volumeClaimTemplates; a member's data is on all of them
-    first_ordinal         spec.ordinals.start
-    service               its governing Service if the members find each other through it, else ""
-    ordered               podManagementPolicy OrderedReady: each pod is created when the one before is ready
-    on_delete             updateStrategy OnDelete: pods get a new revision only after they are deleted manually
-    partition             how many of the lowest members an update leaves at the old revision
-    failover              how long members wait for a leader whose node has lost power, in microseconds
-    missing_service       its governing Service if members are named by it, but the manifests do not contain it; else ""
-    probe_tolerance       how long its readiness probe may fail before the pod is unready, in microseconds
-    has_quorum            whether the user has said how many members must serve
-    starts_alone          whether a member becomes ready without the others
-    probe_tells           what its readiness probe tells, see quorate.software.entry; None without a probe
+    quorum     members that must serve; None: as the annotation or the software says
+    software   an id of the catalogue; "": recognise it
+    settings   setting -> value as text
     """
 
-    namespace: str
-    name: str
-    replicas: int
-    quorum: int
-    has_readiness_probe: bool
-    claim_templates: tuple[str, ...]
-    first_ordinal: int = 0
-    service: str = ""
-    ordered: bool = False
-    on_delete: bool = False
-    partition: int = 0
-    failover: Duration = 0
-    missing_service: str = ""
-    probe_tolerance: Duration = 30 * SECOND
-    has_quorum: bool = False
-    has_volumes: bool = False
-    stays_on_nodes: bool = False
-    probe_tells: Tells | None = None
-    starts_alone: bool = False
-    kind: str = "StatefulSet"
-    shared_claim: str = ""
+    quorum: int | None = None
+    software: str = ""
+    settings: Mapping[str, str] = field(default_factory=dict)
+
+
+NO_JUDGEMENT = Judgement()
+
+
+class Workload:
+    """A StatefulSet or Deployment, from manifests (without defaults) or from a cluster. Invalid annotations count as absent.
+
+    context         the objects that tell how its software is set up: Services, ConfigMaps and Secrets
+    is_equivalent   whether `obj` only stands for pods that an operator makes without a StatefulSet
+
+    Known for a cluster, see `applications_in`:
+
+    is_live         whether it runs; the members of manifests are taken to be ready
+    pods            those that were read; `pods_read`: whether there are no others
+    budgets         the PodDisruptionBudgets that select the labels of its template
+    role_budgets    those that select pods only by a label that they get while they run, such as role=primary
+    unclaimed       an operator's PVCs that no pod uses: they may be those of missing members
+
+    Set when it joins an application:
+
+    watches         whether its members only decide on the failovers of the others, like Sentinels
+    is_copied       whether the members of another workload replicate from it
+    """
+
+    def __init__(
+        self, obj: Obj, context: Sequence[Obj] = (), judgement: Judgement = NO_JUDGEMENT, *, is_equivalent: bool = False
+    ) -> None:
+        self.obj, self.context, self.judgement, self.is_equivalent = obj, context, judgement, is_equivalent
+        self.kind: str = obj["kind"]
+        self.name: str = obj["metadata"]["name"]
+        self.namespace, self.title = namespace_of(obj), title_of(obj)
+        self.is_live = self.pods_read = self.watches = self.is_copied = False
+        self.pods: Sequence[Obj] = ()
+        self.budgets: Sequence[Obj] = ()
+        self.role_budgets: Sequence[Obj] = ()
+        self.unclaimed: Sequence[str] = ()
+        self.leaders: Leaders = NO_LEADERS
 
     @property
     def resource(self) -> str:
         return RESOURCES[self.kind]
 
     @property
-    def title(self) -> str:
-        return title(self.namespace, self.name)
+    def is_stateful_set(self) -> bool:
+        """Whether it is a StatefulSet object: neither a Deployment, nor what stands for an operator's pods."""
+        return self.kind == "StatefulSet" and not self.is_equivalent
 
     @property
-    def needs_peers(self) -> bool:
-        """Whether its readiness probe passes only with the help of other members."""
-        return self.probe_tells in ("joined", "member", "group") and not self.starts_alone
+    def pod_spec(self) -> Obj:
+        return self.obj["spec"]["template"].get("spec") or {}
+
+    @property
+    def pod_labels(self) -> dict[str, str]:
+        return pod_labels(self.obj)
+
+    # -- members
+
+    @cached_property
+    def replicas(self) -> int:
+        replicas = self.obj["spec"].get("replicas")
+        return 1 if replicas is None else int(replicas)
+
+    @cached_property
+    def size(self) -> int:
+        """How many members it has: its replicas, unless they share data on which only one server can work."""
+        shares_data = self.kind == "Deployment" and self.shared_claim and self.own.software.second_server
+        return min(1, self.replicas) if shares_data else self.replicas
+
+    @cached_property
+    def ordinals(self) -> range:
+        first = (self.obj["spec"].get("ordinals") or {}).get("start") or 0
+        return range(first, first + self.size)
 
     def pod_name(self, ordinal: int) -> str:
         """The name of a member. The pods of a Deployment have other names each time, so theirs are "pg", or "pg pod 1"."""
         if self.kind == "Deployment":
-            return self.name if self.replicas == 1 else f"{self.name} pod {ordinal + 1}"
+            return self.name if self.size == 1 else f"{self.name} pod {ordinal + 1}"
         return f"{self.name}-{ordinal}"
 
+    @cached_property
+    def pods_by_member(self) -> dict[str, Obj]:
+        """Its pods by the names of the members. An operator's pg-1, pg-3 and pg-4 are pg-1 to pg-3 here."""
+        pods = {p["metadata"]["name"]: p for p in self.pods if not is_finished(p)}
+        if not self.is_equivalent:
+            return pods
+        numbered = {int(n): p for name, p in pods.items() if (n := name.removeprefix(f"{self.name}-")).isdecimal()}
+        if len(numbered) != self.replicas:
+            return pods
+        return dict(zip(map(self.pod_name, self.ordinals), (numbered[n] for n in sorted(numbered)), strict=False))
+
     @property
-    def ordinals(self) -> range:
-        return range(self.first_ordinal, self.first_ordinal + self.replicas)
+    def budgets_with_roles(self) -> Sequence[Obj]:
+        """All PodDisruptionBudgets that select some of its pods."""
+        return [*self.budgets, *self.role_budgets]
+
+    # -- updates
+
+    @property
+    def ordered(self) -> bool:
+        """podManagementPolicy OrderedReady: each pod is created when the one before is ready."""
+        return self.kind == "StatefulSet" and self.obj["spec"].get("podManagementPolicy") != "Parallel"
+
+    @property
+    def on_delete(self) -> bool:
+        """updateStrategy OnDelete: pods get a new revision only after they are deleted manually."""
+        return (self.obj["spec"].get("updateStrategy") or {}).get("type") == "OnDelete"
+
+    @property
+    def partition(self) -> int:
+        """How many of the lowest members an update leaves at the old revision."""
+        return ((self.obj["spec"].get("updateStrategy") or {}).get("rollingUpdate") or {}).get("partition") or 0
 
     @property
     def updated_ordinals(self) -> tuple[int, ...]:
         """The ordinals that an update replaces."""
         return tuple(self.ordinals[self.partition :])
 
+    # -- volumes
+
+    @property
+    def claim_templates(self) -> tuple[str, ...]:
+        """The names of its volumeClaimTemplates; a member's data is on all of them."""
+        return tuple(t["metadata"]["name"] for t in self.obj["spec"].get("volumeClaimTemplates") or ())
+
+    @cached_property
+    def shared_claim(self) -> str:
+        """The PVC on which all its pods keep their data; "" if each has its own, or none."""
+        return shared_claim(self.obj)
+
+    @cached_property
+    def has_volumes(self) -> bool:
+        """Whether its pods have volumes that outlive them."""
+        volumes = self.pod_spec.get("volumes") or ()
+        return bool(self.obj["spec"].get("volumeClaimTemplates")) or any(map(keeps_data, volumes))
+
+    @property
+    def stays_on_nodes(self) -> bool:
+        """Whether some are folders of the nodes, which a pod loses when it moves."""
+        return any(map(is_folder_of_node, self.pod_spec.get("volumes") or ()))
+
+    # -- readiness
+
+    @property
+    def has_readiness_probe(self) -> bool:
+        return any("readinessProbe" in c for c in self.pod_spec.get("containers") or ())
+
+    @cached_property
+    def probe_tolerance(self) -> Duration:
+        """How long its readiness probe may fail before the pod is unready."""
+        probes = [c["readinessProbe"] for c in self.pod_spec.get("containers") or () if c.get("readinessProbe")]
+        return min((p.get("periodSeconds", 10) * p.get("failureThreshold", 3) * SECOND for p in probes), default=0)
+
+    @cached_property
+    def probe_tells(self) -> Tells | None:
+        """What its readiness probe tells, see `Tells`; None without a probe."""
+        return self.own.probe_tells()
+
+    @cached_property
+    def needs_peers(self) -> bool:
+        """Whether its readiness probe passes only with the help of other members."""
+        software = self.own.software
+        starts_alone = software.known and (
+            software.starts_alone or software.votes in ("one", "elsewhere") or not _is_group(software)
+        )
+        return self.probe_tells in ("joined", "member", "group") and not starts_alone
+
+    # -- Services
+
+    @cached_property
+    def services(self) -> Sequence[Obj]:
+        """The Services that select the labels of its template."""
+        return [s for s in self._near("Service") if selects(s, self.pod_labels)]
+
+    @cached_property
+    def service_names(self) -> frozenset[str]:
+        return frozenset(service["metadata"].get("name") or "" for service in self.services)
+
+    @cached_property
+    def governing_service(self) -> Obj | None:
+        """The Service that spec.serviceName names; None if there is none."""
+        name = self.obj["spec"].get("serviceName") or ""
+        return next((s for s in self._near("Service") if s["metadata"].get("name") == name), None)
+
+    @cached_property
+    def service(self) -> str:
+        """The governing Service if members find each other by names like "etcd-1.etcd" or "$(POD_NAME).etcd", else ""."""
+        name = self.obj["spec"].get("serviceName") or ""
+        pattern = rf"(?:{re.escape(self.name)}-\d+|[)}}])\.{re.escape(name)}(?![-\w])"
+        return name if name and self._mentions(pattern) else ""
+
+    @cached_property
+    def missing_service(self) -> str:
+        """The governing Service if it is not there although its members need it, else "".
+
+        They do if something uses names that resolve only with it, or if they form a group and have another Service.
+        """
+        name, software = self.obj["spec"].get("serviceName") or "", self.own.software
+        if not name or self.governing_service is not None:
+            return ""
+        is_group = software.known and software.leadership != "separate" and not software.any_name and self.replicas > 1
+        pattern = rf"[\w)}}]\.{re.escape(name)}(?![-\w])|hostname\s+(?:-[fd]|--fqdn|--domain)\b"
+        return name if (is_group and self.services) or self._mentions(pattern) else ""
+
+    def _mentions(self, pattern: str) -> bool:
+        """Whether the pod template or a ConfigMap contains it."""
+        search = re.compile(pattern).search
+        sources = [self.pod_spec, *(o.get("data") for o in self._near("ConfigMap"))]
+        return any(search(text) for source in sources for text in strings_in(source))
+
+    def _near(self, kind: str) -> Iterator[Obj]:
+        return (o for o in self.context if o.get("kind") == kind and namespace_of(o) == self.namespace)
+
+    @property
+    def configuration(self) -> Sequence[Obj]:
+        """The ConfigMaps and Secrets of its context."""
+        return [o for o in self.context if o.get("kind") in ("ConfigMap", "Secret")]
+
+    # -- software
+
+    @cached_property
+    def own(self) -> Recognised:
+        """Its software, by its own configuration and annotations."""
+        configuration, chosen = configuration_of(self.obj, self.context), self._chosen_software
+        known = chosen in catalogue() if chosen else False
+        found = as_software(catalogue()[chosen], configuration, CHOSEN) if known else recognise(configuration)
+        if found.software.id == UNKNOWN and self.quorum is not None:
+            entry = catalogue()[CONSENSUS if self.quorum > 1 else INTERCHANGEABLE]
+            found = as_software(entry, configuration, "its quorum")
+        if found.software.only_in_volumes and not self.has_volumes:
+            found = replace(found, software=replace(found.software, holds_data=False))
+        with suppress(SettingError):
+            found = found.with_settings(self.settings)
+        return found
+
+    @cached_property
+    def recognised(self) -> Recognised:
+        """Its software. Other workloads of its application may tell more: that it is their primary, for example."""
+        return self.own
+
+    @cached_property
+    def quorum(self) -> int | None:
+        """How many members must serve, as the user says; None if nobody has said so."""
+        with suppress(AnnotationError):
+            return self._stated_quorum()
+        return None
+
+    @cached_property
+    def failover(self) -> Duration:
+        """How long members wait for a leader whose node has lost power, as the user says; 0 if nobody has said so."""
+        with suppress(ValueError):
+            return parse_duration(self._annotation(FAILOVER) or "0s")
+        return 0
+
+    @cached_property
+    def settings(self) -> Mapping[str, str]:
+        """The settings that the user has given, as text."""
+        pairs = (part.partition("=") for part in (self._annotation(SETTINGS) or "").split(",") if part.strip())
+        return {**{name.strip(): value.strip() for name, _, value in pairs}, **self.judgement.settings}
+
+    def stated_duration(self, setting: str) -> Duration | None:
+        """Return the user's value of TAKEOVER or START; None if there is no valid one."""
+        with suppress(KeyError, SettingError):
+            return round(number_of(self.settings[setting], "s") * SECOND)
+        return None
+
+    def check(self) -> None:
+        """Raise AnnotationError or SettingError if the annotations or the judgement have an invalid value."""
+        self._stated_quorum()
+        try:
+            if (failover := self._annotation(FAILOVER)) is not None:
+                parse_duration(failover)
+        except ValueError as error:
+            raise AnnotationError(f"StatefulSet {self.name}: annotation {FAILOVER}: {error}") from None
+        if (chosen := self._chosen_software) and chosen not in catalogue():
+            raise SettingError(f'software "{chosen}" is not known (there are {", ".join(sorted(catalogue()))})')
+        self.own.with_settings(self.settings)
+        for name in sorted({TAKEOVER, START} & self.settings.keys()):
+            number_of(self.settings[name], "s", name)
+
+    @cached_property
+    def problem(self) -> str:
+        """What `check` says; "" if all is valid."""
+        try:
+            self.check()
+        except (AnnotationError, SettingError) as error:
+            return str(error)
+        return ""
+
+    def _annotation(self, key: str) -> str | None:
+        value = (self.obj["metadata"].get("annotations") or {}).get(key)
+        return None if value is None else str(value)
+
+    @property
+    def _chosen_software(self) -> str:
+        return (self.judgement.software or self._annotation(JUDGED_AS) or "").lower()
+
+    def _stated_quorum(self) -> int | None:
+        quorum, annotation = self.judgement.quorum, self._annotation(QUORUM)
+        if quorum is None and annotation is not None:
+            try:
+                quorum = int(annotation)
+            except ValueError:
+                message = f'StatefulSet {self.name}: annotation {QUORUM} is "{annotation}", not a number'
+                raise AnnotationError(message) from None
+        if quorum is not None and self.replicas and not 1 <= quorum <= self.replicas:
+            count = "1 replica" if self.replicas == 1 else f"{self.replicas} replicas"
+            raise AnnotationError(f"StatefulSet {self.name}: a quorum of {quorum} is not possible with {count}")
+        return quorum
+
+    # -- its role among several workloads
+
+    def plays(self, pattern: str) -> bool:
+        """Whether the configuration or the name shows that its members have the role that the pattern describes."""
+        return bool(
+            pattern and (self.recognised.configuration.find(pattern, own=True) or re.search(pattern, self.name))
+        )
+
+    @property
+    def is_arbiter(self) -> bool:
+        return self.watches or self.plays(self.recognised.software.arbiter)
+
+    @cached_property
+    def own_text(self) -> str:
+        """All that its pod template has or mentions, in lower case."""
+        return "\n".join(t.text for t in self.own.configuration.texts if t.own).lower()
+
+    @cached_property
+    def cluster_name(self) -> tuple[str, bool]:
+        """The name of its cluster, and whether the configuration gives it, not only the name of the StatefulSet."""
+        pattern, find = self.recognised.software.groups_by, self.recognised.configuration.find
+        found = (find(pattern, own=True) or find(pattern)) if pattern else None
+        if found is None:
+            return "", False
+        return next((g for g in found[0].groups() if g), ""), found[1] != SET_NAME
+
+    @property
+    def is_stateful(self) -> bool:
+        """Of a Deployment: whether its software is known and holds data; of unknown software, whether it mounts a PVC."""
+        if self.kind != "Deployment" or self._annotation(JUDGED_AS) is not None:
+            return True
+        found = recognise(self.own.configuration) if self.quorum or self.own.software.only_in_volumes else self.own
+        if not found.software.known:
+            return bool(self.shared_claim)
+        # A script that looks after a database often has its image, but no port and no Service.
+        is_server = any(c.get("ports") or not c.get("command") for c in self.pod_spec["containers"])
+        serves = is_server or bool(self.shared_claim or self.services)
+        return found.holds_data and not found.software.web_application and serves
+
+
+def _is_group(software: Software) -> bool:
+    return software.leadership in ("elected", "shared")
+
 
 def is_rehearsed(obj: Obj) -> bool:
-    """Whether the object's pods are members of an application."""
+    """Whether the object's pods are members of an application in a simulation."""
     if obj["kind"] == "Deployment":
         return REHEARSED in (obj["metadata"].get("annotations") or {})
     return bool(obj["kind"] == "StatefulSet")
 
 
-def shared_claim(obj: Obj) -> str:
-    """Return the claim that the pod template names, so that all pods have the same; "" if there is none.
-
-    If a StatefulSet has volumeClaimTemplates, its data is there.
-    """
-    return "" if obj["spec"].get("volumeClaimTemplates") else next(named_claims(obj), "")
-
-
-def named_claims(obj: Obj) -> Iterator[str]:
-    """Yield the claims that the pod template names."""
-    return claims_of_pod(obj["spec"]["template"])
-
-
-def claims_of_pod(pod: Obj) -> Iterator[str]:
-    """Yield the claims that a pod or a pod template mounts."""
-    for volume in pod["spec"].get("volumes") or ():
-        if name := (volume.get("persistentVolumeClaim") or {}).get("claimName"):
-            yield str(name)
+def as_rehearsed(obj: Obj) -> Obj:
+    """Return a StatefulSet as it is, and a Deployment with the annotation that makes its pods members."""
+    if obj["kind"] != "Deployment":
+        return obj
+    meta = obj["metadata"]
+    return {**obj, "metadata": {**meta, "annotations": {**(meta.get("annotations") or {}), REHEARSED: "true"}}}
 
 
 def title(namespace: str, name: str) -> str:
     return name if namespace == "default" else f"{namespace}/{name}"
 
 
-def title_of(stateful_set: Obj) -> str:
-    return title(namespace_of(stateful_set), stateful_set["metadata"]["name"])
+def title_of(obj: Obj) -> str:
+    return title(namespace_of(obj), obj["metadata"]["name"])
 
 
 def namespace_of(obj: Obj) -> str:
@@ -143,128 +456,49 @@ def namespace_of(obj: Obj) -> str:
     return (obj.get("metadata") or {}).get("namespace") or "default"
 
 
-def workload_of(stateful_set: Obj, quorum: int | None = None, objects: Sequence[Obj] = ()) -> Workload:
-    """Return the workload that a StatefulSet or Deployment describes.
+def pod_labels(obj: Obj) -> dict[str, str]:
+    """Return the labels of the pods that a controller makes."""
+    template = (obj.get("spec") or {}).get("template")
+    return ((template.get("metadata") or {}).get("labels") or {}) if isinstance(template, dict) else {}
 
-    `quorum` overrides the annotation. `objects` are all objects of the manifests. Raises AnnotationError.
+
+def selects(service: Obj, labels: Mapping[str, str]) -> bool:
+    """Whether a Service selects pods with these labels. One without a selector selects none."""
+    selector = (service.get("spec") or {}).get("selector")
+    return bool(selector) and matches({"matchLabels": selector}, labels)
+
+
+def budgets_for(objects: Sequence[Obj], workload: Obj) -> list[Obj]:
+    """Return the PodDisruptionBudgets among these objects that select the workload's pods."""
+    near = (o for o in objects if o["kind"] == "PodDisruptionBudget" and namespace_of(o) == namespace_of(workload))
+    return budgets_selecting(near, pod_labels(workload))
+
+
+def shared_claim(obj: Obj) -> str:
+    """Return the PVC that the pod template names, so that all pods have the same; "" if there is none.
+
+    If a StatefulSet has volumeClaimTemplates, its data is there.
     """
-    meta, spec = stateful_set["metadata"], stateful_set["spec"]
-    replicas = spec.get("replicas")
-    replicas = 1 if replicas is None else replicas
-    strategy = spec.get("updateStrategy") or {}
-    pod_spec = spec["template"]["spec"]
-    return Workload(
-        namespace=namespace_of(stateful_set),
-        name=meta["name"],
-        replicas=replicas,
-        quorum=_quorum(stateful_set, replicas, quorum),
-        has_readiness_probe=any("readinessProbe" in c for c in pod_spec.get("containers") or ()),
-        claim_templates=tuple(t["metadata"]["name"] for t in spec.get("volumeClaimTemplates") or ()),
-        first_ordinal=(spec.get("ordinals") or {}).get("start") or 0,
-        service=peer_service(stateful_set, objects),
-        ordered=stateful_set["kind"] == "StatefulSet" and spec.get("podManagementPolicy") != "Parallel",
-        on_delete=strategy.get("type") == "OnDelete",
-        partition=(strategy.get("rollingUpdate") or {}).get("partition") or 0,
-        failover=_failover(meta),
-        missing_service=missing_service(stateful_set, objects),
-        probe_tolerance=_probe_tolerance(pod_spec),
-        stays_on_nodes=any(map(is_folder_of_node, pod_spec.get("volumes") or ())),
-        has_volumes=bool(spec.get("volumeClaimTemplates")) or any(map(keeps_data, pod_spec.get("volumes") or ())),
-        has_quorum=quorum is not None or QUORUM in (meta.get("annotations") or {}),
-        kind=stateful_set["kind"],
-        shared_claim=shared_claim(stateful_set),
-    )
+    return "" if obj["spec"].get("volumeClaimTemplates") else next(iter(named_claims(obj)), "")
 
 
-def _probe_tolerance(pod_spec: Obj) -> Duration:
-    probes = [c["readinessProbe"] for c in pod_spec.get("containers") or () if c.get("readinessProbe")]
-    return min((p.get("periodSeconds", 10) * p.get("failureThreshold", 3) * SECOND for p in probes), default=0)
+def named_claims(obj: Obj) -> list[str]:
+    """Return the PVCs that the pod template names."""
+    return claims_of(obj["spec"]["template"])
 
 
-def _quorum(stateful_set: Obj, replicas: int, quorum: int | None) -> int:
-    name = stateful_set["metadata"]["name"]
-    annotation = (stateful_set["metadata"].get("annotations") or {}).get(QUORUM)
-    if quorum is None and annotation is not None:
-        try:
-            quorum = int(annotation)
-        except ValueError:
-            raise AnnotationError(f'StatefulSet {name}: annotation {QUORUM} is "{annotation}", not a number') from None
-    if quorum is None:
-        quorum = replicas // 2 + 1
-    if replicas and not 1 <= quorum <= replicas:
-        count = "1 replica" if replicas == 1 else f"{replicas} replicas"
-        raise AnnotationError(f"StatefulSet {name}: a quorum of {quorum} is not possible with {count}")
-    return quorum
+def claims_of(pod: Obj) -> list[str]:
+    """Return the PVCs that a pod or a pod template mounts and that outlive it."""
+    sources = (volume.get("persistentVolumeClaim") or {} for volume in (pod.get("spec") or {}).get("volumes") or ())
+    return [str(source["claimName"]) for source in sources if source.get("claimName")]
 
 
-def _failover(meta: Obj) -> Duration:
-    annotation = (meta.get("annotations") or {}).get(FAILOVER)
-    try:
-        return parse_duration(annotation) if annotation is not None else 0
-    except ValueError as error:
-        raise AnnotationError(f"StatefulSet {meta['name']}: annotation {FAILOVER}: {error}") from None
+def keeps_data(volume: Obj) -> bool:
+    """Whether a volume of a pod template outlives the pod."""
+    return "persistentVolumeClaim" in volume or not REMOTE.isdisjoint(volume) or is_folder_of_node(volume)
 
 
-def peer_service(stateful_set: Obj, objects: Sequence[Obj]) -> str:
-    """Return the governing Service if the members find each other through it, else "".
-
-    They do if the pod template or a ConfigMap in the same namespace contains a name like "etcd-1.etcd" or "$(POD_NAME).etcd".
-    """
-    service = stateful_set["spec"].get("serviceName")
-    if not service:
-        return ""
-    set_name = re.escape(stateful_set["metadata"]["name"])
-    peer_name = re.compile(rf"(?:{set_name}-\d+|[)}}])\.{re.escape(service)}(?![-\w])")
-    namespace = namespace_of(stateful_set)
-    sources: list[Any] = [stateful_set["spec"]["template"].get("spec")]
-    sources += [o.get("data") for o in objects if o.get("kind") == "ConfigMap" and namespace_of(o) == namespace]
-    return service if any(peer_name.search(text) for source in sources for text in strings_in(source)) else ""
-
-
-def missing_service(stateful_set: Obj, objects: Sequence[Obj], is_group: bool = False) -> str:
-    """Return the governing Service if its members need it and the manifests have none; "" if they have, or do not need it.
-
-    `is_group`: the members look for each other. Then it is missing if the manifests have another Service for the same pods.
-    """
-    name, namespace = stateful_set["spec"].get("serviceName") or "", namespace_of(stateful_set)
-    if any((o["kind"], o["metadata"].get("name"), namespace_of(o)) == ("Service", name, namespace) for o in objects):
-        return ""
-    is_needed = _is_in_names(stateful_set, objects, name) or (is_group and any(services_of(stateful_set, objects)))
-    return name if is_needed else ""
-
-
-def _is_in_names(stateful_set: Obj, objects: Sequence[Obj], service: str) -> bool:
-    """Whether something uses names that resolve only with this Service, such as "etcd-1.etcd" or the output of hostname -f."""
-    if not service:
-        return False
-    name = re.compile(rf"[\w)}}]\.{re.escape(service)}(?![-\w])|hostname\s+(?:-[fd]|--fqdn|--domain)\b")
-    namespace = namespace_of(stateful_set)
-    sources = [stateful_set["spec"]["template"].get("spec")]
-    sources += [o.get("data") for o in objects if o.get("kind") == "ConfigMap" and namespace_of(o) == namespace]
-    return any(name.search(text) for source in sources for text in strings_in(source))
-
-
-def services_of(workload: Obj, objects: Sequence[Obj]) -> Iterator[str]:
-    """Yield the names of the Services that select its pods."""
-    labels = (workload["spec"]["template"].get("metadata") or {}).get("labels") or {}
-    for service in (o for o in objects if o["kind"] == "Service" and namespace_of(o) == namespace_of(workload)):
-        selector = (service.get("spec") or {}).get("selector")
-        if selector and matches({"matchLabels": selector}, labels):
-            yield service["metadata"].get("name") or ""
-
-
-def budgets_for(objects: Sequence[Obj], stateful_set: Obj) -> list[Obj]:
-    """Return the PodDisruptionBudgets that select the StatefulSet's pods."""
-    template = stateful_set["spec"]["template"].get("metadata") or {}
-    metadata = {"labels": template.get("labels") or {}, "namespace": namespace_of(stateful_set)}
-    return budgets_of_pod((o for o in objects if o["kind"] == "PodDisruptionBudget"), {"metadata": metadata})
-
-
-def budgets_of_pod(budgets: Iterable[Obj], pod: Obj) -> list[Obj]:
-    """Return the PodDisruptionBudgets that select this pod."""
-    labels = pod["metadata"].get("labels") or {}
-    return [
-        b
-        for b in budgets
-        if namespace_of(b) == namespace_of(pod) and matches((b.get("spec") or {}).get("selector"), labels)
-    ]
+def is_folder_of_node(volume: Obj) -> bool:
+    """Whether data stays on the node when the pod moves to another one."""
+    folder = (volume.get("hostPath") or {}).get("path", "")
+    return folder != "" and not any(f"{folder}/".startswith(f"{system}/") for system in SYSTEM_FOLDERS)

@@ -4,10 +4,10 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from quorate.drills.unavailability import join_words
 from quorate.kube.selectors import matches
 from quorate.kube.strings import strings_in
 from quorate.model.manifests import Manifest, name_of
+from quorate.model.wording import join_words
 from quorate.model.workload import Workload, budgets_for, is_rehearsed, named_claims, namespace_of
 from quorate.simulator.runtime.plan import Obj
 
@@ -82,7 +82,7 @@ def _claims_of_several(manifests: Sequence[Manifest]) -> Iterator[str]:
 
 def _one_volume_for_all(manifest: Manifest, workload: Workload) -> Iterator[str]:
     pods = manifest.obj["spec"].get("replicas", 1)
-    if workload.shared_claim and pods > workload.replicas:
+    if workload.shared_claim and pods > workload.size:
         yield (
             f"{manifest.source}: the {pods} pods of {workload.title} share the volume of claim {workload.shared_claim}, on which "
             "only one server can work: it is judged as one member (replicas: 1)"
@@ -138,12 +138,12 @@ def _rules_without_pods(manifest: Manifest, workload: Workload, pods: PodLabels)
 def _peers_named_before_creation(manifest: Manifest, workload: Workload) -> Iterator[str]:
     """Find the deadlock of OrderedReady: the first member waits for the others, which are created when it is ready."""
     parallel = manifest.obj["spec"].get("podManagementPolicy") == "Parallel"
-    if parallel or not workload.needs_peers or workload.replicas < 2:
+    if parallel or not workload.needs_peers or workload.size < 2:
         return
     names = [f"{workload.pod_name(o)}." for o in workload.ordinals]
     if any(all(name in text for name in names) for text in strings_in(manifest.obj["spec"]["template"]["spec"])):
-        first = workload.pod_name(workload.first_ordinal)
-        second = workload.pod_name(workload.first_ordinal + 1)
+        first = workload.pod_name(workload.ordinals.start)
+        second = workload.pod_name(workload.ordinals.start + 1)
         yield (
             f"{manifest.source}: the configuration of {first} names all members, but OrderedReady creates {second} only when "
             f"{first} is ready: if its readiness probe requires a quorum, {NEVER_STARTS} "
@@ -153,7 +153,7 @@ def _peers_named_before_creation(manifest: Manifest, workload: Workload) -> Iter
 
 def _service(manifests: Sequence[Manifest], workload: Workload) -> Iterator[str]:
     """Check the Service through which the members resolve each other's names."""
-    if not workload.service or workload.replicas < 2:
+    if not workload.service or workload.size < 2:
         return
     for manifest in manifests:
         obj = manifest.obj

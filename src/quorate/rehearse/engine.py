@@ -10,9 +10,9 @@ from quorate.drills.ports import CreateWorld, Mapper
 from quorate.drills.timeline import Timeline
 from quorate.drills.trial import NO_RECORDING, DrillResult, Recording, Trial, drill_tasks, run_drill
 from quorate.drills.verdict import Outcome
-from quorate.model.application import NO_JUDGEMENT, Application, Judgement
+from quorate.model.application import Application
 from quorate.model.manifests import Manifest
-from quorate.model.workload import is_rehearsed, title_of
+from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
 from quorate.rehearse.fix_evaluation import FixEvaluation, evaluate_fixes
 
 if TYPE_CHECKING:

@@ -10,9 +10,9 @@ from quorate.drills.drill import Drill, drill_named
 from quorate.drills.ports import Mapper
 from quorate.drills.severity import Case, Outcomes, by_drill, improvement, severity, verdict_texts
 from quorate.drills.trial import Trial, drill_task, run_drill
-from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import Outcome
 from quorate.model.manifests import Manifest
+from quorate.model.wording import join_words
 from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.fixes import Fix, ManifestChange, can_change, combine, failing_sets, publish

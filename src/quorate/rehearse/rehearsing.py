@@ -15,12 +15,11 @@ from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.claims import DEFAULT_CLASS
 from quorate.kube.node_labels import HOSTNAME, ZONE
-from quorate.model.application import NO_JUDGEMENT, Judgement
 from quorate.model.manifests import Manifest, latest
 from quorate.model.operator_sets import with_equivalent_sets
 from quorate.model.references import DRIVER
 from quorate.model.retired_versions import read_as_successors
-from quorate.model.workload import is_rehearsed, shared_claim
+from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, shared_claim
 from quorate.rehearse.chart_values.offering import offer_values
 from quorate.rehearse.chart_values.replication import offer_replication
 from quorate.rehearse.engine import Report, rehearse

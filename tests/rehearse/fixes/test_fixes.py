@@ -12,7 +12,6 @@ from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED, is_rehearsed
 from quorate.rehearse.fixes import combine, proposers
-from quorate.rehearse.fixes.budget import allowed_disruptions
 
 
 def given_of(etcd):
@@ -184,25 +183,6 @@ def test_a_budget_of_an_old_version_is_updated_where_it_stands(etcd) -> None:
     fix = proposed(etcd, "budget")
     assert fix.title == "Write policy/v1 in PodDisruptionBudget etcd" and fix.changes[0].position == 1
     assert fix.changes[0].new["apiVersion"] == "policy/v1" and fix.changes[0].new["spec"] == spec
-
-
-@pytest.mark.parametrize(
-    ("spec", "replicas", "allowed"),
-    [
-        ({"maxUnavailable": 1}, 3, 1),
-        ({"maxUnavailable": 5}, 3, 3),
-        ({"maxUnavailable": 0}, 3, 0),
-        ({"minAvailable": 2}, 3, 1),
-        ({"minAvailable": "50%"}, 3, 1),
-        ({"minAvailable": "100%"}, 3, 0),
-        ({"maxUnavailable": "34%"}, 3, 2),
-        ({"maxUnavailable": "33%"}, 3, 1),
-        ({"minAvailable": 4}, 3, -1),
-        ({}, 3, 3),
-    ],
-)
-def test_allowed_disruptions(spec, replicas: int, allowed: int) -> None:
-    assert allowed_disruptions(spec, replicas) == allowed
 
 
 @pytest.mark.parametrize(

@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 
 from quorate.drills.models.copies import MemberState
-from quorate.drills.models.sharded import ShardedGroup, shards_of
+from quorate.drills.models.sharded import ShardedGroup
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.model.replication import GroupRules
+from quorate.model.replication import GroupRules, shards_of
 
 RULES = GroupRules(
     "shared",

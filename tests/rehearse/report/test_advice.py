@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from quorate.drills.verdict import Outcome
-from quorate.model.application import NO_JUDGEMENT
-from quorate.model.grouping import application_specs
+from quorate.model.application import applications_of
+from quorate.model.workload import Workload
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import FixEvaluation
 from quorate.rehearse.report.advice import what_to_do
@@ -24,7 +24,7 @@ def report(image: str, command: str = "", claims: bool = True, replicas: int = 3
             "volumeClaimTemplates": [{"metadata": {"name": "data"}}] if claims else [],
         },
     }
-    specs = application_specs([stateful_set], [stateful_set], NO_JUDGEMENT)
+    specs = applications_of([Workload(stateful_set)])
     outcome = Outcome("db", "pod-delete", "fail", 1.0, 0, 0, 0, 0, "")
     return Report(0, tuple(specs), (), (outcome,), ("db.yaml:1",))
 

@@ -1,5 +1,6 @@
 """The page of a report, in a real browser where there is one."""
 
+import copy
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -44,9 +45,9 @@ def test_text_from_manifests_is_no_markup(recorded: Report) -> None:
     timelines = tuple(
         replace(t, members={evil: next(iter(t.members.values()))}, steps=((0, evil),)) for t in recorded.timelines
     )
-    workloads = tuple(
-        replace(w, workloads=(replace(w.workloads[0], name=evil),), judged_as=evil) for w in recorded.workloads
-    )
+    workloads = copy.deepcopy(recorded.workloads)
+    for application in workloads:
+        application.workloads[0].name = application.workloads[0].title = application.judged_as = evil
     sources = (evil,) * len(recorded.sources)
     text = html(
         replace(

@@ -12,8 +12,8 @@ from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
 from quorate.diagnose.case import plural
-from quorate.drills.unavailability import join_words
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.wording import join_words
 
 MAX_CHECKS = 8
 """More checks that could not tell for one reason are only counted."""

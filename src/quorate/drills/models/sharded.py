@@ -13,16 +13,7 @@ from quorate.drills.models.group import Group
 from quorate.drills.models.history import GroupReport, length
 from quorate.drills.models.intervals import Intervals
 from quorate.kube.clock import Duration, Instant
-from quorate.model.replication import GroupRules
-
-
-def shards_of(members: int, shards: int) -> tuple[tuple[int, ...], ...]:
-    """Return the ordinals of each shard, the first primary first, as `redis-cli --cluster create` divides them.
-
-    The first members are primaries. The others copy them in turn, the first one of them the last primary.
-    """
-    copies = [*range(shards + 1, members), *range(shards, members)[:1]]
-    return tuple((shard, *copies[shard::shards]) for shard in range(shards))
+from quorate.model.replication import GroupRules, shards_of
 
 
 class ShardedGroup:

@@ -7,7 +7,7 @@ from quorate.drills.not_ready_reason import shorten
 from quorate.drills.steps.arguments import Members, Time
 from quorate.drills.steps.errors import StepError
 from quorate.drills.steps.members import begin_empty
-from quorate.drills.unavailability import join_words
+from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting, has_failed_sync
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.node_labels import HOSTNAME, ZONE
@@ -15,8 +15,7 @@ from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import parse_duration
-from quorate.model.wording import short_duration
-from quorate.model.workload import budgets_of_pod
+from quorate.model.wording import join_words, short_duration
 from quorate.simulator.nodes.simulated.node import healthy_conditions, internal_ip
 from quorate.simulator.runtime.plan import Obj
 
@@ -164,18 +163,21 @@ def evict_all(run: "DrillRunner", nodes: list[str], deadline: Instant) -> str | 
             reason = next((refusals[k] for p in remaining if (k := p["metadata"]["name"]) in refusals), "")
             waited = short_duration(run.world.now - started)
             if budget := _prohibitive_budget(run, remaining):
-                name, expected = budget["metadata"]["name"], budget["status"]["expectedPods"]
-                number = f"all {expected} pods" if expected > 1 else "its only pod"
-                return f"{pods} after {waited}, and would forever: PodDisruptionBudget {name} requires {number}"
+                number = f"all {budget.pods} pods" if budget.pods > 1 else "its only pod"
+                return f"{pods} after {waited}, and would forever: PodDisruptionBudget {budget.name} requires {number}"
             return f"{pods} after {waited}{': ' + reason if reason else ''}"
         run.world.run_for(EVICTION_RETRY)
     return None
 
 
-def _prohibitive_budget(run: "DrillRunner", pods: list[Obj]) -> Obj | None:
+def _prohibitive_budget(run: "DrillRunner", pods: list[Obj]) -> Budget | None:
     """The budget that lets none of these pods be evicted, even if all are healthy."""
-    budgets = (b for pod in pods for b in budgets_of_pod(run.world.reader.list("poddisruptionbudgets.policy"), pod))
-    return next((b for b in budgets if 0 < b["status"]["expectedPods"] <= b["status"]["desiredHealthy"]), None)
+    for meta in (pod["metadata"] for pod in pods):
+        for obj in budgets_selecting(run.world.reader.list(BUDGETS, meta["namespace"]), meta.get("labels")):
+            budget = Budget(obj, run.workload.replicas)
+            if not (budget.allowed_when_healthy or has_failed_sync(obj)):
+                return budget
+    return None
 
 
 def _evictable(run: "DrillRunner", node: str) -> list[Obj]:

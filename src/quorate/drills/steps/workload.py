@@ -6,7 +6,7 @@ from quorate.drills.members import BAD, REVISION
 from quorate.drills.steps import arguments
 from quorate.drills.steps.arguments import Number, Time
 from quorate.drills.steps.errors import NotApplicableError
-from quorate.drills.unavailability import join_words
+from quorate.model.wording import join_words
 
 if TYPE_CHECKING:
     from quorate.drills.drill_runner import DrillRunner
@@ -21,7 +21,7 @@ def update(run: "DrillRunner", revision: arguments.Revision = "good") -> None:
             f"updateStrategy.rollingUpdate.partition {workload.partition} keeps every member at its revision: "
             "an update changes nothing"
         )
-    if len(updated) < workload.replicas:
+    if len(updated) < workload.size:
         run.log.notes.append(f"partition {workload.partition} keeps {_kept(run)} at the old revision")
     run.old_template = run.workload_object()["spec"]["template"]
     run.updates += 1

@@ -9,10 +9,9 @@ from shlex import quote
 from typing import Any
 
 from quorate.drills.verdict import Outcome
-from quorate.model.application import NO_JUDGEMENT, Application
-from quorate.model.grouping import application_specs
+from quorate.model.application import Application, applications_of
 from quorate.model.manifests import Manifest
-from quorate.model.workload import is_rehearsed, title_of
+from quorate.model.workload import Workload, is_rehearsed, title_of
 from quorate.simulator.runtime.plan import Obj
 
 REPLICATE = "replicate"
@@ -100,7 +99,7 @@ def application_at(manifests: tuple[Manifest, ...], position: int) -> Applicatio
         if len(_applications) >= 64:
             _applications.clear()
         objects = [m.obj for m in manifests]
-        specs = application_specs([o for o in objects if is_rehearsed(o)], objects, NO_JUDGEMENT)
+        specs = applications_of([Workload(o, objects) for o in objects if is_rehearsed(o)])
         _applications[key] = manifests, specs  # the manifests stay alive, so that no other object gets their identity
     title = title_of(manifests[position].obj)
     return next((s for s in _applications[key][1] if title in (w.title for w in s.workloads)), None)

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 
 from quorate.drills.member_sets import selector_of_members, sets_of_members
-from quorate.drills.unavailability import join_words
-from quorate.kube.int_or_percent import scaled_value
+from quorate.kube.budgets import allowed_evictions
 from quorate.model.application import Application, who_must_serve
 from quorate.model.manifests import Manifest
+from quorate.model.wording import join_words
 from quorate.model.workload import budgets_for, namespace_of, title_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at
 from quorate.simulator.runtime.plan import Obj
@@ -34,7 +34,7 @@ def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
         return None  # the API server evicts no pod with two budgets; only the user knows which one to delete
     budget = budgets[0]
     replicas = stateful_set["spec"].get("replicas", 1)
-    allowed = allowed_disruptions(budget["spec"], replicas)
+    allowed = allowed_evictions(budget, replicas)
     others = {k: v for k, v in budget["spec"].items() if k not in ("minAvailable", "maxUnavailable")}
     new = {**budget, "apiVersion": API_VERSION, "spec": {"maxUnavailable": 1, **others}}
     if 1 <= allowed <= _tolerated(spec, stateful_set):
@@ -77,11 +77,4 @@ def _tolerated(spec: Application, stateful_set: Obj) -> int:
     """Return how many members of this set may be away at once, at least one. Those of other sets may have other tasks."""
     names = [m.name for m in spec.members if m.workload.title == title_of(stateful_set)]
     enough = [n for n in range(1, len(names) + 1) if spec.are_enough_without(names[:n])]
-    return max(1, min(spec.replicas - spec.quorum, len(enough)))
-
-
-def allowed_disruptions(spec: Obj, replicas: int) -> int:
-    """Return how many of the replicas may be evicted if all are healthy. Percentages are rounded up, as the controller does."""
-    if spec.get("maxUnavailable") is not None:
-        return min(replicas, scaled_value(spec["maxUnavailable"], replicas, round_up=True))
-    return replicas - scaled_value(spec.get("minAvailable") or 0, replicas, round_up=True)
+    return max(1, min(spec.replicas - spec.needed_for_writes, len(enough)))

@@ -1,7 +1,7 @@
 """Use podManagementPolicy Parallel: a revert then replaces a broken pod instead of waiting for it (kubernetes/kubernetes#67250)."""
 
 from quorate.model.manifests import Manifest
-from quorate.model.workload import workload_of
+from quorate.model.workload import Workload
 from quorate.rehearse.fixes import Fix, application_at, change_spec, how_to_replace
 
 RANK = 6
@@ -9,7 +9,7 @@ RANK = 6
 
 def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     stateful_set = manifests[position].obj
-    workload = workload_of(stateful_set)
+    workload = Workload(stateful_set)
     spec = stateful_set["spec"]
     if workload.replicas < 2 or spec.get("podManagementPolicy") == "Parallel" or workload.on_delete:
         return None

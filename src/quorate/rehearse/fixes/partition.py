@@ -1,7 +1,7 @@
 """Remove the partition: without a reminder, the members below it keep the old revision for good."""
 
 from quorate.model.manifests import Manifest
-from quorate.model.workload import workload_of
+from quorate.model.workload import Workload
 from quorate.rehearse.fixes import Fix, change_spec
 
 RANK = 9
@@ -9,7 +9,7 @@ RANK = 9
 
 def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     stateful_set = manifests[position].obj
-    workload = workload_of(stateful_set)
+    workload = Workload(stateful_set)
     if not workload.partition:
         return None
     strategy = {**stateful_set["spec"]["updateStrategy"], "rollingUpdate": {"partition": 0}}

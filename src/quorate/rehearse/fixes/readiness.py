@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from quorate.drills.member_sets import main_container
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.manifests import Manifest
-from quorate.model.workload import namespace_of, workload_of
+from quorate.model.workload import Workload, namespace_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import image_name
@@ -67,7 +67,7 @@ def _probes_only_itself(sidecar: Obj, main: Obj) -> bool:
 
 def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     stateful_set = manifests[position].obj
-    workload = workload_of(stateful_set)
+    workload = Workload(stateful_set)
     if probed_containers(stateful_set):
         return None
     containers = stateful_set["spec"]["template"]["spec"]["containers"]

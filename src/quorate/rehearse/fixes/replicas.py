@@ -10,12 +10,12 @@ RANK = 5
 def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     stateful_set = manifests[position].obj
     spec = application_at(manifests, position)
-    if spec is None or len(spec.workloads) > 1 or not spec.grows or spec.workloads[0].has_quorum:
+    if spec is None or len(spec.workloads) > 1 or not spec.grows or spec.workloads[0].quorum:
         return None
     copies = spec.recognised.settings.get(spec.software.copies)
     if copies is not None and copies.number < 2:
         return None  # further members would divide the data, so that each of them is missed
-    if spec.replicas >= 3 or spec.replicas - spec.quorum >= 1:
+    if spec.replicas >= 3 or spec.replicas - spec.needed_for_writes >= 1:
         return None
     return Fix(
         "replicas",

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.member_sets import pod_labels, selector_of_members, sets_of_members
+from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
-from quorate.model.workload import title_of
+from quorate.model.workload import pod_labels, title_of
 from quorate.rehearse.fixes import Fix, application_at, change_pod_spec
 from quorate.simulator.runtime.plan import Obj
 

@@ -9,7 +9,7 @@ from quorate.kube.images import full_name
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.patch.difference import strategic_difference
 from quorate.model.manifests import Manifest
-from quorate.model.workload import title_of, workload_of
+from quorate.model.workload import Workload, title_of
 from quorate.rehearse.fixes import (
     Fix,
     ManifestChange,
@@ -52,7 +52,7 @@ LASTING = {"persistentVolumeClaim", "ephemeral", "hostPath", "nfs", "csi", "iscs
 
 def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     stateful_set = manifests[position].obj
-    workload = workload_of(stateful_set)
+    workload = Workload(stateful_set)
     if not workload.claim_templates:
         if not _needs_claims(manifests, position):
             return None

@@ -1,7 +1,7 @@
 """Let a workload that is restricted to one zone use all zones, so that it survives the loss of that zone."""
 
 from quorate.model.manifests import Manifest
-from quorate.model.workload import workload_of
+from quorate.model.workload import Workload
 from quorate.rehearse.fixes import Fix, ManifestChange, change_pod_spec
 from quorate.rehearse.fixes.spread import STEPS as PLACEMENT_STEPS
 from quorate.rehearse.fixes.spread import ZONE
@@ -14,7 +14,7 @@ OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
 
 def propose(manifests: tuple[Manifest, ...], position: int) -> Fix | None:
     stateful_set = manifests[position].obj
-    workload = workload_of(stateful_set)
+    workload = Workload(stateful_set)
     pod_spec = stateful_set["spec"]["template"]["spec"]
     if workload.replicas < 2:
         return None

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from quorate.drills.unavailability import AWAITS_NODE, join_words
+from quorate.drills.unavailability import AWAITS_NODE
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.model.application import Application
+from quorate.model.wording import join_words
 from quorate.rehearse.cautions import NEVER_STARTS
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange

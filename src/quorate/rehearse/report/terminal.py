@@ -8,12 +8,11 @@ from functools import partial
 from textwrap import wrap as wrap_text
 from typing import Any
 
-from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import Outcome
 from quorate.kube import go_yaml
 from quorate.kube.clock import Duration
 from quorate.model.application import Application
-from quorate.model.wording import short_duration
+from quorate.model.wording import join_words, short_duration
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.report.advice import drill_name, snippets, what_to_do

@@ -12,7 +12,7 @@ from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.model.wording import short_duration
-from quorate.model.workload import claims_of_pod
+from quorate.model.workload import claims_of
 from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.simulator.faults.injection.fault import FaultError
 from quorate.watch.alert_tests import built_in, made_up, steps
@@ -78,7 +78,7 @@ def play(task: PlayTask) -> PlayedDrill:
     invented = made_up.steady(
         run.workload.namespace,
         [pod["metadata"]["name"] for pod in pods],
-        list(dict.fromkeys(claim for pod in pods for claim in claims_of_pod(pod))),
+        list(dict.fromkeys(claim for pod in pods for claim in claims_of(pod))),
         task.jobs,
     )
     if drill.renews_leases:

@@ -5,16 +5,16 @@ from typing import TYPE_CHECKING, Any, Protocol, cast
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.steps import conditions, waits
 from quorate.drills.steps.errors import NotApplicableError, StepError
+from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.server_fields import SERVER_FIELDS
-from quorate.model.workload import REHEARSED, budgets_of_pod, claims_of_pod
+from quorate.model.workload import REHEARSED, claims_of
 from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.drills.drill_runner import DrillRunner
 
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
-BUDGETS = "poddisruptionbudgets.policy"
 FAULT = "sim.quorate.dev/fault"
 
 
@@ -45,14 +45,14 @@ def update_to(run: "DrillRunner", fault: str | None) -> None:
 
 def hold_back_update(run: "DrillRunner") -> None:
     """Update only the highest ordinal."""
-    partition = max(1, run.workload.replicas - 1)
+    partition = max(1, run.workload.size - 1)
     patch_spec(run, updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": partition}})
     run.patch_revision("good")
 
 
 def resize(run: "DrillRunner", times: int, plus: int = 0) -> None:
     """Scale to a multiple of the replicas that the manifests have."""
-    patch_spec(run, replicas=run.workload.replicas * times + plus)
+    patch_spec(run, replicas=run.workload.size * times + plus)
 
 
 def wait_until_ready(run: "DrillRunner", within: str) -> None:
@@ -63,7 +63,7 @@ def wait_until_ready(run: "DrillRunner", within: str) -> None:
 def delete_set(run: "DrillRunner") -> None:
     """Delete it with its claims, and wait until they are gone. `create_set` creates it again."""
     patch_spec(run)
-    workload, claims = run.workload, {name for pod in run.member_pods().values() for name in claims_of_pod(pod)}
+    workload, claims = run.workload, {name for pod in run.member_pods().values() for name in claims_of(pod)}
     run.old_template = run.workload_object()
     run.client.delete(SETS, workload.namespace, workload.name)
     for name in sorted(claims):
@@ -105,7 +105,7 @@ def delete_service(run: "DrillRunner") -> None:
 
 def forbid_evictions(run: "DrillRunner") -> None:
     namespace = run.workload.namespace
-    for old in budgets_of_pod(list(run.world.reader.list(BUDGETS, namespace)), _last_pod(run)):
+    for old in budgets_selecting(run.world.reader.list(BUDGETS, namespace), _last_pod(run)["metadata"].get("labels")):
         run.client.delete(BUDGETS, namespace, old["metadata"]["name"])
     spec = {"maxUnavailable": 0, "selector": run.workload_object()["spec"]["selector"]}
     run.client.create(BUDGETS, _object("policy/v1", "PodDisruptionBudget", run.workload.name, namespace, spec))
@@ -175,7 +175,7 @@ def _last_pod(run: "DrillRunner") -> Obj:
 
 
 def _last_claim(run: "DrillRunner") -> str:
-    if (name := next(claims_of_pod(_last_pod(run)), None)) is None:
+    if (name := next(iter(claims_of(_last_pod(run))), None)) is None:
         raise NotApplicableError("it has no claims")
     return name
 

@@ -4,9 +4,8 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
 from quorate.drills.ports import World
-from quorate.drills.unavailability import join_words
 from quorate.kube.clock import Instant
-from quorate.model.wording import short_duration
+from quorate.model.wording import join_words, short_duration
 from quorate.watch.questions.copies import ASSUMED_START, Entry, moves_roles, objects_of_copy
 from quorate.watch.questions.effects import effect_of
 from quorate.watch.questions.owners import BUDGETS, LiveCluster, Objects, key_of, name_of

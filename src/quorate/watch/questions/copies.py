@@ -3,7 +3,6 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 
-from quorate.drills.pod_data import claims_of
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.int_or_percent import scaled_value
@@ -12,6 +11,7 @@ from quorate.kube.pod import condition, is_ready
 from quorate.kube.pod_resources import amounts, pod_requests
 from quorate.kube.times import time_text
 from quorate.model.pod_owner import POD_NAME, REPLICATED
+from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.classes import csi_driver
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions

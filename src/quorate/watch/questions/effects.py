@@ -3,11 +3,10 @@
 from collections.abc import Callable, Iterator
 from typing import Literal
 
-from quorate.drills.unavailability import join_words
 from quorate.kube.clock import Duration
 from quorate.kube.pod import is_terminating
 from quorate.model.pod_owner import REPLICATED
-from quorate.model.wording import short_duration
+from quorate.model.wording import join_words, short_duration
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import Recognised
 from quorate.watch.needs import members_needed, needs_of

@@ -2,9 +2,8 @@
 
 from collections.abc import Sequence
 
-from quorate.drills.unavailability import join_words
 from quorate.kube.clock import SECOND
-from quorate.model.wording import short_duration
+from quorate.model.wording import join_words, short_duration
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Loss
 from quorate.software.recognition import Recognised, recognise

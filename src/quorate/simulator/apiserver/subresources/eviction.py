@@ -10,11 +10,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube.budgets import budgets_selecting, is_observed, lets_unready_go
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import set_condition
 from quorate.kube.errors import Obj, StatusError, bad_request, forbidden
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
-from quorate.kube.selectors import selector
 from quorate.kube.times import time_text
 
 MAX_DISRUPTED_PODS = 2000
@@ -72,33 +72,24 @@ def _ignores_budgets(pod: Obj) -> bool:
 
 def _check_budgets(pod: Obj, budgets: Iterable[Obj], now: Instant) -> Obj | None:
     """Return the budget with this disruption; None if the eviction uses none. Raises StatusError if it is denied."""
-    labels = pod["metadata"].get("labels")
-    covering = [b for b in budgets if selector((b.get("spec") or {}).get("selector")).matches(labels)]
+    covering = budgets_selecting(budgets, pod["metadata"].get("labels"))
     if not covering:
         return None
     if len(covering) > 1:
         message = "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support."
         raise StatusError("", message, code=500)
     budget = covering[0]
-    if not is_ready(pod) and _allows_unready(budget):
+    if not is_ready(pod) and lets_unready_go(budget):
         # An unready pod does not count as healthy, so its eviction is no disruption. Kubernetes responds with 429 if the pod
         # changes before its deletion; here one request does both.
         return None
     return _charge(budget, pod["metadata"]["name"], now)
 
 
-def _allows_unready(budget: Obj) -> bool:
-    if (budget["spec"] or {}).get("unhealthyPodEvictionPolicy") == "AlwaysAllow":
-        return True
-    status = budget.get("status") or {}
-    desired: int = status.get("desiredHealthy", 0)
-    return 0 < desired <= status.get("currentHealthy", 0)
-
-
 def _charge(budget: Obj, pod: str, now: Instant) -> Obj:
     """Return the budget with this disruption in its status. Raises StatusError if it allows none."""
     meta, status = budget["metadata"], budget.get("status") or {}
-    if status.get("observedGeneration", 0) < meta.get("generation", 0):
+    if not is_observed(budget):
         message = f"The disruption budget {meta['name']} is still being processed by the server."
         raise _too_many(message, RETRY_AFTER_SECONDS)
     allowed, disrupted = status.get("disruptionsAllowed", 0), status.get("disruptedPods") or {}

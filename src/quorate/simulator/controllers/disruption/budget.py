@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube.budgets import BUDGETS, expected_and_desired, is_healthy, needs_scale
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.int_or_percent import scaled_value
-from quorate.kube.pod import is_ready, is_terminating
+from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector, go_text, selector
 from quorate.kube.times import parse_time
@@ -17,7 +17,6 @@ from quorate.simulator.controllers.selecting import PodsByLabel, Selectors, sele
 from quorate.simulator.runtime.controller import Controller, Watch
 from quorate.simulator.runtime.plan import Action, Key, Obj, Plan, RecordEvent, Update
 
-BUDGETS = "poddisruptionbudgets.policy"
 DELETION_TIMEOUT = 2 * MINUTE
 """How long an evicted pod counts as disrupted if its deletion does not start (DeletionTimeout)."""
 COMPONENT = "controllermanager"
@@ -50,17 +49,13 @@ def take_snapshot(reader: Reader, key: Key, _: Any) -> Snapshot | None:
     if budget is None:
         return None
     pods = tuple(selected_pods(reader, key[0], selector((budget.get("spec") or {}).get("selector"))))
-    if not _needs_scale(budget["spec"]):
+    if not needs_scale(budget["spec"]):
         return Snapshot(budget, pods)
     try:
         expected, unmanaged = expected_pods(reader, pods)
     except UnknownScaleError as error:
         return Snapshot(budget, pods, scale_error=str(error))
     return Snapshot(budget, pods, expected, unmanaged)
-
-
-def _needs_scale(spec: Obj) -> bool:
-    return spec.get("maxUnavailable") is not None or isinstance(spec.get("minAvailable"), str)
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
@@ -70,7 +65,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
     try:
         if snapshot.scale_error:
             raise UnknownScaleError(snapshot.scale_error)
-        expected, desired = expected_and_desired(snapshot)
+        expected, desired = expected_and_desired(budget["spec"], snapshot.expected, len(snapshot.pods))
     except (UnknownScaleError, ValueError) as error:
         message = f"Failed to calculate the number of expected pods: {error}"
         events.append(_event(budget, "Warning", "CalculateExpectedPodCountFailed", message))
@@ -79,11 +74,7 @@ def decide(snapshot: Snapshot, now: Instant) -> Plan:
         events.append(_event(budget, "Warning", "UnmanagedPods", _unmanaged_message(budget)))
     disrupted, recheck, overdue_events = _build_disrupted_pods(snapshot, now)
     events += overdue_events
-    healthy = sum(
-        1
-        for pod in snapshot.pods
-        if not is_terminating(pod) and pod["metadata"]["name"] not in disrupted and is_ready(pod)
-    )
+    healthy = sum(is_healthy(pod) and pod["metadata"]["name"] not in disrupted for pod in snapshot.pods)
     return _sync_result(budget, new_status(budget, expected, healthy, desired, disrupted, now), events, recheck)
 
 
@@ -95,19 +86,6 @@ def _sync_result(budget: Obj, status: Obj | None, events: list[Action], requeue_
 
 def _event(regarding: Obj, type: Any, reason: str, message: str) -> RecordEvent:
     return RecordEvent(regarding, type, reason, message, COMPONENT)
-
-
-def expected_and_desired(snapshot: Snapshot) -> tuple[int, int]:
-    """Return (expected pods, desired healthy pods). Percentages refer to the owners' replicas and are rounded up."""
-    spec = snapshot.budget["spec"]
-    max_unavailable, min_available = spec.get("maxUnavailable"), spec.get("minAvailable")
-    if max_unavailable is not None:
-        return snapshot.expected, max(
-            0, snapshot.expected - scaled_value(max_unavailable, snapshot.expected, round_up=True)
-        )
-    if isinstance(min_available, str):
-        return snapshot.expected, scaled_value(min_available, snapshot.expected, round_up=True)
-    return (len(snapshot.pods), int(min_available)) if min_available is not None else (0, 0)
 
 
 def _build_disrupted_pods(snapshot: Snapshot, now: Instant) -> tuple[dict[str, str], Instant | None, list[Action]]:

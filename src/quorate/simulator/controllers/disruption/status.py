@@ -1,5 +1,6 @@
 """The new status of a budget."""
 
+from quorate.kube.budgets import disruptions_allowed
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import set_condition
 from quorate.kube.pod import condition
@@ -9,11 +10,8 @@ from quorate.simulator.runtime.plan import Obj
 def new_status(
     budget: Obj, expected: int, healthy: int, desired: int, disrupted: dict[str, str], now: Instant
 ) -> Obj | None:
-    """Return the new status; None if nothing changes.
-
-    While no pods are expected, no disruption is allowed, so that new pods are not evicted before they are counted.
-    """
-    allowed = max(0, healthy - desired) if expected > 0 else 0
+    """Return the new status; None if nothing changes."""
+    allowed = disruptions_allowed(expected, desired, healthy)
     generation = budget["metadata"].get("generation", 0)
     old = budget.get("status") or {}
     counts: Obj = {

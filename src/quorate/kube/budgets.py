@@ -1,0 +1,151 @@
+"""The arithmetic of PodDisruptionBudgets (Kubernetes: pkg/controller/disruption, pkg/registry/core/pod/storage/eviction.go)."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from quorate.kube.int_or_percent import scaled_value
+from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.selectors import matches
+
+Obj = dict[str, Any]
+
+BUDGETS = "poddisruptionbudgets.policy"
+LIMITS = ("minAvailable", "maxUnavailable")
+
+
+def needs_scale(spec: Obj) -> bool:
+    """Whether the limit refers to the replicas of the pods' controllers. Such a budget lets no pod without one be evicted."""
+    return spec.get("maxUnavailable") is not None or isinstance(spec.get("minAvailable"), str)
+
+
+def expected_and_desired(spec: Obj, replicas: int, pods: int) -> tuple[int, int]:
+    """Return (expectedPods, desiredHealthy) for `pods` selected pods whose controllers want `replicas`.
+
+    Percentages are rounded up. A budget with neither limit expects no pods. Raises ValueError for an invalid limit.
+    """
+    max_unavailable, min_available = spec.get("maxUnavailable"), spec.get("minAvailable")
+    if max_unavailable is not None:
+        return replicas, max(0, replicas - scaled_value(max_unavailable, replicas, round_up=True))
+    if isinstance(min_available, str):
+        return replicas, scaled_value(min_available, replicas, round_up=True)
+    return (0, 0) if min_available is None else (pods, int(min_available))
+
+
+def disruptions_allowed(expected: int, desired: int, healthy: int) -> int:
+    """While no pods are expected none may go, so that new pods are not evicted before they are counted."""
+    return max(0, healthy - desired) if expected > 0 else 0
+
+
+@dataclass(frozen=True, slots=True)
+class Budget:
+    """A PodDisruptionBudget with the pods that it counts. Its numbers raise ValueError if the limit is invalid.
+
+    replicas   how many pods their controllers want; a status that counts pods has precedence
+    healthy    how many of them are ready; None: all, as for manifests
+    """
+
+    obj: Obj
+    replicas: int
+    healthy: int | None = None
+
+    @property
+    def name(self) -> str:
+        return str(self.obj["metadata"]["name"])
+
+    @property
+    def label(self) -> str:
+        return f"PodDisruptionBudget/{self.name}"
+
+    @property
+    def limit(self) -> tuple[str, int | str] | None:
+        """The field that limits it, with its value: ("minAvailable", 2). None if it has neither."""
+        spec = self.obj["spec"]
+        return next(((key, spec[key]) for key in LIMITS if spec.get(key) is not None), None)
+
+    @property
+    def pods(self) -> int:
+        """How many pods it is about."""
+        return int(_status(self.obj).get("expectedPods") or self.replicas)
+
+    @property
+    def allowed_when_healthy(self) -> int:
+        """How many evictions it allows while all pods are ready. With 0 it blocks every drain."""
+        return allowed_evictions(self.obj, self.pods)
+
+    @property
+    def required(self) -> int:
+        """How many pods it keeps from being evicted: all of them if it has neither limit."""
+        return expected_and_desired(self.obj["spec"], self.pods, self.pods)[1] if self.limit else self.pods
+
+    @property
+    def allowed(self) -> int:
+        """How many evictions it allows now: what its status says, as that decides them; without one, what it will say."""
+        reported = _status(self.obj).get("disruptionsAllowed")
+        return allowed_evictions(self.obj, self.pods, self.healthy) if reported is None else int(reported)
+
+
+def allowed_evictions(budget: Obj, replicas: int, healthy: int | None = None) -> int:
+    """Return how many of these replicas the spec lets be evicted at once. `healthy` None: all. Raises ValueError."""
+    expected, desired = expected_and_desired(budget["spec"], replicas, replicas)
+    return disruptions_allowed(expected, desired, replicas if healthy is None else healthy)
+
+
+def budgets_selecting(budgets: Iterable[Obj], labels: Mapping[str, str] | None) -> list[Obj]:
+    """Return those budgets of a namespace that select a pod with these labels."""
+    return [budget for budget in budgets if matches((budget.get("spec") or {}).get("selector"), labels)]
+
+
+def is_healthy(pod: Obj) -> bool:
+    """Whether a budget counts the pod."""
+    return is_ready(pod) and not is_terminating(pod)
+
+
+def is_observed(budget: Obj) -> bool:
+    """Whether the status belongs to the present spec. Until then the API server evicts no pod."""
+    return int(_status(budget).get("observedGeneration") or 0) >= int(budget["metadata"].get("generation") or 0)
+
+
+def has_failed_sync(budget: Obj) -> bool:
+    """Whether the controller cannot count its pods, and so allows no eviction."""
+    return (condition(budget, "DisruptionAllowed") or {}).get("reason") == "SyncFailed"
+
+
+def lets_unready_go(budget: Obj) -> bool:
+    """Whether a pod that is not ready may be evicted even while no disruption is allowed (unhealthyPodEvictionPolicy)."""
+    if (budget.get("spec") or {}).get("unhealthyPodEvictionPolicy") == "AlwaysAllow":
+        return True
+    status = _status(budget)
+    return 0 < int(status.get("desiredHealthy") or 0) <= int(status.get("currentHealthy") or 0)
+
+
+def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False) -> str:
+    """Return why the budgets of their namespace, by their status, do not let these pods go at once; "" if they do.
+
+    Kubernetes asks no budget before a deletion; we do, for pods that are ready. `evict`: the rules of the Eviction API apply, by
+    which an unready pod may need the budget too, and a pod of two budgets never goes.
+    """
+    disruptions: dict[str, int] = {}
+    for pod in pods:
+        selecting = budgets_selecting(budgets, pod["metadata"].get("labels"))
+        if evict and len(selecting) > 1:
+            both = " and ".join(budget["metadata"]["name"] for budget in selecting)
+            return f"budgets {both} both cover {pod['metadata']['name']}, and Kubernetes evicts no pod of two budgets"
+        for budget in selecting:
+            if not is_ready(pod) and (not evict or lets_unready_go(budget)):
+                continue
+            name, status = budget["metadata"]["name"], _status(budget)
+            disruptions[name] = disruptions.get(name, 0) + 1
+            allowed = int(status.get("disruptionsAllowed") or 0)
+            if not is_observed(budget):
+                return f"budget {name} has just changed, and its status is not up to date yet"
+            if disruptions[name] > allowed:
+                return (
+                    f"budget {name} allows {f'only {allowed} at a time' if allowed else 'no disruption'} now: "
+                    f"{status.get('currentHealthy', 0)} of {status.get('desiredHealthy', 0)} required pods are healthy"
+                )
+    return ""
+
+
+def _status(budget: Obj) -> Obj:
+    return budget.get("status") or {}

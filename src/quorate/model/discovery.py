@@ -1,0 +1,198 @@
+"""Finds the applications in evidence: in manifests, a dump or a cluster."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from functools import cached_property
+from typing import TypeVar
+
+from quorate.kube.budgets import BUDGETS, is_healthy, refusal
+from quorate.kube.config_references import config_references
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import Obj
+from quorate.kube.selector_index import SelectorIndex
+from quorate.kube.selectors import Selector, matches, of_labels, selector
+from quorate.model.application import Application, Decision, applications_of
+from quorate.model.evidence import Evidence
+from quorate.model.leaders import leaders_of, lock_holders
+from quorate.model.operator_sets import SETS_OF_OPERATORS, equivalent_sets
+from quorate.model.pod_owner import owner_of
+from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of
+
+W = TypeVar("W", bound=Workload)
+
+MOST_MEMBERS = 1000
+"""A larger number is mostly a typo, and comparing that many members takes minutes."""
+
+
+def applications_in(evidence: Evidence, namespace: str) -> list[Application]:
+    """Return the applications of a namespace, with their pods and budgets as the evidence has them."""
+    return namespace_in(evidence, namespace).applications
+
+
+def application_of(evidence: Evidence, obj: Obj) -> Application | None:
+    """Return the application of a StatefulSet, a Deployment or a pod; None if it has no members or is not stateful."""
+    return namespace_in(evidence, namespace_of(obj)).application_of(obj)
+
+
+def can_lose(evidence: Evidence, pods: Sequence[Obj], *, evict: bool = False, budgets: bool = True) -> Decision:
+    """Decide whether these pods may be restarted or removed at the same time: `Application.can_lose` for pods of any kind."""
+    by_application: dict[Application | None, list[Obj]] = {}
+    for pod in pods:
+        application, owner = application_of(evidence, pod), controller_of(pod) or {}
+        if application is None and owner.get("kind") == "StatefulSet" and is_healthy(pod):
+            obj = evidence.get(RESOURCES["StatefulSet"], namespace_of(pod), owner["name"])
+            if obj is None or obj["spec"].get("replicas") != 0:
+                return Decision(False, f"the quorum of StatefulSet {owner['name']} is not known")
+        by_application.setdefault(application, []).append(pod)
+    decisions = [
+        application.can_lose([pod["metadata"]["name"] for pod in own], budgets=False)
+        for application, own in by_application.items()
+        if application is not None
+    ]
+    for namespace in sorted({namespace_of(pod) for pod in pods}) if budgets else ():
+        near = [pod for pod in pods if namespace_of(pod) == namespace]
+        reason = refusal(near, evidence.list(BUDGETS, namespace), evict=evict)
+        decisions.append(Decision(not reason, reason))
+    refused = next((decision for decision in decisions if not decision), None)
+    return Decision(True, "; ".join(d.reason for d in decisions if d.reason)) if refused is None else refused
+
+
+def namespace_in(evidence: Evidence, name: str) -> "Namespace":
+    namespaces: dict[str, Namespace] = evidence.cache.setdefault("namespaces", {})
+    return namespaces.get(name) or namespaces.setdefault(name, Namespace(evidence, name))
+
+
+class Namespace:
+    """The stateful workloads of one namespace, with the objects that belong to them."""
+
+    def __init__(self, evidence: Evidence, name: str, is_live: bool = True) -> None:
+        self.evidence, self.name, self.is_live = evidence, name, is_live
+        self._alone: dict[tuple[str, str], Application | None] = {}
+
+    def workloads(self, create: Callable[[Obj], W]) -> list[W]:
+        """Return the StatefulSets, also at 0 replicas; what stands for an operator's pods; the Deployments that hold data."""
+        sets = [obj for obj in self._list(RESOURCES["StatefulSet"]) if _is_complete(obj)]
+        sources = [o for r in ("pods", "persistentvolumeclaims", *SETS_OF_OPERATORS) for o in self._list(r)]
+        found = [self._observed(create(obj)) for obj in sets]
+        found += [self._observed(create(o), True) for o in equivalent_sets(sources, sets) if _is_complete(o)]
+        names = {w.name for w in found}  # reports name workloads without their kind
+        for obj in self._list(RESOURCES["Deployment"]):
+            if _is_complete(obj) and obj["metadata"]["name"] not in names:
+                found += self._if_stateful(create(obj))
+        return [w for w in found if w.replicas <= MOST_MEMBERS]
+
+    @cached_property
+    def applications(self) -> list[Application]:
+        return applications_of(self.workloads(Workload))
+
+    def application_of(self, obj: Obj) -> Application | None:
+        if obj["kind"] == "Pod":
+            if (owner := self._workload_of_pod(obj)) is None:
+                is_operated = (controller_of(obj) or {}).get("kind") not in (None, "ReplicaSet", "DaemonSet", "Job")
+                return self._by_pod.get(obj["metadata"]["name"]) if is_operated else None
+            obj = owner
+        key = obj["kind"], obj["metadata"]["name"]
+        if key not in self._alone:
+            self._alone[key] = self._application_of_workload(obj) if key[0] in RESOURCES else None
+        return self._alone[key]
+
+    def _application_of_workload(self, obj: Obj) -> Application | None:
+        if not (obj["spec"].get("template") or {}).get("spec", {}).get("containers"):
+            # Pasted text may show no template: a pod stands for it.
+            pod: Obj = next(iter(self.evidence.owned("pods", obj)), {})
+            template = {**(obj["spec"].get("template") or {}), "spec": {"containers": [], **pod.get("spec", {})}}
+            obj = {**obj, "spec": {**obj["spec"], "template": template}}
+        workload = Workload(obj)
+        found = [self._observed(workload)] if workload.kind == "StatefulSet" else self._if_stateful(workload)
+        if not found or not 0 < workload.replicas <= MOST_MEMBERS:
+            return None
+        # Only known software has members in other workloads, and to look at all of them takes time.
+        known = self._by_workload.get((workload.kind, workload.name)) if workload.own.software.known else None
+        return known or Application(found)
+
+    @cached_property
+    def _by_workload(self) -> dict[tuple[str, str], Application]:
+        return {(w.kind, w.name): a for a in self.applications for w in a.workloads}
+
+    @cached_property
+    def _by_pod(self) -> dict[str, Application]:
+        return {pod["metadata"]["name"]: a for a in self.applications for w in a.workloads for pod in w.pods}
+
+    def _workload_of_pod(self, pod: Obj) -> Obj | None:
+        owner = owner_of(pod)
+        return self.evidence.get(RESOURCES[owner.kind], self.name, owner.name) if owner.kind in RESOURCES else None
+
+    def _if_stateful(self, deployment: W) -> list[W]:
+        """Whatever its software is, a single pod with a PVC has files that no other has: a web application's uploads."""
+        deployment.context = self._context(deployment)
+        is_stateful = (deployment.replicas == 1 and deployment.shared_claim) or deployment.is_stateful
+        return [self._observed(deployment)] if is_stateful else []
+
+    def _observed(self, workload: W, is_equivalent: bool = False) -> W:
+        """Add what the evidence says about the workload."""
+        workload.context, workload.is_equivalent = workload.context or self._context(workload), is_equivalent
+        workload.budgets = self.budget_index.matching(workload.pod_labels)
+        if not self.is_live:
+            return workload
+        workload.is_live, workload.pods_read = True, self.evidence.was_read("pods", self.name)
+        workload.pods = pods = self._pods_of(workload)
+        by_pods = (b for pod in pods for b in self.budget_index.matching(pod["metadata"].get("labels") or {}))
+        workload.role_budgets = list({id(b): b for b in by_pods if b not in workload.budgets}.values())
+        workload.leaders = leaders_of([pod["metadata"]["name"] for pod in pods], pods, self._lock_holders)
+        if is_equivalent:
+            is_own = re.compile(rf"(?:^|-){re.escape(workload.name)}-\d+$").search
+            workload.unclaimed = [name for name in self._unused_claims if is_own(name)]
+        return workload
+
+    def _pods_of(self, workload: Workload) -> Sequence[Obj]:
+        if workload.is_stateful_set:
+            return self.evidence.owned("pods", workload.obj)
+        named = (pod for pod in self._list("pods") if pod["metadata"]["name"].startswith(f"{workload.name}-"))
+        return [pod for pod in named if matches(workload.obj["spec"].get("selector"), pod["metadata"].get("labels"))]
+
+    def _context(self, workload: Workload) -> list[Obj]:
+        """Return its Services, and the ConfigMaps and Secrets to which its template refers, as far as they were read."""
+        names = [("services", workload.obj["spec"].get("serviceName") or "")]
+        names += [(f"{kind.lower()}s", name) for kind, name, _, _ in config_references(workload.pod_spec)]
+        named = (self.evidence.get(resource, self.name, name) for resource, name in names)
+        return list({id(o): o for o in (*self.service_index.matching(workload.pod_labels), *named) if o}.values())
+
+    def _list(self, resource: str) -> Sequence[Obj]:
+        return self.evidence.list(resource, self.name)
+
+    @cached_property
+    def _lock_holders(self) -> list[tuple[str, set[str]]]:
+        return list(lock_holders(self._list, self.evidence.now))
+
+    @cached_property
+    def _unused_claims(self) -> list[str]:
+        used = {name for pod in self._list("pods") for name in claims_of(pod)}
+        return [
+            name for claim in self._list("persistentvolumeclaims") if (name := claim["metadata"]["name"]) not in used
+        ]
+
+    @cached_property
+    def budget_index(self) -> SelectorIndex:
+        return SelectorIndex(_with_selectors(self._list(BUDGETS)))
+
+    @cached_property
+    def service_index(self) -> SelectorIndex:
+        selectors = (((s.get("spec") or {}).get("selector"), s) for s in self._list("services"))
+        return SelectorIndex((of_labels(labels), service) for labels, service in selectors if labels)
+
+
+def _with_selectors(budgets: Iterable[Obj]) -> Iterator[tuple[Selector, Obj]]:
+    for budget in budgets:
+        with suppress(KeyError, ValueError):  # the check "schema" reports invalid selectors
+            yield selector((budget.get("spec") or {}).get("selector")), budget
+
+
+def _is_complete(obj: Obj) -> bool:
+    """Whether it has what the API server requires, as far as checks rely on it. The check "schema" reports the others."""
+    spec = obj.get("spec") or {}
+    containers = ((spec.get("template") or {}).get("spec") or {}).get("containers")
+    has_names = all(
+        (t.get("metadata") or {}).get("name") and t.get("spec") for t in spec.get("volumeClaimTemplates") or ()
+    )
+    return bool(spec.get("selector") and containers and has_names)

@@ -1,0 +1,62 @@
+"""Which members of a group lead, as labels, Patroni's lock or a Lease tell."""
+
+import re
+from collections.abc import Callable, Collection, Iterable, Iterator
+from dataclasses import dataclass
+from itertools import chain
+
+from quorate.kube.clock import SECOND, Instant
+from quorate.kube.pod import Obj
+from quorate.model.events import instant
+
+LEADING = ("primary", "master", "leader", "standby_leader", "standby-leader")
+"""What Patroni, Spilo, KubeDB and operators for Redis write into a label of the leader such as "role" or "spilo-role"."""
+LEASES = "leases.coordination.k8s.io"
+
+
+@dataclass(frozen=True, slots=True)
+class Leaders:
+    """The pods that lead, several if each shard has its own; none if that is not known. `by`: what tells it."""
+
+    pods: tuple[str, ...] = ()
+    by: str = ""
+
+
+NO_LEADERS = Leaders()
+
+
+def leaders_of(members: Collection[str], pods: Iterable[Obj], holders: Iterable[tuple[str, set[str]]]) -> Leaders:
+    """Return the members that lead by the labels of their pods, else by `lock_holders`. What holds of all tells nothing."""
+    labelled = {pod["metadata"]["name"] for pod in pods if has_leading_label(pod)}
+    for by, names in chain([("by its label", labelled)], holders):
+        if 0 < len(found := tuple(member for member in members if member in names)) < len(members):
+            return Leaders(found, by)
+    return NO_LEADERS
+
+
+def lock_holders(listed: Callable[[str], Iterable[Obj]], now: Instant) -> Iterator[tuple[str, set[str]]]:
+    """Yield (source, names of pods), the most reliable source first: a Lease may be that of a sidecar.
+
+    `listed` returns the objects of a resource in the namespace of the pods.
+    """
+    for resource in ("endpoints", "configmaps"):
+        notes = (o["metadata"].get("annotations") or {} for o in listed(resource))
+        # Patroni's objects SCOPE-sync and SCOPE-failover name a leader too, but only the lock is renewed.
+        locks = (n for n in notes if n.get("leader") and n.get("ttl", "").isdecimal())
+        yield "by Patroni's lock", {n["leader"] for n in locks if _is_held(n.get("renewTime"), int(n["ttl"]), now)}
+    leases = (lease.get("spec") or {} for lease in listed(LEASES))
+    held = (s for s in leases if _is_held(s.get("renewTime"), s.get("leaseDurationSeconds") or 0, now))
+    # Holders are "db-1", "db-1_UUID" or "db-1.db.prod.svc:8080".
+    yield "by a Lease", {re.split("[_.:]", s.get("holderIdentity") or "")[0] for s in held}
+
+
+def has_leading_label(pod: Obj) -> bool:
+    return any(
+        (key.lower().endswith("role") and value.lower() in LEADING) or (key, value) == ("vault-active", "true")
+        for key, value in (pod["metadata"].get("labels") or {}).items()
+    )
+
+
+def _is_held(renewed: str | None, seconds: int, now: Instant) -> bool:
+    at = instant(renewed)
+    return at is not None and now <= at + seconds * SECOND
