@@ -212,7 +212,7 @@ def test_managers_and_nodes_with_data_are_one_group() -> None:
 def test_a_guess_from_ports_is_called_one() -> None:
     gateway = stateful_set("gate", "example.org/gate:1", 1)
     gateway["spec"]["template"]["spec"]["containers"][0]["ports"] = [{"containerPort": p} for p in (2379, 2380)]
-    assert judged_as(specs(gateway)[0]) == "etcd, as its ports 2379, 2380 suggest; a single server: nobody takes over"
+    assert specs(gateway)[0].judged_as == "etcd, as its ports 2379, 2380 suggest; a single server: nobody takes over"
 
 
 def test_brokers_on_the_image_of_another_are_told_by_their_ports() -> None:
@@ -233,7 +233,7 @@ def test_the_application_on_which_another_depends(address: str, stores: tuple[st
         stateful_set("events", "kafka", env={"KAFKA_ZOOKEEPER_CONNECT": address}),
     ]
     found = specs(*objects)
-    assert [stores_of(spec, found, objects) for spec in found] == [(), stores]
+    assert [spec.stores for spec in found] == [(), stores]
 
 
 def test_a_primary_is_known_by_those_that_copy_it() -> None:
