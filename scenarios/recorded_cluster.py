@@ -7,14 +7,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from quorate.diagnose.diagnosing import diagnose_cluster, evidence_of_dump
+from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import parse_target
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.times import parse_time
-from quorate.model.evidence import Evidence
-from quorate.sources.cluster.client import LOG_LINES, MAX_REQUESTS, NOT_SERVED, StatusError
+from quorate.model.evidence import NOT_SERVED, Evidence
+from quorate.sources.cluster.client import LOG_LINES, MAX_REQUESTS, StatusError
+from quorate.sources.dump.reader import Dump
 
 CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
 DISCOVERY = "which kinds there are"
@@ -100,7 +101,7 @@ def _first_cause(result: DiagnosisResult) -> str:
 def questions_about(path: Path) -> Iterator[Question]:
     """Yield the questions about a case of CASES; none if it has alerts or no pods, or was pasted."""
     case = json.loads(path.read_text())
-    evidence = evidence_of_dump([path.with_suffix(".tar.xz")], parse_time(case["now"]))
+    evidence = Dump([path.with_suffix(".tar.xz")], parse_time(case["now"])).evidence()
     if "alerts" in case or evidence.text or not evidence.list("pods"):
         return
     before, _, namespace = case["target"].partition("-n ")

@@ -26,7 +26,7 @@ from scenarios.record import recorded
 
 from quorate.diagnose.alerts import alerts_in
 from quorate.diagnose.causes import Cause, load
-from quorate.diagnose.diagnosing import diagnose_dump, evidence_of_dump
+from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names
@@ -34,6 +34,7 @@ from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target, resolve
 from quorate.diagnose.telemetry import signs_of_alerts
 from quorate.kube.times import parse_time
+from quorate.sources.dump.reader import Dump
 
 PAGE = ROOT / "docs" / "causes.md"
 STATEMENTS = ROOT / "tools" / "causes_statements.yaml"
@@ -87,7 +88,7 @@ def page() -> str:
 def _example(case_id: str) -> Finding:
     case = next(c for c in SCENARIOS if c.id == case_id)
     path, workload = recorded(case)
-    evidence = evidence_of_dump([path])
+    evidence = Dump([path]).evidence()
     target = parse_target([workload], NAMESPACE)
     assert target is not None
     findings = diagnose(evidence, resolve(evidence, target)[0]).findings

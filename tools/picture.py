@@ -7,16 +7,17 @@ from pathlib import Path
 
 from rich.console import Console
 
-from quorate.audit.auditing import input_of_documents, run_audit
+from quorate.audit.auditing import run_audit
 from quorate.audit.report.report import Report
 from quorate.audit.report.terminal import terminal_text
-from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_dump
+from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.report import terminal
+from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target
 from quorate.drills.drill import default_drills
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.terminal import print_report
-from quorate.sources.manifests.reader import read_manifests
+from quorate.sources.manifests.reader import evidence_of, read_manifests
 
 ROOT = Path(__file__).parent.parent
 MANIFEST = "examples/spoiled/etcd-no-budget.yaml"
@@ -31,7 +32,7 @@ def rehearsal(console: Console) -> None:
 
 def audit(console: Console) -> None:
     with chdir(ROOT):
-        result = run_audit(input_of_documents(read_manifests([MANIFEST]), MANIFEST))
+        result = run_audit(evidence_of(read_manifests([MANIFEST]), MANIFEST))
     console.print(f"$ quorate audit {MANIFEST}")
     console.print(terminal_text(Report(result), console.width))
 

@@ -1,19 +1,21 @@
 """What the tests of the audit share."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.audit_input import AuditInput
-from quorate.audit.auditing import input_of_documents, input_of_dump, run_audit
+from quorate.audit.auditing import run_audit
 from quorate.audit.playing import MALFORMED
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
 from quorate.kube.clock import EPOCH, Instant
 from quorate.model.evidence import Evidence, collect
+from quorate.model.manifests import Manifest
 from quorate.simulator.runtime.plan import Obj
-from quorate.sources.manifests.reader import Manifest, read_manifests
+from quorate.sources.dump import reader as dump
+from quorate.sources.manifests.reader import evidence_of, read, read_manifests
 
 EXAMPLES = Path(__file__).parents[2] / "examples" / "audit"
 
@@ -29,32 +31,36 @@ def example_file(check: str, name: str) -> Path:
     return file
 
 
-def input_of_file(file: Path) -> AuditInput:
+def input_of_file(file: Path) -> Evidence:
     """A first line that ends in "--kubernetes-version 1.36" gives the version."""
     version = file.read_text().partition("\n")[0].partition("--kubernetes-version ")[2].strip()
     if ".dump." in file.name:
-        return input_of_dump([file], version=version)
-    return input_of_documents(read_manifests([str(file)]), str(file), version=version)
+        return replace(dumped(file), version=version)
+    return replace(read([str(file)]), version=version)
 
 
-def manifests(objects: Iterable[Obj], version: str = "") -> AuditInput:
-    return input_of_documents(
-        [Manifest(f"test.yaml:{i}", o) for i, o in enumerate(objects, 1)], "test.yaml", version=version
+def dumped(path: Path) -> Evidence:
+    return dump.read([path], as_lists=True)
+
+
+def manifests(objects: Iterable[Obj], version: str = "") -> Evidence:
+    return replace(
+        evidence_of([Manifest(f"test.yaml:{i}", o) for i, o in enumerate(objects, 1)], "test.yaml"), version=version
     )
 
 
-def cluster(objects: Iterable[Obj], now: Instant = EPOCH, version: str = "") -> AuditInput:
+def cluster(objects: Iterable[Obj], now: Instant = EPOCH, version: str = "") -> Evidence:
     """A cluster of which everything was read."""
-    return AuditInput("cluster", "test", Evidence(collect(objects), now), version=version)
+    return Evidence(collect(objects), now, source="test", version=version)
 
 
-def detected(check: str, given: AuditInput | Iterable[Obj]) -> list[Any]:
+def detected(check: str, given: Evidence | Iterable[Obj]) -> list[Any]:
     """Return what a check finds or cannot tell, without playing it. Objects are taken for manifests."""
-    scopes = scopes_of(given if isinstance(given, AuditInput) else manifests(given))
+    scopes = scopes_of(given if isinstance(given, Evidence) else manifests(given))
     return [found for scope in scopes for found in check_named(check).detect(scope)]
 
 
-def audited(given: AuditInput, *checks: str) -> AuditResult:
+def audited(given: Evidence, *checks: str) -> AuditResult:
     """Run these checks, by default all, in this process. None of them may fail."""
     result = run_audit(given, [check_named(c) for c in checks] or None, jobs=1)
     assert not [u for u in result.undecided if u.reason.startswith(MALFORMED)]

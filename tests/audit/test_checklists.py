@@ -22,13 +22,11 @@ from tests.audit.backup_objects import (
 )
 from tests.programs import program
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.checklist.items import Checklist, ChecklistItem
 from quorate.audit.checklist.report import ChecklistReport, checklist_markdown, checklist_text
 from quorate.audit.checklist.ticking import tick
 from quorate.audit.checklists import RULES, fill_in
 from quorate.audit.configuration import Configuration
-from quorate.audit.monitoring import Monitoring
 from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
@@ -36,13 +34,14 @@ from quorate.checks import load
 from quorate.cli.main import main
 from quorate.kube.clock import DAY, HOUR, MINUTE
 from quorate.model.evidence import Evidence, collect
+from quorate.model.measurements import Monitoring
 from quorate.simulator.runtime.plan import Obj
 
 ITEMS = {rule.id: rule for rules in RULES.values() for rule in rules}
 ETCD = str(Path(__file__).parents[2] / "examples" / "etcd.yaml")
 
 
-def without_findings(id: str, given: AuditInput) -> ChecklistItem:
+def without_findings(id: str, given: Evidence) -> ChecklistItem:
     """The item if no check has found anything."""
     return tick("", [ITEMS[id]], given, AuditResult(given.kind, "", ()), WorldSimulator()).items[0]
 
@@ -106,7 +105,7 @@ def test_the_evidence_of_an_item(id: str, objects: list[Obj], state: str) -> Non
 
 @pytest.mark.parametrize("id", ITEMS)
 def test_nothing_is_ticked_because_nothing_was_found(id: str) -> None:
-    blind = AuditInput("dump", "test", Evidence(collect([database("etcd:3", 3)]), NOW, read=frozenset()))
+    blind = Evidence(collect([database("etcd:3", 3)]), NOW, read=frozenset(), kind="dump")
     for given in (blind, manifests([database("etcd:3", 3)])):
         assert without_findings(id, given).state in ("not done", "could not tell", "needs a person")
 
@@ -141,7 +140,7 @@ def test_an_incident_names_ordinals_events_quorum_and_what_to_do() -> None:
     name = world.statefulset(container={"image": "etcd:3.6"}, podManagementPolicy="Parallel")
 
     def checklist() -> Checklist:
-        return fill_in("incident", AuditInput("cluster", "test", world.evidence()), Configuration())
+        return fill_in("incident", world.evidence(), Configuration())
 
     assert checklist().exit_code == 0 and item(checklist(), "i5").state == "does not apply"
     world.annotate_template("statefulsets.apps", name, fault="CrashLoopBackOff")

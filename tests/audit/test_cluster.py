@@ -6,9 +6,7 @@ import pytest
 from tests.audit.auditing import audited, example
 from tests.audit.backup_objects import NOW, database
 
-from quorate.audit.audit_input import AuditInput
-from quorate.audit.cluster import input_of_cluster
-from quorate.audit.reading import LISTINGS
+from quorate.audit.reading import NEEDS, read_cluster
 from quorate.audit.resources import POLICIES, POLICY_BINDINGS
 from quorate.model.evidence import Evidence, UnreadResource, collect
 from quorate.sources.cluster.api_connection import ClusterError
@@ -43,19 +41,19 @@ def cluster() -> Iterator[Cluster]:
 @pytest.mark.parametrize("namespace", ["prod", None])
 def test_it_reads_everything_within_the_limit_and_plays_what_it_finds(cluster: Cluster, namespace: str | None) -> None:
     client = connect(cluster.kubeconfig)
-    given = input_of_cluster(client, namespace)
-    assert client.requests <= MAX_REQUESTS and not given.evidence.unread
+    given = read_cluster(client, namespace)
+    assert client.requests <= MAX_REQUESTS and not given.unread
     (finding,) = audited(given, "budget-missing").findings
     assert (finding.severity, finding.proven.kind, str(finding.object)) == ("error", "played", "StatefulSet prod/etcd")
 
 
 def test_all_but_the_admission_policies_fit_the_limit_with_the_discovery() -> None:
-    assert [listing.resource for listing in LISTINGS[MAX_REQUESTS - 1 :]] == [POLICY_BINDINGS, POLICIES]
+    assert [listing.resource for listing in NEEDS[MAX_REQUESTS - 1 :]] == [POLICY_BINDINGS, POLICIES]
 
 
 def test_a_namespace_without_workloads_takes_few_requests(cluster: Cluster) -> None:
     client = connect(cluster.kubeconfig)
-    result = audited(input_of_cluster(client, "default"))
+    result = audited(read_cluster(client, "default"))
     assert client.requests <= 6 and not result.findings and not result.undecided
 
 
@@ -64,24 +62,26 @@ def test_roles_and_policies_are_read_only_for_a_script_and_show_that_its_fix_is_
         made.apply(example("claims-unprotected"), "default")
         made.advance("1m")
         client = connect(made.kubeconfig)
-        given = input_of_cluster(client, "default")
-        assert not given.evidence.list("clusterroles.rbac.authorization.k8s.io")
+        given = read_cluster(client, "default")
+        assert not given.list("clusterroles.rbac.authorization.k8s.io")
         (finding,) = audited(given, "claims-unprotected").findings
         made.apply([change.new for change in finding.fix.changes])
-        assert audited(input_of_cluster(client, "default"), "claims-unprotected").status(finding.check) == "passed"
+        assert audited(read_cluster(client, "default"), "claims-unprotected").status(finding.check) == "passed"
 
 
 @pytest.mark.parametrize(
     "check", ["backup-missing", "backup-not-quiesced", "restore-untested", "alert-missing", "runbook-missing"]
 )
 def test_forbidden_objects_of_velero_and_prometheus_are_no_pass(check: str) -> None:
-    unread = [UnreadResource(listing.resource, "", "forbidden") for listing in LISTINGS[-8:] if listing.everywhere]
-    result = audited(AuditInput("cluster", "test", Evidence(collect([database()]), NOW, unread=unread)), check)
+    unread = [
+        UnreadResource(listing.resource, "", "forbidden") for listing in NEEDS[-8:] if listing.scope == "everywhere"
+    ]
+    result = audited(Evidence(collect([database()]), NOW, unread=unread), check)
     assert not result.findings and result.undecided[0].reason.endswith(": forbidden")
 
 
 def test_a_forbidden_list_is_no_pass(cluster: Cluster) -> None:
-    result = audited(input_of_cluster(connect(cluster.kubeconfig_of("reader", "prod")), "prod"), "budget-missing")
+    result = audited(read_cluster(connect(cluster.kubeconfig_of("reader", "prod")), "prod"), "budget-missing")
     (undecided,) = result.undecided
     assert undecided.reason == "poddisruptionbudgets.policy: forbidden"
     assert undecided.advice == "kubectl auth can-i list poddisruptionbudgets.policy -n prod"
@@ -90,12 +90,12 @@ def test_a_forbidden_list_is_no_pass(cluster: Cluster) -> None:
 
 def test_all_namespaces_need_the_right_to_list_them(cluster: Cluster) -> None:
     with pytest.raises(ClusterError, match="in all namespaces: forbidden; choose one with -n"):
-        input_of_cluster(connect(cluster.kubeconfig_of("reader", "prod")), None)
+        read_cluster(connect(cluster.kubeconfig_of("reader", "prod")), None)
 
 
 def test_a_misspelt_namespace_is_no_pass(cluster: Cluster) -> None:
     with pytest.raises(ClusterError, match="there is no namespace prdo"):
-        input_of_cluster(connect(cluster.kubeconfig), "prdo")
+        read_cluster(connect(cluster.kubeconfig), "prdo")
 
 
 def test_the_version_of_the_server(cluster: Cluster) -> None:

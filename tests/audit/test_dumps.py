@@ -4,12 +4,11 @@ import json
 from pathlib import Path
 
 import pytest
-from tests.audit.auditing import audited
+from tests.audit.auditing import audited, dumped
 from tests.audit.backup_objects import database, obj
 
-from quorate.audit.auditing import input_of_dump
 from quorate.audit.complete_dump import DUMP_COMMAND, LISTED, RESOURCES
-from quorate.audit.reading import LISTINGS
+from quorate.audit.reading import NEEDS
 from quorate.audit.resources import BUDGETS, SERVICES, SETS
 from quorate.kube import go_yaml
 
@@ -31,16 +30,16 @@ def output_of_kubectl(item: object, padding: int = 0) -> str:
 )
 def test_documents_and_appended_outputs_are_read_as_a_list_is(tmp_path: Path, text: str) -> None:
     (tmp_path / "dump.yaml").write_text(text)
-    evidence = input_of_dump([tmp_path / "dump.yaml"]).evidence
+    evidence = dumped(tmp_path / "dump.yaml")
     assert evidence.read == {SETS, SERVICES} and evidence.list(SETS) and evidence.list(SERVICES)
 
 
 def test_what_the_command_has_listed_is_read_although_it_is_empty(tmp_path: Path) -> None:
     (tmp_path / "objects.json").write_text(json.dumps({"kind": "List", "items": OBJECTS}))
-    assert audited(input_of_dump([tmp_path]), "budget-missing").undecided[0].advice == DUMP_COMMAND
+    assert audited(dumped(tmp_path), "budget-missing").undecided[0].advice == DUMP_COMMAND
     (tmp_path / "listed.yaml").write_text(f"{LISTED}{'|'.join(RESOURCES)}\n")
-    assert input_of_dump([tmp_path]).evidence.was_read(BUDGETS)
+    assert dumped(tmp_path).was_read(BUDGETS)
 
 
 def test_the_command_lists_what_a_live_audit_reads() -> None:
-    assert list(RESOURCES) == [listing.resource for listing in LISTINGS]
+    assert list(RESOURCES) == [listing.resource for listing in NEEDS]

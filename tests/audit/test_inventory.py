@@ -10,7 +10,6 @@ import typer.main
 from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volumes
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.inventory.days import further_days
 from quorate.audit.inventory.entries import inventory_of
 from quorate.audit.inventory.report import InventoryReport, inventory_html, inventory_markdown, inventory_text
@@ -21,7 +20,7 @@ from quorate.kube.clock import DAY, HOUR
 from quorate.model.evidence import Evidence, collect
 
 
-def report(given: AuditInput) -> InventoryReport:
+def report(given: Evidence) -> InventoryReport:
     found = inventory_of(given)
     return InventoryReport(found, further_days(found.entries, KubeconfigOptions("eu")), "<test>")
 
@@ -47,7 +46,7 @@ def test_a_row_of_a_cluster() -> None:
 
 
 def test_what_is_not_known_is_not_shown_as_absent() -> None:
-    blind = report(AuditInput("dump", "test", Evidence(collect([database("ledger:1")]), NOW, read=frozenset())))
+    blind = report(Evidence(collect([database("ledger:1")]), NOW, read=frozenset(), kind="dump"))
     assert blind.rows[0][2:] == ["unknown", "1", "ssd", "10Gi", "unknown", "unknown", "-", "unknown"]
     assert blind.inventory.gaps and "not in the dump" in blind.notes[-1]
     assert report(manifests([database()])).rows[0][6:] == ["unknown", "none", "-", "unknown"]

@@ -6,10 +6,10 @@ from typing import Any, cast
 import pytest
 from tests.checks.storage import Example
 
-from quorate.audit.volume_stats_input import with_stats_of_kubelets, with_stats_of_prometheus
-from quorate.model.measurements import VolumeStats, stats_queries
+from quorate.model.measurements import VolumeStats
 from quorate.sources.cluster.client import ClusterClient, StatusError
-from quorate.sources.prometheus import Prometheus
+from quorate.sources.cluster.reader import with_volume_stats
+from quorate.sources.prometheus import Prometheus, stats_queries, with_monitoring
 
 CLAIM = ("prod", "data-db-0")
 
@@ -40,14 +40,14 @@ def on_two_nodes() -> Example:
 
 def test_the_last_request_goes_to_the_node_of_a_member() -> None:
     kubelets = Kubelets(1)
-    given = with_stats_of_kubelets(on_two_nodes().input, cast(ClusterClient, kubelets))
+    given = with_volume_stats(on_two_nodes().input, cast(ClusterClient, kubelets))
     assert kubelets.nodes == ["node-a"] and given.volume_stats == {CLAIM: VolumeStats(6, 2, 8, 0.1)}
     assert given.unread_stats["node-0"].startswith("no requests were left")
 
 
 def test_after_a_refusal_no_further_kubelet_is_tried() -> None:
     kubelets = Kubelets(5, "forbidden")
-    given = with_stats_of_kubelets(on_two_nodes().input, cast(ClusterClient, kubelets))
+    given = with_volume_stats(on_two_nodes().input, cast(ClusterClient, kubelets))
     assert len(kubelets.nodes) == 1 and set(given.unread_stats.values()) == {"nodes/proxy: forbidden"}
 
 
@@ -60,8 +60,9 @@ def test_prometheus_adds_the_growth_and_the_volumes_of_other_nodes(monkeypatch: 
         return [{"metric": own, "value": [0, by_query[query]]} for own in labels]
 
     monkeypatch.setattr(Prometheus, "vector", vector)
+    monkeypatch.setattr(Prometheus, "rule_groups", lambda self: ())
     given = replace(on_two_nodes().input, volume_stats={CLAIM: VolumeStats(6, 2, 8)})
-    assert with_stats_of_prometheus(given, "http://prometheus").volume_stats == {
+    assert with_monitoring(replace(given, kind="cluster"), "http://prometheus", None).volume_stats == {
         CLAIM: VolumeStats(6, 2, 8, growth=1),
         ("prod", "other"): VolumeStats(5, 3, 8, growth=1),
     }

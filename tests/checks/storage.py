@@ -4,12 +4,12 @@ from copy import deepcopy
 
 from tests.audit.auditing import cluster, example_file, manifests
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.finding import Finding, Undecided
 from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
 from quorate.kube import go_yaml
 from quorate.kube.clock import DAY, EPOCH
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 
 NOW = EPOCH + 59 * DAY
@@ -51,7 +51,7 @@ class Example(list[Obj]):
         return spec
 
     @property
-    def input(self) -> AuditInput:
+    def input(self) -> Evidence:
         return cluster(self, NOW) if "uid" in self[0]["metadata"] else manifests(self)
 
     def findings(self) -> list[Finding]:
@@ -60,7 +60,7 @@ class Example(list[Obj]):
         return list({f.key: f for f in found if isinstance(f, Finding)}.values())
 
 
-def detected(given: AuditInput, check: str) -> list[Finding | Undecided]:
+def detected(given: Evidence, check: str) -> list[Finding | Undecided]:
     return [found for scope in scopes_of(given) for found in check_named(check).detect(scope)]
 
 

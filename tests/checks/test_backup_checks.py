@@ -129,5 +129,5 @@ def test_a_restore_is_untested_only_if_a_drill_could_restore_a_recent_backup(obj
 
 def test_a_record_of_restores_that_was_not_read_is_not_missing() -> None:
     objects = collect([database(), volume_snapshot(HOUR)])
-    given = replace(cluster([]), evidence=Evidence(objects, NOW, read=frozenset(objects.resources())))
+    given = Evidence(objects, NOW, read=frozenset(objects.resources()))
     assert [u.reason for u in detected("restore-untested", given)] == ["configmaps: not read"]

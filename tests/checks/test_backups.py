@@ -4,7 +4,6 @@ import pytest
 from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import NOW, cron_job, database, obj, velero_backup, velero_schedule, volume_snapshot
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.backups.status import BackupStatus, newest_backup
 from quorate.audit.scope import Scope
 from quorate.kube.clock import DAY, HOUR
@@ -12,7 +11,7 @@ from quorate.model.evidence import Evidence, UnreadResource, collect
 from quorate.simulator.runtime.plan import Obj
 
 
-def status(given: AuditInput) -> BackupStatus:
+def status(given: Evidence) -> BackupStatus:
     return newest_backup(Scope(given, "shop").workloads[0])
 
 
@@ -72,6 +71,6 @@ def test_a_sidecar_and_an_operator_may_take_backups_that_are_not_seen() -> None:
 
 def test_what_is_not_read_is_not_known() -> None:
     evidence = Evidence(collect([database()]), NOW, unread=[UnreadResource("backups.velero.io", "", "forbidden")])
-    assert status(AuditInput("cluster", "test", evidence)).text == "not known: backups.velero.io: forbidden"
+    assert status(evidence).text == "not known: backups.velero.io: forbidden"
     assert status(manifests([database()])).state == "unknown"
     assert status(manifests([database(), cron_job()])).text == "scheduled by CronJob/nightly"

@@ -5,13 +5,13 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, example, manifests
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import with_changes
 from quorate.audit.finding import Finding
 from quorate.audit.scope import scopes_of
 from quorate.checks import load
 from quorate.kube.clock import EPOCH, HOUR, MINUTE
 from quorate.kube.times import time_text
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 
 OWNER = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "1", "controller": True}
@@ -78,7 +78,7 @@ def pod(ordinal: int, *, ready: bool = True, **labels: str) -> Obj:
     }
 
 
-def suspected(given: AuditInput | list[Obj]) -> list[Finding]:
+def suspected(given: Evidence | list[Obj]) -> list[Finding]:
     """What the checks of budgets find before anything is played."""
     scopes = scopes_of(manifests(given) if isinstance(given, list) else given)
     found = (f for scope in scopes for check in load() if check.id.startswith("budget") for f in check.detect(scope))

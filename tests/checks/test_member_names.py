@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, example, manifests
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.finding import AuditProof, Finding
 from quorate.audit.scope import Scope
 from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
 from quorate.checks import check_named
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 
 MISSING, NOT_HEADLESS = "headless-service-missing", "service-not-headless"
@@ -48,18 +48,18 @@ def owned(obj: Obj) -> Obj:
     return {**obj, "metadata": {**obj["metadata"], "ownerReferences": OPERATOR}}
 
 
-def live(objects: list[Obj]) -> AuditInput:
+def live(objects: list[Obj]) -> Evidence:
     return cluster(
         {**o, "metadata": {**o["metadata"], "namespace": "default", "uid": str(i)}} for i, o in enumerate(objects)
     )
 
 
-def detected(check: str, objects: list[Obj] | AuditInput) -> list[Finding]:
-    given = objects if isinstance(objects, AuditInput) else manifests(objects)
+def detected(check: str, objects: list[Obj] | Evidence) -> list[Finding]:
+    given = objects if isinstance(objects, Evidence) else manifests(objects)
     return [f for f in check_named(check).detect(Scope(given, "default")) if isinstance(f, Finding)]
 
 
-def severities(check: str, objects: list[Obj] | AuditInput) -> list[str]:
+def severities(check: str, objects: list[Obj] | Evidence) -> list[str]:
     return [f.severity for f in detected(check, objects)]
 
 
@@ -250,7 +250,7 @@ def test_parallel_is_fine_for_what_tolerates_it(fields: Obj) -> None:
 def test_the_play_refutes_the_finding_for_objects_without_the_mistake(check: str) -> None:
     given = manifests(example(check))
     (finding,), (workload,) = detected(check, given), Scope(given, "default").workloads
-    objects = [o for resource in given.evidence.objects.resources() for o in given.evidence.objects.list(resource)]
+    objects = [o for resource in given.objects.resources() for o in given.objects.list(resource)]
     trial = Trial(WorldSimulator(), tuple(objects), workload.title, finding.fix.changes)
     ordered = {**workload.obj, "spec": {**workload.obj["spec"], "podManagementPolicy": "OrderedReady"}}
     assert not isinstance(finding.proof, AuditProof)

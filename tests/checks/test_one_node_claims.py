@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 from tests.audit.auditing import audited, cluster, detected, example, input_of_file, manifests
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.finding import Finding, Undecided
 from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
@@ -17,7 +16,7 @@ ONE_NODE = {"matchExpressions": [{"key": HOSTNAME, "operator": "In", "values": [
 STORIES = Path(__file__).parents[2] / "examples" / "stories"
 
 
-def live(*objects: Obj) -> AuditInput:
+def live(*objects: Obj) -> Evidence:
     def stored(obj: Obj) -> Obj:
         place = {} if obj["kind"] == "PersistentVolume" else {"namespace": "default"}
         return {**obj, "metadata": {**obj["metadata"], "uid": obj["kind"] + obj["metadata"]["name"], **place}}
@@ -60,7 +59,7 @@ def test_one_member_or_an_unknown_claim_is_no_finding() -> None:
 
 def test_claims_that_were_not_read_are_no_pass() -> None:
     given = live(example(SHARED)[1])
-    unread = Evidence(given.evidence.objects, 0, read=frozenset({"statefulsets.apps"}))
+    unread = Evidence(given.objects, 0, read=frozenset({"statefulsets.apps"}))
     assert [type(f) for f in detected(SHARED, replace(given, evidence=unread))] == [Undecided]
 
 

@@ -8,7 +8,6 @@ import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.audit.auditing import audited, cluster, example, example_file, input_of_file, manifests
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import with_changes
 from quorate.audit.finding import Finding
 from quorate.audit.placement.spread_rules import CONSTRAINTS, PREFERRED, REQUIRED
@@ -18,6 +17,7 @@ from quorate.checks._scheduling import bare_node
 from quorate.kube.clock import MINUTE
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import WorldConfig
 
@@ -84,13 +84,13 @@ def running(obj: Obj, on: Sequence[Obj], places: str, volumes: str = "") -> list
     return out
 
 
-def live(obj: Obj, zones: str, places: str, volumes: str = "", reserved: int = 0) -> AuditInput:
+def live(obj: Obj, zones: str, places: str, volumes: str = "", reserved: int = 0) -> Evidence:
     return cluster(running(obj, nodes(zones, reserved), places, volumes))
 
 
-def detected(given: AuditInput | Obj, check: str) -> list[Finding]:
+def detected(given: Evidence | Obj, check: str) -> list[Finding]:
     """Return what a check suspects, without playing it."""
-    scopes = scopes_of(given if isinstance(given, AuditInput) else manifests([given]))
+    scopes = scopes_of(given if isinstance(given, Evidence) else manifests([given]))
     found = [f for scope in scopes for f in check_named(check).detect(scope)]
     assert all(isinstance(f, Finding) for f in found)
     return [f for f in found if isinstance(f, Finding)]

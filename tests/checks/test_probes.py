@@ -1,12 +1,12 @@
 """The checks of probes and of the grace period."""
 
 import copy
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from tests.audit.auditing import audited, cluster, detected, example, manifests
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.finding import Finding, Undecided
 from quorate.kube.clock import EPOCH, HOUR, SECOND
 from quorate.kube.patch.merge import apply_merge_patch
@@ -125,7 +125,7 @@ def test_the_fix_of_the_example_is_played(check: str) -> None:
 @pytest.mark.parametrize("check", [LIVENESS, GRACE])
 def test_without_the_pods_it_cannot_tell(check: str) -> None:
     evidence = Evidence(collect(running(variant(check, notes={}))[:1]), EPOCH, read=frozenset({"statefulsets.apps"}))
-    found = detected(check, AuditInput("dump", "test", evidence))
+    found = detected(check, replace(evidence, kind="dump"))
     assert isinstance(found[0], Undecided) and found[0].reason == "pods: not in the dump"
 
 

@@ -5,15 +5,14 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.audit.auditing import input_of_documents
 from quorate.audit.scope import Scope
 from quorate.checks import check_named
 from quorate.checks._evictions import _shorter_outage, drill_with
 from quorate.drills.verdict import Outcome, without_counts
 from quorate.kube.clock import SECOND
+from quorate.model.manifests import Chart, Manifest
 from quorate.simulator.runtime.plan import Obj
-from quorate.sources.manifests.reader import Manifest
-from quorate.sources.manifests.rendering import Chart
+from quorate.sources.manifests.reader import evidence_of
 
 
 def members(name: str, image: str, replicas: int = 3, command: str = "", **container: Any) -> Obj:
@@ -43,7 +42,7 @@ def detected(check: str, *objects: Obj) -> list[Any]:
 def test_helm_install_may_write_another_version_than_helm_template(chart: Chart | None, severity: str) -> None:
     budget = {"apiVersion": "policy/v1beta1", "kind": "PodDisruptionBudget", "metadata": {"name": "db"}, "spec": {}}
     document = Manifest("db.yaml:1", budget, template="db/templates/budget.yaml", chart=chart)
-    (finding,) = audited(input_of_documents([document], "db.yaml"), "api-removed").findings
+    (finding,) = audited(evidence_of([document], "db.yaml"), "api-removed").findings
     assert (finding.severity, finding.has_played_fix) == (severity, chart is not None)
 
 

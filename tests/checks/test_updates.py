@@ -1,13 +1,13 @@
 """The checks of update strategies: partitions, OnDelete, maxUnavailable and reverts."""
 
 import json
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from scenarios.cluster import ScenarioCluster
 from tests.audit.auditing import audited, cluster, detected, example, example_file, manifests
 
-from quorate.audit.audit_input import AuditInput
 from quorate.kube import go_yaml
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import parse_time, time_text
@@ -59,7 +59,7 @@ def test_old_pods_are_left_to_an_operator_and_to_a_rollout_of_ours(check: str) -
 @pytest.mark.parametrize("unread", ["pods", "configmaps"])
 def test_without_pods_or_the_record_of_a_rollout_it_cannot_tell(check: str, unread: str) -> None:
     evidence = Evidence(collect(dumped(check)), LATER, read=frozenset({SETS, "pods", "configmaps"} - {unread}))
-    assert [u.reason for u in detected(check, AuditInput("dump", "test", evidence))] == [f"{unread}: not in the dump"]
+    assert [u.reason for u in detected(check, replace(evidence, kind="dump"))] == [f"{unread}: not in the dump"]
 
 
 @pytest.mark.parametrize("check", [PARTITION, ON_DELETE])

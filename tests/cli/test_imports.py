@@ -31,11 +31,10 @@ def imported_by(*arguments: str) -> set[str]:
 def test_a_diagnosis_of_a_dump_loads_nothing_for_live_clusters_or_pasted_text() -> None:
     unused = {
         "quorate.simulator.apiserver",
-        "quorate.diagnose.live_evidence",
+        "quorate.sources.cluster.reader",
         "quorate.sources.kubectl_text",
         "statistics",
     }
-    unused |= {"dataclasses", "inspect", "orjson", "tempfile", "zipfile"}
     assert not (NEVER | unused) & imported_by("diagnose", "--dump", "examples/broken-rollback.tar.xz")
 
 

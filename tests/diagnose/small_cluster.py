@@ -4,8 +4,9 @@ import json
 from pathlib import Path
 from typing import Any
 
-from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_dump
+from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.finding import Finding
+from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target
 from quorate.kube.times import parse_time
 

@@ -20,12 +20,12 @@ from scenarios.scenario import Scenario
 
 from quorate.diagnose.causes import load
 from quorate.diagnose.commands import PLACEHOLDER
-from quorate.diagnose.diagnosing import evidence_of_dump
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnose.target import parse_target, resolve
 from quorate.model.evidence import Evidence
+from quorate.sources.dump.reader import Dump
 
 CASES, PASTED = Path(__file__).parent / "cases", Path(__file__).parent / "pasted"
 PASSING = ("rollout-in-progress", "grace-period-running", "change-unfinished")
@@ -119,7 +119,7 @@ def test_the_healthy_variant_has_no_finding(case: Scenario) -> None:
 @by_id
 def test_the_cause_is_found_in_the_dump(case: Scenario) -> None:
     path, target = recorded(case)
-    diagnosis = answer(evidence_of_dump([path]), target)
+    diagnosis = answer(Dump([path]).evidence(), target)
     correct = {case.cause, *case.also_correct}
     assert diagnosis.findings and diagnosis.findings[0].cause in correct, diagnosis.headline
     assert not diagnosis.unexamined

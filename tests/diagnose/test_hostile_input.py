@@ -15,7 +15,7 @@ from quorate.kube.times import parse_time
 from quorate.model.evidence import Evidence, collect
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
-from quorate.sources.dump.reader import DumpError
+from quorate.sources.dump.files import DumpError
 
 META = {"namespace": "shop", "creationTimestamp": "2026-01-01T00:00:00Z"}
 LABELS = {"app": "web"}

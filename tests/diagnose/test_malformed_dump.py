@@ -7,7 +7,7 @@ import orjson
 import pytest
 
 from quorate.diagnose.detection import MALFORMED
-from quorate.diagnose.dump_evidence import evidence_of_dump
+from quorate.sources.dump.reader import Dump
 
 
 @pytest.mark.parametrize(
@@ -25,4 +25,4 @@ def test_reading_fails_at_once_so_that_the_dump_is_read_again_with_repairs(
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": {"containers": [], **spec}}
     (tmp_path / "pods.json").write_bytes(orjson.dumps({"apiVersion": "v1", "kind": "List", "items": [pod]}))
     with pytest.raises(MALFORMED):
-        evidence_of_dump([tmp_path])
+        Dump([tmp_path]).evidence()

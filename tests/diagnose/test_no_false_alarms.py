@@ -8,9 +8,9 @@ from tests.diagnose.small_cluster import EARLIER, NOW, Cluster, runs
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import crash_application
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.dump_evidence import evidence_of_dump
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.programs import program_mismatches
+from quorate.sources.dump.reader import Dump
 
 MEMBER = """\
 Name:           db-1
@@ -48,7 +48,7 @@ Pods Status:        3 Running / 0 Waiting / 0 Succeeded / 0 Failed
 
 def pasted(tmp_path: Path, text: str) -> Diagnosis:
     (tmp_path / "pasted.txt").write_text(text)
-    evidence = evidence_of_dump([tmp_path / "pasted.txt"])
+    evidence = Dump([tmp_path / "pasted.txt"]).evidence()
     return diagnose(evidence, evidence.list("statefulsets.apps")[0])
 
 
@@ -73,7 +73,7 @@ def test_the_port_of_a_called_server_is_not_the_own_one(tmp_path: Path, line: st
     cluster = Cluster()
     spec = cluster.members("api", runs())[0]["spec"]
     cluster.first(tmp_path, "sts/api")
-    evidence = evidence_of_dump([tmp_path])
+    evidence = Dump([tmp_path]).evidence()
     case = Case(evidence, evidence.list("statefulsets.apps")[0])
     assert bool(list(program_mismatches(case, spec["containers"][0], 8080, [line], answers=False))) == is_own
 
@@ -101,6 +101,6 @@ def test_a_known_complaint_is_an_error_without_the_word(tmp_path: Path, line: st
     cluster = Cluster()
     cluster.crash(cluster.members("db", runs())[0], line)
     cluster.first(tmp_path, "sts/db")
-    evidence = evidence_of_dump([tmp_path])
+    evidence = Dump([tmp_path]).evidence()
     found = crash_application.detect(Case(evidence, evidence.list("statefulsets.apps")[0]))
     assert found is not None and ("names no error" not in found.sentence) == is_error

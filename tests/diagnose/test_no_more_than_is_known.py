@@ -8,10 +8,11 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.diagnose.small_cluster import NOW, Cluster, runs, waits
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_dump
+from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.fixing.choose import choose
+from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.times import parse_time
 

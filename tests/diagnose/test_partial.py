@@ -18,14 +18,12 @@ from scenarios.record import recorded
 from scenarios.scenario import Scenario
 from scenarios.views import VIEWS
 
-from quorate.diagnose.diagnosing import evidence_of_dump
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.dump_evidence import read_all
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.target import TargetError, parse_target, resolve, workloads
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence
-from quorate.sources.dump.reader import DumpFiles
+from quorate.sources.dump.reader import Dump
 
 Obj = dict[str, Any]
 
@@ -106,13 +104,13 @@ def evidence_from(objects: Iterable[Obj], now: Instant) -> Evidence:
     with TemporaryDirectory() as folder:
         path = Path(folder, "seen.json")
         path.write_bytes(orjson.dumps({"apiVersion": "v1", "kind": "List", "items": list(objects)}))
-        return evidence_of_dump([path], now)
+        return Dump([path], now).evidence()
 
 
 @cache
 def _read(path: Path) -> tuple[bytes, Instant]:
-    files = DumpFiles([path])
-    return orjson.dumps(files.read().objects), read_all(files).now
+    dump = Dump([path])
+    return orjson.dumps(dump.objects), dump.evidence().now
 
 
 def seen_of(path: Path, view: str) -> tuple[list[Obj], Instant]:
@@ -188,8 +186,8 @@ def test_every_workload_can_be_diagnosed(view: str) -> None:
 def test_says_what_is_missing() -> None:
     case = next(c for c in SCENARIOS if c.id == "quota-exceeded.quota_exceeded")
     path, target = recorded(case)
-    objects = VIEWS["get all"](DumpFiles([path]).read().objects)
-    found = answer(evidence_from(objects, evidence_of_dump([path]).now), target)
+    objects = VIEWS["get all"](Dump([path]).objects)
+    found = answer(evidence_from(objects, Dump([path]).evidence().now), target)
     assert found.verdict == "unknown" and found.exit_code == 2
     assert {"events: not among the data that was read", "resourcequotas: not among the data that was read"} <= set(
         found.unread
@@ -200,8 +198,8 @@ def test_pods_that_were_not_read_are_not_missing() -> None:
     """A dump without pods has only the counts in the status of the workloads."""
     case = next(c for c in SCENARIOS if c.id == "image-not-found.image_missing")
     path, target = recorded(case)
-    objects = [o for o in DumpFiles([path]).read().objects if o["kind"] in ("StatefulSet", "Deployment")]
-    found = answer(evidence_from(objects, evidence_of_dump([path]).now), target)
+    objects = [o for o in Dump([path]).objects if o["kind"] in ("StatefulSet", "Deployment")]
+    found = answer(evidence_from(objects, Dump([path]).evidence().now), target)
     assert found.verdict == "unknown"
     assert "2 of 3 are ready, and its pods were not read" in found.headline
     assert found.next_steps[0] == f"kubectl get pods -n {NAMESPACE} -o wide"
@@ -220,4 +218,4 @@ def test_a_healthy_workload_is_only_called_so_if_its_pods_events_and_logs_were_r
 def test_a_name_that_is_not_there() -> None:
     path, _ = recorded(SCENARIOS[0])
     with pytest.raises(TargetError, match="did you mean db"):
-        answer(evidence_of_dump([path]), "statefulset/dbb")
+        answer(Dump([path]).evidence(), "statefulset/dbb")

@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_dump
+from quorate.diagnose.diagnosing import diagnose_dump
+from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target
 
 TEXTS = sorted((Path(__file__).parent / "pasted").glob("*.md"))

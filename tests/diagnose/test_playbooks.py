@@ -13,7 +13,6 @@ from scenarios.record import ABOUT, FOLDER
 from quorate.cli.main import main
 from quorate.diagnose import checks, symptoms
 from quorate.diagnose.case import Case
-from quorate.diagnose.diagnosing import evidence_of_dump
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.playbook import Playbook, PlaybookError, built_in, built_in_names
@@ -21,6 +20,7 @@ from quorate.diagnose.playbook_file import parse, parse_folder
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.model.evidence import Evidence, collect
+from quorate.sources.dump.reader import Dump
 
 GENERATION = ("KubeStatefulSetGenerationMismatch", "KubeDeploymentGenerationMismatch")
 
@@ -33,7 +33,7 @@ def answer(dump: str, book: Playbook | None = None) -> Diagnosis:
         assert member is not None
         target = parse_target([member.read().decode()], NAMESPACE)
     assert target is not None
-    evidence = evidence_of_dump([path])
+    evidence = Dump([path]).evidence()
     return diagnose(evidence, resolve(evidence, target)[0], book)
 
 

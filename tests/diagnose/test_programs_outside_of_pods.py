@@ -4,7 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_dump
+from quorate.diagnose.diagnosing import diagnose_dump
+from quorate.diagnose.request import DiagnosisRequest
 
 
 @pytest.mark.parametrize(

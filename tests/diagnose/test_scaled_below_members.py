@@ -4,16 +4,16 @@ from pathlib import Path
 
 import pytest
 
-from quorate.diagnose.dump_evidence import evidence_of_dump
 from quorate.diagnose.engine import diagnose
 from quorate.model.evidence import Evidence, collect
+from quorate.sources.dump.reader import Dump
 
 CLAIMS = "persistentvolumeclaims"
 
 
 @pytest.mark.parametrize(("read", "kept", "scales"), [(True, True, True), (True, False, False), (False, False, False)])
 def test_a_group_is_scaled_back_only_to_members_with_data(read: bool, kept: bool, scales: bool) -> None:
-    dump = evidence_of_dump([Path(__file__).parent / "cases/etcd-scaled-to-one.tar.xz"])
+    dump = Dump([Path(__file__).parent / "cases/etcd-scaled-to-one.tar.xz"]).evidence()
     [etcd] = dump.list("statefulsets.apps")
     kinds = ("statefulsets.apps", "pods", "services", "events", "configmaps")
     objects = [o for kind in kinds for o in dump.list(kind)]

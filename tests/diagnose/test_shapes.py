@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from quorate.diagnose.diagnosing import evidence_of_dump
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.times import parse_time
+from quorate.sources.dump.reader import Dump
 
 SHAPES = sorted((Path(__file__).parent / "shapes").glob("*.yaml"))
 NOW = parse_time("2026-03-01T12:00:00Z")
@@ -21,7 +21,7 @@ NOW = parse_time("2026-03-01T12:00:00Z")
 def test_shape(path: Path) -> None:
     text = path.read_text()
     name, cause = re.findall(r"^# (?:ask|cause): (\S+)$", text, re.M)
-    evidence = evidence_of_dump([path], NOW)
+    evidence = Dump([path], NOW).evidence()
     target = parse_target([name], "prod")
     assert target is not None
     diagnosis = diagnose(evidence, resolve(evidence, target)[0])

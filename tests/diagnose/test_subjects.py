@@ -12,8 +12,9 @@ from quorate.diagnose.report import render
 from quorate.diagnose.report.data import report
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError, parse_target, resolve
-from quorate.diagnose.workload import ALONE, OTHERS, WORKLOADS
+from quorate.diagnose.workload import ALONE, OTHERS
 from quorate.kube import api_resources
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]

@@ -7,10 +7,10 @@ import orjson
 import pytest
 
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.dump_evidence import evidence_of_dump
 from quorate.diagnose.engine import diagnose
 from quorate.kube.times import parse_time
 from quorate.model.unseen import without_unseen
+from quorate.sources.dump.reader import Dump
 
 Obj = dict[str, Any]
 
@@ -51,7 +51,7 @@ def diagnosis(tmp_path: Path, status: Obj | None, ready: int) -> Diagnosis:
     (tmp_path / "dump.json").write_bytes(
         orjson.dumps({"kind": "List", "apiVersion": "v1", "items": [stateful_set, pod]})
     )
-    evidence = evidence_of_dump([tmp_path / "dump.json"], NOW)
+    evidence = Dump([tmp_path / "dump.json"], NOW).evidence()
     return diagnose(evidence, evidence.list("statefulsets.apps")[0])
 
 

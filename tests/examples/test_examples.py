@@ -103,8 +103,8 @@ def test_the_yaml_of_a_fix_can_be_pasted(example: str, monkeypatch: pytest.Monke
             shown if had["kind"] == "PodDisruptionBudget" else apply_patch(kind, had, shown, "strategic")
         )
     from quorate.drills.drill import drills
+    from quorate.model.manifests import Manifest
     from quorate.rehearse.rehearsing import rehearse_manifests
-    from quorate.sources.manifests.reader import Manifest
 
     manifests = [Manifest(source, obj) for source, obj in given.items()]
     wanted = [d for d in drills() if d.name in ILL[Path(example).stem][0]]

@@ -10,10 +10,10 @@ import pytest
 import yaml
 
 from quorate.drills.drill import default_drills, drill_named
+from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.engine import Report
 from quorate.rehearse.rehearsing import rehearse_manifests
-from quorate.sources.manifests.reader import Manifest
 
 Obj = dict[str, Any]
 ETCD = Path(__file__).parents[2] / "examples" / "etcd.yaml"

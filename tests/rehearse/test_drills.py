@@ -7,10 +7,10 @@ import pytest
 from quorate.drills.drill import default_drills
 from quorate.drills.drill_file import parse_drill
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.advice import what_to_do
-from quorate.sources.manifests.reader import Manifest
 
 PLANNED = ("node-drain", "rolling-update", "bad-update", "scale-down-up", "pod-delete")
 

@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from quorate.drills.drill import drills
+from quorate.model.manifests import Chart
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.sources.manifests.reader import read_manifests, with_values
-from quorate.sources.manifests.rendering import Chart
 
 pytestmark = pytest.mark.skipif(shutil.which("helm") is None, reason="no helm here")
 NO_BUDGET = Path(__file__).parents[2] / "examples" / "spoiled" / "etcd-no-budget.yaml"

@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 
 from quorate.drills.drill import drills
+from quorate.model.manifests import Chart
 from quorate.rehearse.engine import Report
 from quorate.rehearse.rehearsing import rehearse_manifests
 from quorate.rehearse.report.advice import what_to_do
 from quorate.sources.manifests.reader import read_manifests
-from quorate.sources.manifests.rendering import Chart
 
 pytestmark = pytest.mark.skipif(shutil.which("helm") is None, reason="no helm here")
 TEMPLATE = """

@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.dump_evidence import evidence_of_dump
 from quorate.kube.times import parse_time
 from quorate.model.unseen import UNNAMED
-from quorate.sources.dump.reader import DumpError
+from quorate.sources.dump.files import DumpError
+from quorate.sources.dump.reader import Dump
 from quorate.sources.kubectl_text.commands import parse_command
 from quorate.sources.kubectl_text.content import Pasted
 from quorate.sources.kubectl_text.reader import read_text
@@ -114,7 +114,7 @@ def test_what_was_listed(tmp_path: Path) -> None:
     (tmp_path / "a.txt").write_text(
         f"$ kubectl get pods -n shop\n{PODS}\n$ kubectl describe svc web -n shop\nName: web\n"
     )
-    evidence = evidence_of_dump([tmp_path / "a.txt"], NOW)
+    evidence = Dump([tmp_path / "a.txt"], NOW).evidence()
     assert evidence.was_read("pods", "shop")
     assert (
         not evidence.was_read("pods")
@@ -122,7 +122,7 @@ def test_what_was_listed(tmp_path: Path) -> None:
         and not evidence.was_read("services", "shop")
     )
     (tmp_path / "b.yaml").write_text("apiVersion: v1\nkind: Pod\nmetadata: {name: web-0, namespace: shop}\n")
-    assert not evidence_of_dump([tmp_path / "b.yaml"], NOW).was_read("pods", "shop")
+    assert not Dump([tmp_path / "b.yaml"], NOW).evidence().was_read("pods", "shop")
 
 
 def test_several_sources_of_one_object() -> None:
@@ -522,7 +522,7 @@ def test_cut_anywhere(path: Path, tmp_path: Path) -> None:
         part = text[start:end] if number % 2 else text[:start] + text[end:]
         (tmp_path / "part.txt").write_text(part)
         try:
-            evidence_of_dump([tmp_path / "part.txt"])
+            Dump([tmp_path / "part.txt"]).evidence()
         except DumpError as error:
             assert "\n" not in str(error)
 

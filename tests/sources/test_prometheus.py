@@ -13,10 +13,10 @@ from threading import Thread
 import pytest
 from tests.programs import program
 
+from quorate.diagnose.prometheus_signs import read_signs
 from quorate.kube.clock import SECOND
-from quorate.model.measurements import stats_queries
 from quorate.sources.alerts import InputError
-from quorate.sources.prometheus import Prometheus
+from quorate.sources.prometheus import Prometheus, stats_queries
 
 PROMETHEUS, PROMTOOL = program("prometheus"), program("promtool")
 SERIES = {
@@ -87,7 +87,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str, int]
 
 def test_metrics_count_if_they_are_worse_than_usual(server: tuple[str, int]) -> None:
     url, now = server
-    signs, failed = Prometheus(url, {}).signs("shop", now)
+    signs, failed = read_signs(Prometheus(url, {}), "shop", now)
     assert not failed
     found = {
         (s.kind, s.labels.get("pod") or s.labels.get("persistentvolumeclaim") or s.labels["service"]) for s in signs
@@ -119,7 +119,7 @@ class Refusing(BaseHTTPRequestHandler):
 )
 def test_other_responses_do_not_end_the_diagnosis(monkeypatch: pytest.MonkeyPatch, data: object) -> None:
     monkeypatch.setattr(Prometheus, "_get", lambda *_: {"status": "success", "data": data})
-    (signs, (remark,)) = Prometheus("http://x", {}).signs(None, 0)
+    (signs, (remark,)) = read_signs(Prometheus("http://x", {}), None, 0)
     assert signs == ()
     assert "not like those of Prometheus" in remark
 
@@ -130,14 +130,14 @@ def test_errors_say_what_to_do(tmp_path: Path) -> None:
     url = f"http://127.0.0.1:{server.server_port}"
     try:
         with pytest.raises(InputError, match=r"refuses the login .401.: set PROMETHEUS_TOKEN"):
-            Prometheus(url, {"PROMETHEUS_USER": "anna", "PROMETHEUS_PASSWORD": "x"}).signs(None, 0)
+            read_signs(Prometheus(url, {"PROMETHEUS_USER": "anna", "PROMETHEUS_PASSWORD": "x"}), None, 0)
         (tmp_path / "token").write_text("right\n")
         with pytest.raises(InputError, match="this is not Prometheus' API"):
-            Prometheus(url, {"PROMETHEUS_TOKEN_FILE": str(tmp_path / "token")}).signs(None, 0)
+            read_signs(Prometheus(url, {"PROMETHEUS_TOKEN_FILE": str(tmp_path / "token")}), None, 0)
     finally:
         server.shutdown()
         server.server_close()
-    (signs, (remark,)) = Prometheus(url, {}).signs(None, 0)
+    (signs, (remark,)) = read_signs(Prometheus(url, {}), None, 0)
     assert signs == ()
     assert "refused; the diagnosis goes on" in remark
     with pytest.raises(InputError, match="write the address with http://"):

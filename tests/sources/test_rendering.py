@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from quorate.model.manifests import Chart
 from quorate.sources.manifests.reader import ManifestError, read_manifests
-from quorate.sources.manifests.rendering import Chart, RenderError, build_kustomization, render_chart
+from quorate.sources.manifests.rendering import RenderError, build_kustomization, render_chart
 
 Program = Callable[[str, str], None]
 

@@ -7,7 +7,7 @@ import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.watch.monitored import Monitored
 
-from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_evidence
+from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.diagnose.target import Target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.monitoring.alerting import rules

@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from quorate.audit.auditing import input_of_documents, run_audit
+from quorate.audit.auditing import run_audit
 from quorate.audit.changes import ObjectRef
 from quorate.audit.configuration import Configuration
 from quorate.audit.finding import Finding, Undecided
@@ -15,6 +15,7 @@ from quorate.audit.result import AuditResult, combined
 from quorate.audit.scope import Scope
 from quorate.checks import Check
 from quorate.sources.manifests.changed_files import ChangedFiles
+from quorate.sources.manifests.reader import evidence_of
 from quorate.system.repository import folders_up_to_root
 
 
@@ -30,7 +31,7 @@ def audit_changed(
     """Audit each chart, overlay and group of manifests by itself. Raises ManifestError, WorkerError."""
     changed, results = ChangedFiles(folders_up_to_root()[-1], namespace), []
     for unit in changed.units(paths):
-        given = input_of_documents(unit.manifests, unit.name, namespace=namespace, version=version)
+        given = replace(evidence_of(unit.manifests, unit.name, namespace), version=version)
         if unit.folders is None:
             result = run_audit(given, checks, on_progress=on_progress)
         else:

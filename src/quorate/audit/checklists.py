@@ -1,8 +1,8 @@
 """Fill in a checklist: by an audit with the checks of its items, or by a diagnosis."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.auditing import run_audit
 from quorate.audit.checklist import pre_production, production
 from quorate.audit.checklist.incident import incident_checklist
@@ -12,14 +12,16 @@ from quorate.audit.configuration import Configuration
 from quorate.audit.engine import ignore_progress
 from quorate.audit.ignoring import configured
 from quorate.audit.simulator import WorldSimulator
-from quorate.diagnose.diagnosing import DiagnosisRequest, diagnose_cluster
+from quorate.diagnose.diagnosing import diagnose_cluster
+from quorate.diagnose.request import DiagnosisRequest
+from quorate.model.evidence import Evidence
 from quorate.sources.cluster.client import ClusterClient
 
 RULES = {"pre-production": pre_production.ITEMS, "production": production.ITEMS}
 
 
 def fill_in(
-    name: str, given: AuditInput, configuration: Configuration, *, on_progress: Callable[[str], None] = ignore_progress
+    name: str, given: Evidence, configuration: Configuration, *, on_progress: Callable[[str], None] = ignore_progress
 ) -> Checklist:
     """Return the checklist of this name. Raises WorkerError."""
     if name == "incident":
@@ -31,10 +33,10 @@ def fill_in(
 
 def input_of_incident(
     cluster: ClusterClient, namespace: str, on_progress: Callable[[str], None] = ignore_progress
-) -> AuditInput:
+) -> Evidence:
     """Read what a diagnosis of the namespace reads, with the logs that it asks for. Raises ClusterError, TargetError."""
     evidence = diagnose_cluster(cluster, DiagnosisRequest(namespace=namespace), on_progress).evidence
     remarks = tuple(
         r.replace("add --requests", f"run quorate diagnose -n {namespace} --requests") for r in evidence.remarks
     )
-    return AuditInput("cluster", cluster.source, evidence, (namespace,), warnings=remarks)
+    return replace(evidence, remarks=remarks)

@@ -3,6 +3,8 @@
 A list without objects does not say what was asked for. So the command notes that beside the objects, if kubectl has succeeded.
 """
 
+from quorate.sources.dump.reader import LISTED
+
 RESOURCES = (
     "statefulsets.apps",
     "pods",
@@ -32,7 +34,6 @@ RESOURCES = (
     "validatingadmissionpolicies.admissionregistration.k8s.io",
 )
 NOT_IN_DUMP = "not in the dump"
-LISTED = "# listed: "
 DUMP_COMMAND = (
     f"mkdir dump && R='{'|'.join(RESOURCES)}' && "
     'kubectl get "$(kubectl api-resources -o name | grep -xE "$R" | paste -sd, -)" -A --show-managed-fields -o json '
@@ -44,8 +45,3 @@ STATS_COMMAND = (
     'while read -r n; do kubectl get --raw "/api/v1/nodes/$n/proxy/stats/summary" > "dump/stats-$n.json"; done'
 )
 """Adds how full the volumes are."""
-
-
-def listed_resources(note: str) -> set[str]:
-    """Return the resources of which the dump has all objects, by the text of listed.yaml; none for another text."""
-    return set(note.removeprefix(LISTED).strip().split("|")) if note.startswith(LISTED) else set()

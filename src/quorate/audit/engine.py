@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
 from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
@@ -16,6 +15,7 @@ from quorate.audit.unjudged import unjudged
 from quorate.checks import Check, check_named
 from quorate.drills.ports import Mapper
 from quorate.drills.verdict import without_counts
+from quorate.model.evidence import Evidence
 from quorate.model.workload import REHEARSED
 from quorate.simulator.runtime.plan import Obj
 
@@ -30,7 +30,7 @@ def ignore_progress(message: str) -> None:
 
 
 def audit(
-    given: AuditInput,
+    given: Evidence,
     checks: Sequence[Check],
     new_simulator: Callable[[], Simulator],
     mapper: Mapper = map,
@@ -66,7 +66,7 @@ def audit(
         tuple(c.id for c in checks if c.id not in skipped),
         skipped,
         tuple(w.ref for s in scopes for w in s.workloads),
-        given.warnings,
+        given.remarks,
     )
 
 
@@ -115,7 +115,7 @@ def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
         "error" if proof.kind == "played" else "note" if proof.kind == "refuted" else "warning",
     )
     proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
-    given, workload = scope.input, scope.workload(finding.workload)
+    given, workload = scope.evidence, scope.workload(finding.workload)
     place = given.places.get(finding.object) or given.places.get(finding.workload or finding.object, "")
     fix = replace(finding.fix, changes=tuple(_as_written(c, finding, place, given) for c in finding.fix.changes))
     if risk := restart_risk(scope, finding.fix.changes):
@@ -134,7 +134,7 @@ def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
     return replace(finding, proof=proof, severity=severity, fix=fix, place=place)
 
 
-def _as_written(change: Change, finding: Finding, place: str, given: AuditInput) -> Change:
+def _as_written(change: Change, finding: Finding, place: str, given: Evidence) -> Change:
     """Return the change without what the audit has added to the objects."""
     ref = ObjectRef.of(change.old) if change.old is not None else finding.workload or finding.object
     old, new = (o and _without_additions(o, ref in given.implicit) for o in (change.old, change.new))

@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import ObjectRef
 from quorate.audit.configuration import Configuration, IgnoreRule
 from quorate.audit.finding import Finding, Severity, Undecided, mildest
 from quorate.audit.resources import SETS
 from quorate.audit.result import AuditResult, Ignored, by_severity
 from quorate.checks import load, no_such_check
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 
 ANNOTATION = "audit.quorate.dev/ignore."
@@ -20,12 +20,12 @@ COPIES = ("Pod", "ReplicaSet")
 """Kinds that get the annotations of their workloads."""
 
 
-def objects_by_ref(given: AuditInput) -> dict[ObjectRef, Obj]:
-    objects = given.evidence.objects
+def objects_by_ref(given: Evidence) -> dict[ObjectRef, Obj]:
+    objects = given.objects
     return {ObjectRef.of(o): o for resource in objects.resources() for o in objects.list(resource)}
 
 
-def configured(result: AuditResult, given: AuditInput, configuration: Configuration) -> AuditResult:
+def configured(result: AuditResult, given: Evidence, configuration: Configuration) -> AuditResult:
     """Return the result with the user's severities, and without what the user ignores."""
     objects = objects_by_ref(given)
     findings = by_severity([_with_severity(f, configuration.severities) for f in result.findings])
@@ -51,9 +51,9 @@ def _with_severity(finding: Finding, severities: Mapping[str, Severity]) -> Find
     return replace(finding, severity=mildest(wanted, finding.severity) if finding.proven.kind == "refuted" else wanted)
 
 
-def _workloads(undecided: Undecided, result: AuditResult, given: AuditInput) -> list[ObjectRef]:
+def _workloads(undecided: Undecided, result: AuditResult, given: Evidence) -> list[ObjectRef]:
     """Return the workloads of its namespace; none if there may be unknown ones."""
-    is_complete = not given.is_live or given.evidence.was_read(SETS, undecided.namespace or None)
+    is_complete = not given.is_live or given.was_read(SETS, undecided.namespace or None)
     return [w for w in result.workloads if w.namespace == undecided.namespace and is_complete]
 
 
@@ -98,7 +98,7 @@ def _reason(value: Any) -> str:
     return "" if reason.lower() in NO_REASONS else reason
 
 
-def _faults_of_annotations(given: AuditInput, objects: Mapping[ObjectRef, Obj]) -> Iterator[str]:
+def _faults_of_annotations(given: Evidence, objects: Mapping[ObjectRef, Obj]) -> Iterator[str]:
     known, domain = {check.id for check in load()}, ANNOTATION.partition("/")[0]
     audited = (
         (str(ref), obj)

@@ -13,24 +13,6 @@ MATCHER = lazy_regex(r'"?([^\s{},=!~"]+)"?\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*
 
 
 @dataclass(frozen=True, slots=True)
-class Monitoring:
-    """The answers of the servers that the user has named.
-
-    groups          the rule groups that Prometheus has loaded, as in a rule file; None if it was not asked or has not answered
-    configuration   that of Alertmanager; None likewise
-    rules_error     why Prometheus has not answered; `routes_error`: why Alertmanager has not
-    """
-
-    groups: tuple[Obj, ...] | None = None
-    configuration: Obj | None = None
-    rules_error: str = ""
-    routes_error: str = ""
-
-
-NO_MONITORING = Monitoring()
-
-
-@dataclass(frozen=True, slots=True)
 class Delivery:
     """Where an alert goes. `sends` is "perhaps" if that depends on labels that only the firing alert has."""
 

@@ -4,15 +4,14 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
 from typing import TypeVar
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
 from quorate.audit.changes import ObjectRef
 from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
 from quorate.audit.finding import Undecided
-from quorate.audit.resources import VOLUMES, is_namespaced
+from quorate.audit.resources import VOLUMES
 from quorate.kube.clock import Instant
 from quorate.model.discovery import Namespace
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, is_namespaced
 from quorate.simulator.runtime.plan import Obj
 
 T = TypeVar("T")
@@ -21,16 +20,12 @@ T = TypeVar("T")
 class Scope:
     """One namespace. Each audit also has the scope "", without workloads, for objects that belong to no namespace."""
 
-    def __init__(self, given: AuditInput, namespace: str) -> None:
-        self.input, self.namespace = given, namespace
-
-    @property
-    def evidence(self) -> Evidence:
-        return self.input.evidence
+    def __init__(self, evidence: Evidence, namespace: str) -> None:
+        self.evidence, self.namespace = evidence, namespace
 
     @property
     def is_live(self) -> bool:
-        return self.input.is_live
+        return self.evidence.is_live
 
     @property
     def now(self) -> Instant:
@@ -57,9 +52,9 @@ class Scope:
     def unread(self, check: str, resource: str) -> Undecided:
         """Return that a check could not tell, as this resource was not read: why not, and what to do."""
         where = f" -n {self.namespace}" if is_namespaced(resource) else ""
-        if self.input.kind == "dump":
+        if self.evidence.kind == "dump":
             return Undecided(check, self.namespace, f"{resource}: {NOT_IN_DUMP}", DUMP_COMMAND)
-        message = next((u.message for u in self.evidence.unread if u.resource == resource), "not read")
+        message = self.evidence.why_unread(resource) or "not read"
         advice = f"kubectl auth can-i list {resource}{where}" if message == "forbidden" else ""
         return Undecided(check, self.namespace, f"{resource}: {message}", advice)
 
@@ -100,8 +95,8 @@ class Scope:
         return Namespace(self.evidence, self.namespace, self.is_live)
 
 
-def scopes_of(given: AuditInput) -> list[Scope]:
+def scopes_of(given: Evidence) -> list[Scope]:
     """Return a scope for each namespace that is audited, then the one for the cluster."""
-    objects = given.evidence.objects
+    objects = given.objects
     present = {o["metadata"].get("namespace") or "" for resource in objects.resources() for o in objects.list(resource)}
     return [Scope(given, namespace) for namespace in (*(given.namespaces or sorted(present - {""})), "")]

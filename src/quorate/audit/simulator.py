@@ -11,6 +11,7 @@ from quorate.drills.ports import RehearsalError
 from quorate.drills.trial import NO_RECORDING, Recording, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import Instant
+from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.rehearse.alerts.judge_alerts import judge_alerts
 from quorate.rehearse.alerts.report import Alert
@@ -19,7 +20,6 @@ from quorate.rehearse.rehearsing import PreparedManifests, prepare
 from quorate.simulator.cluster_copy import copy_of_cluster
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World, WorldConfig, create_world
-from quorate.sources.manifests.reader import Manifest
 
 
 class WorldSimulator:

@@ -40,7 +40,7 @@ def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[tuple[ObjectRe
     for workload in scope.workloads:
         if workload.problem:
             yield workload.ref, workload.problem, "correct the annotation of quorate.dev, or remove it"
-        elif path := scope.input.mistyped.get(workload.ref):
+        elif path := scope.evidence.mistyped.get(workload.ref):
             yield workload.ref, f"{path} has a value of the wrong type", CORRECT_IT
         elif workload.ref in refused:
             yield workload.ref, "the simulated API server refuses it, so nothing can be played", CORRECT_IT

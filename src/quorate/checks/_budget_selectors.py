@@ -39,7 +39,7 @@ def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]
     templates = [template_labels(o) for resource in WITH_TEMPLATES for o in scope.list(resource)]
     pods = [p["metadata"].get("labels") or {} for p in scope.list(PODS)]
     uncovered = [w for w in scope.workloads if w.replicas and not w.operator and not is_covered(w)]
-    is_alone = len(templates) == 1 and not scope.is_live and not any(is_custom(m.obj) for m in scope.input.manifests)
+    is_alone = len(templates) == 1 and not scope.is_live and not any(is_custom(m.obj) for m in scope.evidence.manifests)
     for budget in empty:
         if selects_any(budget.obj, (*templates, *pods)):
             continue

@@ -17,11 +17,11 @@ def documents(scope: Scope) -> Iterator[tuple[ObjectRef, Obj]]:
     """Yield each document with the name under which the audit knows it; only in the scope of the cluster, so once."""
     if scope.namespace:
         return
-    refs = {(ref.kind, ref.name, place): ref for ref, place in scope.input.places.items()}
-    for manifest in scope.input.manifests:
+    refs = {(ref.kind, ref.name, place): ref for ref, place in scope.evidence.places.items()}
+    for manifest in scope.evidence.manifests:
         kind, name, namespace = manifest.obj["kind"], name_of(manifest.obj), manifest.obj["metadata"].get("namespace")
         written = ObjectRef(kind, str(namespace or ""), name)
-        is_known = written in scope.input.places
+        is_known = written in scope.evidence.places
         yield written if is_known else refs.get((kind, name, manifest.source), written), manifest.obj
 
 

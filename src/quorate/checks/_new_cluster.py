@@ -5,12 +5,13 @@ from collections.abc import Sequence
 from quorate.audit.changes import patched
 from quorate.audit.trial import Trial
 from quorate.drills.deploy import create_manifest
+from quorate.drills.manifest_checks import in_creation_order
 from quorate.drills.ports import RehearsalError
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import is_ready
-from quorate.model.manifests import Manifest, in_creation_order
+from quorate.model.manifests import Manifest
 from quorate.model.references import DRIVER
 from quorate.model.workload import RESOURCES, is_rehearsed, namespace_of, title_of
 from quorate.simulator.dns.answer import answer

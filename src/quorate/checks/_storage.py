@@ -98,7 +98,7 @@ def audited_sources(scope: Scope) -> list[tuple[str, ClaimSource]]:
 
     With these, a finding about a class is the same whichever namespace yields it.
     """
-    namespaces = scope.input.namespaces or (None,)
+    namespaces = scope.evidence.namespaces or (None,)
     objects = (o for r in (SETS, DEPLOYMENTS) for n in namespaces for o in scope.evidence.list(r, n) if _is_readable(o))
     return scope.cached("claim sources", lambda: [(title_of(o), s) for o in objects for s in _sources(scope, o)])
 

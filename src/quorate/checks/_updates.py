@@ -85,7 +85,7 @@ def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
 
 def target_of(workload: AuditedWorkload) -> str:
     """Return how a command names it: "statefulset/db -n prod"."""
-    is_implicit = workload.ref in workload.scope.input.implicit
+    is_implicit = workload.ref in workload.scope.evidence.implicit
     return workload.ref.label if is_implicit else f"{workload.ref.label} -n {workload.ref.namespace}"
 
 

@@ -25,7 +25,7 @@ MAX_REPLAYS = 2
 
 
 def detect(scope: Scope) -> Iterator[Finding | Undecided]:
-    monitoring = scope.input.monitoring
+    monitoring = scope.evidence.monitoring
     for workload in scope.applications:
         if loaded_rules(scope).unknown:
             yield from unread_rules(ID, scope)
@@ -65,7 +65,7 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
 
 def _unrouted(workload: AuditedWorkload, alerts: Sequence[AlertRule]) -> Iterator[Finding]:
     scope = workload.scope
-    routed = [(a.name, a.delivery(scope.input.monitoring.configuration or {}, scope.namespace)) for a in alerts]
+    routed = [(a.name, a.delivery(scope.evidence.monitoring.configuration or {}, scope.namespace)) for a in alerts]
     if all(d.sends == "no" for _, d in routed):
         deliveries = dict(routed)
         receivers = " and ".join(sorted({f'"{name}"' for d in deliveries.values() for name in d.receivers}))

@@ -30,12 +30,12 @@ ON_DELETE_BY_DEFAULT = (("apps/v1beta1", "StatefulSet"), ("extensions/v1beta1", 
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
-    target = minor_version(scope.input.version) or own_minor_version()
+    target = minor_version(scope.evidence.version) or own_minor_version()
     for ref, obj in documents(scope):
         removed = removed_in(obj)
         if removed is not None and removed <= (target[0], target[1] + 1):
             finding = _finding(ref, obj, "{}.{}".format(*removed), is_next=removed > target)
-            yield _as_rendered(finding) if scope.input.places.get(ref) in scope.input.helm_output else finding
+            yield _as_rendered(finding) if scope.evidence.places.get(ref) in scope.evidence.helm_output else finding
 
 
 def _as_rendered(finding: Finding) -> Finding:

@@ -32,7 +32,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
     for workload in (w for w in scope.applications if w.keeps_data):
         status = newest_backup(workload)
         copies = _copies(status)
-        if not copies and scope.input.kind == "cluster":
+        if not copies and scope.evidence.kind == "cluster":
             yield from [Undecided(ID, scope.namespace, *unread) for unread in unread_sources(workload)][:1]
         if not copies or any(s.kind == "CronJob" for s in status.schedules) or other_tool(workload):
             continue

@@ -40,7 +40,7 @@ BROKEN_AFTER = 15 * MINUTE
 
 
 def detect(scope: Scope) -> Iterator[Finding]:
-    if (minor_version(scope.input.version) or FIRST_VERSION) < FIRST_VERSION:
+    if (minor_version(scope.evidence.version) or FIRST_VERSION) < FIRST_VERSION:
         return
     for budget in budgets_of(scope):
         if POLICY in budget.obj["spec"] or not budget.allowed or budget.is_of_operator:

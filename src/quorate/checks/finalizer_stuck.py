@@ -48,7 +48,7 @@ def _objects(scope: Scope) -> Iterator[Obj]:
         yield from (*scope.list(SETS), *scope.list(CLAIMS), *scope.list(SNAPSHOTS))
         yield from (pod for workload in scope.workloads for pod in workload.pods)
         return
-    namespaces = scope.input.namespaces
+    namespaces = scope.evidence.namespaces
     for volume in scope.list(VOLUMES):
         if namespaces is None or (volume["spec"].get("claimRef") or {}).get("namespace") in namespaces:
             yield volume

@@ -59,7 +59,7 @@ def detect(scope: Scope) -> Iterator[Finding]:
                     workload.ref,
                     "note",
                 )
-        elif _means_several(stored, workload) and (versions := _dropped_by(scope.input.version)):
+        elif _means_several(stored, workload) and (versions := _dropped_by(scope.evidence.version)):
             change = patched(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": None}}}})
             yield Finding(
                 ID,

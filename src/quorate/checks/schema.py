@@ -13,13 +13,13 @@ from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.scope import Scope
 from quorate.checks._api_server import DEFINITION, BareServer
 from quorate.checks._documents import corrected, documents, with_names
+from quorate.drills.manifest_checks import PLACEHOLDER
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.errors import StatusError
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.kube.versions import minor_version, own_minor_version
 from quorate.kube.well_formed import well_formed
-from quorate.model.manifests import PLACEHOLDER
 from quorate.model.retired_versions import removed_in
 from quorate.simulator.runtime.plan import Obj
 
@@ -52,7 +52,7 @@ def detect(scope: Scope) -> Iterator[Finding]:
         )
     given = [(ref, obj) for ref, obj in documents(scope) if removed_in(obj) is None]
     server, kinds = BareServer(), {obj["kind"] for _, obj in given}
-    is_newer = (minor_version(scope.input.version) or own_minor_version()) > own_minor_version()
+    is_newer = (minor_version(scope.evidence.version) or own_minor_version()) > own_minor_version()
     for ref, obj in sorted(given, key=lambda document: document[0].kind != DEFINITION):
         if server.resource_of(obj) is None:
             yield from _unknown_kind(ref, obj)

@@ -51,7 +51,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         full = []
         for claim in claims_of_members(workload):
             name = claim["metadata"]["name"]
-            stats = scope.input.volume_stats.get((scope.namespace, name))
+            stats = scope.evidence.volume_stats.get((scope.namespace, name))
             if stats is not None and _is_full(stats):
                 full.append((claim, stats))
             elif stats is None and name in nodes and volume_mode(claim) == "Filesystem":
@@ -69,9 +69,9 @@ def _is_full(stats: VolumeStats) -> bool:
 
 def _undecided(scope: Scope, nodes: dict[str, str]) -> Undecided:
     node = next(iter(nodes.values()))
-    why = scope.input.unread_stats.get(node) or "their driver reports nothing"
+    why = scope.evidence.unread_stats.get(node) or "their driver reports nothing"
     advice = f"kubectl get --raw /api/v1/nodes/{node}/proxy/stats/summary"
-    if scope.input.kind == "dump" and not scope.input.volume_stats:
+    if scope.evidence.kind == "dump" and not scope.evidence.volume_stats:
         why, advice = NOT_IN_DUMP, STATS_COMMAND
     return Undecided(ID, scope.namespace, f"the usage of volumes is unknown: {why}", advice)
 

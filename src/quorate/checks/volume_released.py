@@ -37,7 +37,7 @@ def detect(scope: Scope) -> Iterator[Finding]:
         return  # The namespace of a volume's claim may be gone.
     inventory = Inventory({VOLUMES: list(scope.list(VOLUMES))}, (), scope.now)
     by_class: dict[str, list[Obj]] = {}
-    for volume in (v for n in scope.input.namespaces or ("",) for v in released_volumes(inventory, n)):
+    for volume in (v for n in scope.evidence.namespaces or ("",) for v in released_volumes(inventory, n)):
         is_retained = volume["spec"].get("persistentVolumeReclaimPolicy") == "Retain" and not is_terminating(volume)
         if is_retained and _kept_until(volume) <= scope.now:
             by_class.setdefault(storage_class_name(volume), []).append(volume)
@@ -57,7 +57,7 @@ def _kept_until(volume: Obj) -> Instant:
 
 def _finding(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:
     count, size = len(volumes), size_text(sum(quantity.value(capacity(v)) for v in volumes))
-    namespaces = scope.input.namespaces or ()
+    namespaces = scope.evidence.namespaces or ()
     return Finding(
         ID,
         ObjectRef.of(volumes[0]),

@@ -10,11 +10,11 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
-    from quorate.audit.audit_input import AuditInput
     from quorate.audit.configuration import Configuration
     from quorate.audit.fixing.combination import Combination, Selection
     from quorate.audit.result import AuditResult
     from quorate.checks import Check
+    from quorate.model.evidence import Evidence
 
 Fix = Annotated[bool, Option("--fix", help="Write the fixes that were played into the files, and show the diff.")]
 DryRun = Annotated[bool, Option("--dry-run", help="With --fix: show the diff, and write nothing.")]
@@ -29,7 +29,7 @@ def check_options(fix: bool, dry_run: bool, has_other_mode: bool) -> None:
 
 
 def fix_files(
-    given: "AuditInput",
+    given: "Evidence",
     result: "AuditResult",
     checks: "Sequence[Check]",
     configuration: "Configuration",

@@ -15,7 +15,7 @@ from quorate.cli.parameters import Option
 from quorate.kube.names import dns1123_label_errors
 
 if TYPE_CHECKING:
-    from quorate.audit.audit_input import AuditInput
+    from quorate.model.evidence import Evidence
     from quorate.sources.cluster.client import ClusterClient
 
 Paths = rehearse_input.Paths
@@ -119,37 +119,37 @@ class Source:
         if self.version and not re.fullmatch(r"v?1\.\d+(\.\d+)?", self.version):
             raise UsageError(f"--kubernetes-version {self.version}: write it like 1.36 or 1.35.2")
 
-    def read(self, on_progress: Callable[[str], None]) -> "AuditInput":
+    def read(self, on_progress: Callable[[str], None]) -> "Evidence":
         """Check the options, and read. Raises UsageError."""
         given = self._read_objects(on_progress)
         if not (self.prometheus or self.alertmanager):
             return given
-        from quorate.audit.monitoring_input import with_monitoring
         from quorate.sources.alerts import InputError
+        from quorate.sources.prometheus import with_monitoring
 
         try:
             return with_monitoring(given, self.prometheus, self.alertmanager)
         except InputError as error:
             raise UsageError(str(error)) from None
 
-    def _read_objects(self, on_progress: Callable[[str], None]) -> "AuditInput":
-        from quorate.audit import auditing, cluster
+    def _read_objects(self, on_progress: Callable[[str], None]) -> "Evidence":
+        from quorate.audit.reading import read_cluster
+        from quorate.sources.dump import reader as dump
 
         self.check()
         on_progress("reading")
         namespace, version = self.namespace or "", self.version.removeprefix("v")
         with usage_errors(self.command):
             if self.dump:
-                return auditing.input_of_dump(self.dump, namespace=namespace, version=version)
+                return replace(dump.read(self.dump, namespace, as_lists=True), version=version)
             if self.is_cluster:
                 chosen = None if self.everywhere else namespace or self.cluster.namespace
-                return cluster.input_of_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
+                return read_cluster(self.cluster, chosen, version=version, on_progress=on_progress)
             return self._read_manifests(version)
 
-    def _read_manifests(self, version: str) -> "AuditInput":
+    def _read_manifests(self, version: str) -> "Evidence":
         """Input without objects, such as the output of a program that has failed, is an error and no pass."""
-        from quorate.audit.auditing import input_of_documents
-        from quorate.sources.manifests.reader import check_complete
+        from quorate.sources.manifests.reader import check_complete, evidence_of
 
         for path in self.paths:
             if re.fullmatch(r"(statefulsets?|sts|deployments?|deploy)/[a-z0-9-]+", path) and not Path(path).exists():
@@ -171,17 +171,14 @@ class Source:
         source = " ".join((*self.paths, *self.kustomize, *([self.chart] if self.chart else [])))
         if all(d.skipped for d in documents):
             raise UsageError(f"no Kubernetes object in {'standard input' if source == '-' else source}")
-        given = input_of_documents(documents, source, namespace=self.namespace or "", version=version)
-        skipped = [d.skipped for d in documents if d.skipped]
-        more = f" (and {len(skipped) - 1} more)" if len(skipped) > 1 else ""
-        return replace(given, warnings=(*(first + more for first in skipped[:1]), *given.warnings))
+        return replace(evidence_of(documents, source, self.namespace or ""), version=version)
 
 
 @contextmanager
 def usage_errors(command: str = "audit") -> Iterator[None]:
     """Raise the errors of reading and playing as UsageError. The commands that they suggest become this one."""
     from quorate.sources.cluster.api_connection import ClusterError
-    from quorate.sources.dump.reader import DumpError
+    from quorate.sources.dump.files import DumpError
     from quorate.sources.manifests.reader import ManifestError
     from quorate.system.parallel import WorkerError
 

@@ -11,7 +11,7 @@ from quorate.cli.output_format import check_format, print_data
 from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
-    from quorate.audit.audit_input import AuditInput
+    from quorate.model.evidence import Evidence
 
 EPILOG = """\
 Examples:
@@ -86,7 +86,7 @@ def checklist(
     with exit_on_signals(), shown_progress() as tell, audit_input.usage_errors(source.command):
         given = _read_incident(source, tell) if name == "incident" else source.read(tell)
         filled = fill_in(name, given, configuration, on_progress=tell)
-    audit_output.print_warnings(given.warnings)
+    audit_output.print_warnings(given.remarks)
     subject = subject_of(given.source, given.namespaces)
     if not any(item.entries for item in filled.items):
         raise UsageError(f"{subject}: no stateful workload with members was found")
@@ -101,7 +101,7 @@ def checklist(
     sys.exit(filled.exit_code)
 
 
-def _read_incident(source: audit_input.Source, tell: Callable[[str], None]) -> "AuditInput":
+def _read_incident(source: audit_input.Source, tell: Callable[[str], None]) -> "Evidence":
     from quorate.audit.checklists import input_of_incident
     from quorate.diagnose.target import TargetError
 

@@ -12,8 +12,8 @@ from quorate.cli.output_format import check_format
 from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
-    from quorate.diagnose.diagnosing import DiagnosisRequest
     from quorate.diagnose.playbook import Playbook
+    from quorate.diagnose.request import DiagnosisRequest
     from quorate.diagnose.target import AmbiguousTargetError, Target
     from quorate.software.log_phrases import Phrase
 
@@ -133,13 +133,13 @@ def diagnose(
     ] = False,
 ) -> None:
     """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""
-    from quorate.diagnose.diagnosing import TargetError, diagnose_cluster, diagnose_dump
+    from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump
     from quorate.diagnose.playbook import PlaybookError
-    from quorate.diagnose.target import AmbiguousTargetError
+    from quorate.diagnose.target import AmbiguousTargetError, TargetError
     from quorate.software.log_phrases import SlowPatternError
     from quorate.sources.alerts import InputError
     from quorate.sources.cluster.api_connection import ClusterError
-    from quorate.sources.dump.reader import DumpError
+    from quorate.sources.dump.files import DumpError
 
     check_format(output, FORMATS)
     if watch and (dump or output != "text"):
@@ -153,11 +153,12 @@ def diagnose(
     def with_metrics(request: "DiagnosisRequest", default: str = "") -> "DiagnosisRequest":
         if prometheus is None:
             return request
+        from quorate.diagnose.prometheus_signs import read_signs
         from quorate.kube.clock import wall_microseconds
         from quorate.sources.prometheus import Prometheus
 
-        signs, failed = Prometheus(prometheus).signs(
-            request.within(default).namespace, dump_time or wall_microseconds()
+        signs, failed = read_signs(
+            Prometheus(prometheus), request.within(default).namespace, dump_time or wall_microseconds()
         )
         for message in failed:
             print(f"quorate: {message}", file=sys.stderr)
@@ -230,7 +231,7 @@ def _diagnosis_request(
     words: list[str], namespace: str | None, alert: Path | None, playbook: str | None, folder: Path | None
 ) -> "DiagnosisRequest":
     from quorate.diagnose.alerts import alerts_in, targets_of_alerts
-    from quorate.diagnose.diagnosing import DiagnosisRequest
+    from quorate.diagnose.request import DiagnosisRequest
     from quorate.diagnose.target import parse_target
     from quorate.diagnose.telemetry import signs_of_alerts
     from quorate.sources.alerts import read_alert

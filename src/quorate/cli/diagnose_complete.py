@@ -55,17 +55,15 @@ def context(ctx: Typed, incomplete: str) -> list[str]:
 
 def objects(ctx: Typed, resource: str) -> list[dict[str, Any]]:
     """Return the objects of a resource in the cluster or the dump: of the namespace that was given, else of all."""
-    from quorate.sources.dump.reader import DumpFiles
-    from quorate.sources.dump.scope import Scope
-
     namespace_ = ctx.params.get("namespace")
     try:
-        if not ctx.params.get("dump"):
-            return _cluster(ctx).list(resource, namespace_ or "")
-        found = DumpFiles([Path(p) for p in ctx.params["dump"]]).read(Scope(None, only=frozenset({resource}))).objects
+        return (
+            _in_dump(ctx, resource, namespace_)
+            if ctx.params.get("dump")
+            else _cluster(ctx).list(resource, namespace_ or "")
+        )
     except Exception:
         return []
-    return [o for o in found if namespace_ in (None, o["metadata"].get("namespace", namespace_))]
 
 
 def playbook(incomplete: str) -> list[str]:
@@ -97,7 +95,7 @@ def _names(ctx: Typed, word: str) -> list[str]:
     # Only the server knows the names of custom resources.
     resource, namespace_ = _resource(word) or word, ctx.params.get("namespace")
     if ctx.params.get("dump"):
-        return _in_dump(ctx, resource, namespace_)
+        return sorted({o["metadata"]["name"] for o in _in_dump(ctx, resource, namespace_)})
     cluster = _cluster(ctx)
     return sorted(
         {
@@ -108,20 +106,15 @@ def _names(ctx: Typed, word: str) -> list[str]:
 
 
 def _namespaces(ctx: Typed) -> list[str]:
-    if ctx.params.get("dump"):
-        return _in_dump(ctx, "namespaces", None)
-    return sorted(o["metadata"]["name"] for o in _cluster(ctx).list("namespaces"))
+    return sorted({o["metadata"]["name"] for o in objects(ctx, "namespaces")})
 
 
-def _in_dump(ctx: Typed, resource: str, namespace_: str | None) -> list[str]:
-    from quorate.sources.dump.reader import DumpFiles
-    from quorate.sources.dump.scope import Scope
+def _in_dump(ctx: Typed, resource: str, namespace_: str | None) -> list[dict[str, Any]]:
+    from quorate.model.evidence import resource_of
+    from quorate.sources.dump.reader import Dump
 
-    scope = Scope(frozenset({namespace_}) if namespace_ else None, only=frozenset({resource}))
-    found = DumpFiles([Path(p) for p in ctx.params["dump"]]).read(scope).objects
-    return sorted(
-        {o["metadata"]["name"] for o in found if namespace_ in (None, o["metadata"].get("namespace", namespace_))}
-    )
+    found = (o for o in Dump(map(Path, ctx.params["dump"])).objects if resource_of(o) == resource)
+    return [o for o in found if namespace_ in (None, o["metadata"].get("namespace", namespace_))]
 
 
 def _cluster(ctx: Typed) -> "ClusterClient":

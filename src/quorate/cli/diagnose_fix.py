@@ -11,10 +11,10 @@ from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
 
 if TYPE_CHECKING:
-    from quorate.diagnose.diagnosing import DiagnosisRequest
     from quorate.diagnose.fixing.executor import StepResult
     from quorate.diagnose.fixing.result import FixResult
     from quorate.diagnose.fixing.targets import FixRequest
+    from quorate.diagnose.request import DiagnosisRequest
     from quorate.sources.cluster.client import ClusterClient
 
 

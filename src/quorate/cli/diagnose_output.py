@@ -2,8 +2,8 @@
 
 import sys
 
-from quorate.diagnose.diagnosing import DiagnosisResult
 from quorate.diagnose.report import terminal
+from quorate.diagnose.request import DiagnosisResult
 from quorate.report.styled_text import stdout_console
 
 

@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterator, Sequence
 from rich.console import Console
 
 from quorate.cli.diagnose_output import print_text
-from quorate.diagnose.diagnosing import DiagnosisResult
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.finding import Finding
+from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import UnreadTargetError
 from quorate.diagnose.workload import KINDS
 from quorate.kube.ages import human_duration

@@ -69,7 +69,7 @@ def inventory(
     with shown_progress() as tell:
         given = source.read(tell)
         found = inventory_of(given)
-    audit_output.print_warnings(given.warnings)
+    audit_output.print_warnings(given.remarks)
     days = further_days(found.entries, audit_output.kubeconfig_options(source))
     report = formats.InventoryReport(found, days, subject_of(given.source, given.namespaces))
     if output in ("json", "yaml"):

@@ -12,8 +12,8 @@ from quorate.cli.parameters import Option
 
 if TYPE_CHECKING:
     from quorate.cli.rehearse_input import Input
+    from quorate.model.manifests import Manifest
     from quorate.rehearse.engine import Report
-    from quorate.sources.manifests.reader import Manifest
 
 WriteFixes = Annotated[
     Path | None, Option(help="Write the manifests with all fixes as a kustomization to this new folder.", metavar="DIR")

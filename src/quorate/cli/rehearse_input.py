@@ -12,7 +12,7 @@ from quorate.cli.errors import UsageError
 from quorate.cli.parameters import Argument, Option
 
 if TYPE_CHECKING:
-    from quorate.sources.manifests.reader import Manifest
+    from quorate.model.manifests import Manifest
 
 Paths = Annotated[
     list[str] | None,
@@ -111,8 +111,8 @@ def arguments(given: Input) -> list[str]:
 
 def read_input(given: Input) -> "list[Manifest]":
     """Raises ManifestError, ClusterError."""
+    from quorate.model.manifests import Chart
     from quorate.sources.manifests.reader import read_manifests
-    from quorate.sources.manifests.rendering import Chart
 
     chart = None
     if given.chart:

@@ -19,9 +19,9 @@ from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import interrupted_by_signals, place_of
 from quorate.cli.output_format import print_data
 from quorate.cli.progress import shown_progress
-from quorate.diagnose.diagnosing import TargetError, diagnose_cluster
+from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import Target
+from quorate.diagnose.target import Target, TargetError
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.fix import ObjectRef

@@ -5,10 +5,9 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Subject
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.conditions import find_condition
-from quorate.kube.owners import controller_of
+from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.model.events import instant
 
 Obj = dict[str, Any]

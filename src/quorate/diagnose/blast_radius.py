@@ -2,8 +2,9 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import BlastRadius, Finding
-from quorate.diagnose.workload import ALONE, WORKLOADS
+from quorate.diagnose.workload import ALONE
 from quorate.kube.clock import Instant
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import condition, is_ready
 from quorate.model.events import instant
 from quorate.model.unseen import AT_LEAST

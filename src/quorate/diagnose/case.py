@@ -15,9 +15,10 @@ from quorate.diagnose.pods_with_labels import services_selecting
 from quorate.diagnose.recovered import fixed_since, has_recovered
 from quorate.diagnose.retries import successful_retry
 from quorate.diagnose.standbys import is_standby
-from quorate.diagnose.workload import WORKLOADS, desired_pods, pods_of
+from quorate.diagnose.workload import desired_pods, pods_of
 from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.selectors import selector
 from quorate.model.events import Event, instant

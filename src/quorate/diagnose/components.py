@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.finding import Subject, subject_of
-from quorate.diagnose.workload import ROLLED_OUT, WORKLOADS
-from quorate.kube.owners import controller_of
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
 

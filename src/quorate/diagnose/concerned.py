@@ -4,8 +4,9 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from quorate.diagnose.pods_with_labels import labels_of_pods, with_labels
-from quorate.diagnose.workload import WORKLOADS, claim_owner, workload_of
+from quorate.diagnose.workload import claim_owner, workload_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.selectors import Selector, of_labels, selector
 from quorate.model.evidence import Evidence
 

@@ -3,7 +3,8 @@
 from functools import cached_property
 from typing import Any
 
-from quorate.diagnose.workload import Revision, hash_label, made_from, pods_of, revisions_of
+from quorate.diagnose.workload import Revision, made_from, pods_of, revisions_of
+from quorate.kube.owners import hash_label
 from quorate.kube.pod import condition, is_finished
 from quorate.model.evidence import Evidence
 from quorate.model.pod_state import PodState

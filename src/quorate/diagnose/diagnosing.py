@@ -7,14 +7,12 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.diagnose import reading
 from quorate.diagnose.detection import MALFORMED
-from quorate.diagnose.dump_evidence import evidence_for_targets, evidence_of_dump, read_all, read_repaired
 from quorate.diagnose.kind_names import unknown_kind
-from quorate.diagnose.reading import ListRequest
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProgress, cases_of, diagnose_evidence
 from quorate.diagnose.target import TargetError, UnreadTargetError
 from quorate.kube.clock import Instant
-from quorate.model.evidence import Evidence
-from quorate.sources.dump.reader import DumpFiles
+from quorate.model.evidence import Evidence, ListRequest
+from quorate.sources.dump.reader import Dump
 
 if TYPE_CHECKING:
     from quorate.diagnose.following_up import Request
@@ -35,18 +33,16 @@ def evidence_of_world(world: "World") -> Evidence:
 def diagnose_dump(
     paths: Sequence[Path], request: DiagnosisRequest, now: Instant | None = None, tell: ShowProgress = lambda _: None
 ) -> DiagnosisResult:
-    """Diagnose a dump. Reads only what the request concerns. Raises DumpError, TargetError."""
+    """Diagnose a dump. Raises DumpError, TargetError."""
     targets = [t if t.namespace else replace(t, namespace=request.namespace) for t, _ in request.targets]
     namespace = request.namespace or next((t.namespace for t in targets if t.namespace), None)
     tell("reading the dump")
-    files = DumpFiles(paths, now, namespace, ((t.kind, t.namespace or "default", t.name) for t in targets))
+    dump = Dump(paths, now, namespace, [(t.kind, t.namespace or "default", t.name) for t in targets])
     try:
-        evidence = evidence_for_targets(files, targets, now) or read_all(files, now)
-        return diagnose_evidence(evidence, request, tell=tell)
+        return diagnose_evidence(dump.evidence(), request, tell=tell)
     except MALFORMED:
-        return diagnose_evidence(
-            read_repaired(files, now), request, tell=tell
-        )  # To check every dump would take too long.
+        dump.repair()  # To do so with every dump would take too long.
+        return diagnose_evidence(dump.evidence(), request, tell=tell)
 
 
 def diagnose_world(world: "World", request: DiagnosisRequest) -> DiagnosisResult:
@@ -57,19 +53,29 @@ def diagnose_cluster(
     cluster: "ClusterClient", request: DiagnosisRequest, tell: ShowProgress = lambda _: None, at_once: int = AT_ONCE
 ) -> DiagnosisResult:
     """Diagnose a live cluster, by default in its context's namespace. Raises ClusterError, TargetError."""
-    from quorate.diagnose.following_up import subjects_of
-    from quorate.diagnose.live_evidence import EvidenceReader
+    from quorate.diagnose.following_up import STEPS, Progress, subjects_of
+    from quorate.sources.cluster.reader import ClusterReader
 
     cluster.begin()
     request = _with_custom_kinds(cluster, request).within(cluster.namespace)
-    reader = EvidenceReader(cluster, request)
+    reader = ClusterReader(cluster, request.namespace or "")
+
+    def read(requests: "Sequence[Request]") -> Evidence:
+        evidence = reader.read(requests)
+        evidence.phrases, evidence.signs = request.phrases, request.signs
+        return evidence
+
+    def most_useful() -> "list[Request]":
+        progress = Progress(evidence, subjects)
+        return next((new for step in STEPS if (new := [*filter(reader.is_new, dict.fromkeys(step(progress)))])), [])
+
+    evidence = read(())
     for next_requests in reading.STEPS:
-        reader.read(next_requests(reader.evidence(), request))
+        evidence = read(next_requests(evidence, request))
         tell(f"reading {cluster.source}")  # not before: the first request may ask the user to log in
-    subjects = subjects_of([case for case, _ in cases_of(reader.evidence(), request)], cluster.max_requests)
-    while (wanted := reader.next_requests(subjects)) and cluster.requests_left > 0:
-        reader.read(wanted[: min(at_once, cluster.requests_left)])
-    evidence = reader.evidence()
+    subjects = subjects_of([case for case, _ in cases_of(evidence, request)], cluster.max_requests)
+    while (wanted := most_useful()) and cluster.requests_left > 0:
+        evidence = read(wanted[: min(at_once, cluster.requests_left)])
     if wanted:
         evidence.remarks = (_limit_reached(wanted, cluster.max_requests),)
     return diagnose_evidence(evidence, request, cluster.requests, tell)
@@ -105,15 +111,3 @@ def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> D
             target = replace(target, kind=found.kind, custom=found.group_resource)
         targets.append((target, book))
     return replace(request, targets=tuple(targets))
-
-
-__all__ = [
-    "DiagnosisRequest",
-    "DiagnosisResult",
-    "TargetError",
-    "diagnose_cluster",
-    "diagnose_dump",
-    "diagnose_evidence",
-    "diagnose_world",
-    "evidence_of_dump",
-]

@@ -5,8 +5,7 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry, spec_writes
-from quorate.diagnose.workload import WORKLOADS
-from quorate.kube.owners import controller_of
+from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.model.evidence import Evidence
 
 Obj = dict[str, Any]

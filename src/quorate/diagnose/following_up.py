@@ -18,14 +18,14 @@ from quorate.diagnose.connections.complaints import UNREACHABLE, complaint_about
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.controllers import LEASES
 from quorate.diagnose.detection import culprits_of
-from quorate.diagnose.reading import POLICIES_REQUEST, ListRequest
+from quorate.diagnose.reading import POLICIES_REQUEST
 from quorate.diagnose.symptoms import symptoms_of
-from quorate.diagnose.workload import KINDS, WORKLOADS
+from quorate.diagnose.workload import KINDS
 from quorate.kube import api_resources
-from quorate.kube.owners import controller_of
+from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.events import about_of
-from quorate.model.evidence import Evidence, LogKey, resource_of
+from quorate.model.evidence import Evidence, ListRequest, LogKey, resource_of
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
 

@@ -1,25 +1,13 @@
 """Passwords in Secrets that end with a line break: `echo` and editors add one, and no client sends it."""
 
-import base64
-import binascii
 from collections.abc import Iterable
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.unseen import LINE_BREAK
 
-LINE_BREAK = "Cg=="
-"""What is kept of a value in a Secret that ends with a line break: nothing but this."""
 _PASSWORD = lazy_regex(r"(?i)pass|pwd|\bpw\b|token|secret|api_?key")
-
-
-def without_value(encoded: object) -> str:
-    """Return what is kept of a value of a Secret."""
-    try:
-        value = base64.b64decode(str(encoded), validate=True)
-    except (binascii.Error, ValueError):
-        return ""
-    return LINE_BREAK if value.endswith(b"\n") and value.count(b"\n") == 1 else ""
 
 
 def password_with_line_break(case: Case, taken: Iterable[tuple[str, str]]) -> tuple[str, str] | None:

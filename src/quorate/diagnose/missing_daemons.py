@@ -10,7 +10,7 @@ from typing import Any
 from quorate.diagnose.components import matches, pod_on, words_of
 from quorate.diagnose.finding import Advice
 from quorate.diagnose.scheduling import taint_text
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.taints import untolerated
 from quorate.model.evidence import Evidence
 

@@ -5,7 +5,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.concerned import unique
 from quorate.diagnose.connections.calls import callers_of, calls_of
 from quorate.diagnose.connections.complaints import complaints_of
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 
 MAX_CALLERS = 5
 """More callers say the same."""

@@ -1,7 +1,7 @@
 """What a diagnosis that found no cause has not seen, and the commands that would tell more."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 
 MAX_STEPS = 3
 

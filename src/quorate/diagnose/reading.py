@@ -4,8 +4,6 @@ for requests in STEPS: read(requests(evidence so far, request))
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Literal
 
 from quorate.diagnose.api_services import API_SERVICES, api_service
 from quorate.diagnose.case import Case
@@ -16,29 +14,12 @@ from quorate.diagnose.finalizers import remaining_resources
 from quorate.diagnose.pods_with_labels import services_selecting
 from quorate.diagnose.request import DiagnosisRequest, cases_of
 from quorate.diagnose.target import AmbiguousTargetError, TargetError
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS, WORKLOADS
+from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
 from quorate.kube import api_resources
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.owners import controller_of
+from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import claim_names
-from quorate.model.evidence import Evidence, resource_of
-
-Scope = Literal["namespace", "cluster", "kube-system", "everywhere"]
-
-
-@dataclass(frozen=True, slots=True)
-class ListRequest:
-    """A list of `resource`: in the diagnosed namespace, cluster-scoped, in kube-system, or in all namespaces.
-
-    namespace  another one than that which is diagnosed
-    optional   nothing is missing if the cluster does not serve the resource
-    """
-
-    resource: str
-    scope: Scope = "namespace"
-    namespace: str = ""
-    optional: bool = False
-
+from quorate.model.evidence import Evidence, ListRequest, resource_of
 
 INITIAL_REQUESTS = (
     ListRequest("pods"),

@@ -21,9 +21,10 @@ from quorate.diagnose.target import (
     identify,
     resolve,
 )
-from quorate.diagnose.telemetry import Sign
-from quorate.diagnose.workload import ALONE, KINDS, WORKLOADS
+from quorate.diagnose.workload import ALONE, KINDS
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence
+from quorate.model.measurements import Sign
 from quorate.software.log_phrases import Phrase
 
 ShowProgress = Callable[[str], None]

@@ -14,8 +14,9 @@ from quorate.diagnose.kind_names import (
     unknown_kind,
 )
 from quorate.diagnose.unfinished_change import change_of_set
-from quorate.diagnose.workload import ALONE, KINDS, OTHERS, WORKLOADS, claim_owner, has_succeeded_since, workload_of
+from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.kube import api_resources
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence
 

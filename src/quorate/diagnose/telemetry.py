@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate.kube.clock import Instant
+from quorate.model.measurements import Sign
 
 if TYPE_CHECKING:
     from quorate.diagnose.alerts import Alert
@@ -19,16 +20,6 @@ Points = Sequence[tuple[Instant, float]]
 """The values of a metric, oldest first."""
 ALERT_ONLY = {"QuorateLeaderChurn": "leader-churn", "QuorateBackupOld": "backup-old"}
 """Kinds of signs without a query, by their alert. They say nothing about slow answers or limits."""
-
-
-@dataclass(frozen=True, slots=True)
-class Sign:
-    """Something that an alert or metric says is wrong since `since`. `labels` tell of what, as Prometheus has them."""
-
-    kind: str
-    text: str
-    labels: Mapping[str, str]
-    since: Instant | None
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,9 +8,10 @@ from quorate.diagnose.connections.calls import callers_of, calls_of
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.finding import Subject
 from quorate.diagnose.target import workloads
-from quorate.diagnose.telemetry import ALERT_ONLY, Sign
+from quorate.diagnose.telemetry import ALERT_ONLY
 from quorate.kube.clock import MINUTE
 from quorate.model.logs.messages import log_of
+from quorate.model.measurements import Sign
 
 DEGRADED = ("latency", "errors", "loss")
 """Kinds of signs that show what clients notice, but not why."""

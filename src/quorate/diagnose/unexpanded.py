@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.diagnose.commands import VALUE, patch_command
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, Obj
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.kube.owners import controller_of
+from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
 from quorate.model.evidence import Evidence
@@ -14,14 +14,6 @@ Obj = dict[str, Any]
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
 """The kinds that replace their pods when their template changes."""
 
-WORKLOADS = {
-    "StatefulSet": "statefulsets.apps",
-    "Deployment": "deployments.apps",
-    "DaemonSet": "daemonsets.apps",
-    "ReplicaSet": "replicasets.apps",
-    "Job": "jobs.batch",
-    "ReplicationController": "replicationcontrollers",
-}
 ALONE = {"Pod": "pods", "PersistentVolumeClaim": "persistentvolumeclaims"}
 CERTIFICATE_REQUESTS = "certificatesigningrequests.certificates.k8s.io"
 OTHERS = {
@@ -65,10 +57,6 @@ REVISION_RESOURCES = {
     "Deployment": "replicasets.apps",
 }
 """Where the controller of a workload stores its revisions. A quota limits them as "count/RESOURCE"."""
-
-
-def hash_label(kind: str) -> str:
-    return "pod-template-hash" if kind in ("Deployment", "ReplicaSet") else "controller-revision-hash"
 
 
 def revisions_of(evidence: Evidence, obj: Obj) -> list[Revision]:

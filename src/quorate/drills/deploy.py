@@ -7,6 +7,13 @@ each when no pending pod fits on the nodes before. Only the manifests' own rules
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from quorate.drills.manifest_checks import (
+    AUTOSCALERS,
+    check_fields,
+    in_creation_order,
+    not_served_warning,
+    placeholder_hint,
+)
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.ports import RehearsalError, World
 from quorate.drills.simulated_application import ZONE, SimulatedApplication
@@ -15,16 +22,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.ports import Writer
 from quorate.model.application import Application, applications_of
-from quorate.model.manifests import (
-    AUTOSCALERS,
-    Manifest,
-    check_fields,
-    in_creation_order,
-    is_helm_test,
-    name_of,
-    not_served_warning,
-    placeholder_hint,
-)
+from quorate.model.manifests import Manifest, is_helm_test, name_of
 from quorate.model.wording import short_duration
 from quorate.model.workload import NO_JUDGEMENT, AnnotationError, Judgement, Workload, is_rehearsed, namespace_of
 from quorate.rehearse.cautions import cautions

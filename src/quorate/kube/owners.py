@@ -42,3 +42,19 @@ def _references(api_version: str, kind: str, name: str, uid: str) -> list[Obj]:
             "blockOwnerDeletion": True,
         }
     ]
+
+
+WORKLOADS = {
+    "StatefulSet": "statefulsets.apps",
+    "Deployment": "deployments.apps",
+    "DaemonSet": "daemonsets.apps",
+    "ReplicaSet": "replicasets.apps",
+    "Job": "jobs.batch",
+    "ReplicationController": "replicationcontrollers",
+}
+"""The kinds that control pods, with their resources."""
+
+
+def hash_label(kind: str) -> str:
+    """Return the label that tells of which revision of its controller a pod is."""
+    return "pod-template-hash" if kind in ("Deployment", "ReplicaSet") else "controller-revision-hash"

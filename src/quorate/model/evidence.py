@@ -1,24 +1,39 @@
-"""The evidence of a diagnosis: objects, events and logs, what could not be read, and the time.
+"""What a command knows: objects, events and logs, where each manifest stands, and what was not read.
 
-It has the same form for a simulated world, a dump and a live cluster.
+It has the same form for manifests, a dump, a live cluster and a simulated one. `quorate.sources` has a reader for each.
 """
 
-from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any, Protocol
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass, field
+from functools import cached_property
+from typing import Any, Literal, Protocol
 
-from quorate.diagnose.telemetry import Sign
+from quorate.audit.changes import ObjectRef
+from quorate.kube import api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event, about_of, parse_event
+from quorate.model.manifests import Manifest
+from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.software.log_phrases import Phrase
 
 Obj = dict[str, Any]
-
+Events = list[Event]
+"""Oldest first."""
 LogKey = tuple[str, str, str, bool]
 """(namespace, pod, container, whether it is the log of the previous run)."""
+About = tuple[str, str, str]
+"""(kind, namespace, name) of the object that an event regards."""
+
+RUNTIME_TIME = lazy_regex(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d) ")
+"""What `kubectl logs --timestamps` puts before a line."""
+FORBIDDEN, NOT_SERVED = "forbidden", "not served"
+CLUSTER_SCOPED = frozenset(
+    {"volumesnapshotclasses.snapshot.storage.k8s.io", "volumesnapshotcontents.snapshot.storage.k8s.io"}
+)
+"""Custom resources that belong to no namespace."""
 
 
 class LogSource(Protocol):
@@ -27,31 +42,27 @@ class LogSource(Protocol):
     def get(self, key: LogKey, default: Sequence[str] = ()) -> Sequence[str]: ...
 
 
-About = tuple[str, str, str]
-"""(kind, namespace, name) of the object that an event regards."""
+@dataclass(frozen=True, slots=True)
+class ListRequest:
+    """A list that a command needs: in its namespace, cluster-scoped, in kube-system, or in all namespaces.
 
+    namespace  another one than that of the command
+    optional   a cluster that does not serve the resource has no such objects; otherwise they are unknown
+    required   the command cannot go on without it
+    only_if    whether what was read before calls for it. If not, no request is spent on it, and it counts as read
+    """
 
-class EventSource(Protocol):
-    """Events that are read on demand."""
-
-    def of(self, uid: str, reasons: Container[str] = ()) -> Sequence[Obj]: ...
-
-    def named(self, about: About, *, uidless: bool = False, reasons: Container[str] = ()) -> Sequence[Obj]: ...
-
-    def within(self, namespace: str | None, reason: str = "") -> Sequence[Obj]: ...
-
-
-RUNTIME_TIME = lazy_regex(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d) ")
-"""What `kubectl logs --timestamps` puts before a line."""
-
-Objs = list[Obj]
-Tolds = list[Event]
-"""Oldest first."""
+    resource: str
+    scope: Literal["namespace", "cluster", "kube-system", "everywhere"] = "namespace"
+    namespace: str = ""
+    optional: bool = False
+    required: bool = False
+    only_if: "Callable[[Evidence], bool] | None" = None
 
 
 @dataclass(frozen=True, slots=True)
 class UnreadResource:
-    """A resource that could not be read. `message` is "forbidden", "not served", or the error of the server or file."""
+    """A resource that could not be read. `message` is FORBIDDEN, NOT_SERVED, or the error of the server or file."""
 
     resource: str
     namespace: str
@@ -61,57 +72,77 @@ class UnreadResource:
         return f"{self.resource}{f' in {self.namespace}' if self.namespace else ''}: {self.message}"
 
 
+@dataclass(eq=False, repr=False)
 class Evidence:
-    """Objects as they were at `now`.
+    """Objects as they were at `now`, which is 0 for manifests. Never change them."""
 
-    read      resources that were listed; None for all (a simulated world). Only their objects can be known to be absent
-    unread    resources that could not be read
-    partly    resources that were read in some namespaces only
-    within    resources that were listed in these namespaces only; "": in all
-    events    source of events that are not among the objects
-    text      what somebody wrote and pasted, as a whole; "" if the evidence has another form
-    """
+    objects: Indexer
+    now: Instant
+    _: KW_ONLY
+    kind: Literal["manifests", "cluster", "dump"] = "cluster"
+    source: str = ""
+    """For messages: the server or the paths."""
+    namespaces: tuple[str, ...] | None = None
+    """Those that the user has asked about; None: all."""
+    version: str = ""
+    """Of Kubernetes, e.g. "1.35.2" or "1.35": the server's, or the one that the user aims at; "" if it is unknown."""
+    logs: LogSource | Mapping[LogKey, Sequence[str]] = field(default_factory=dict)
+    text: str = ""
+    """What somebody wrote and pasted, as a whole, if that is all the evidence."""
 
-    def __init__(
-        self,
-        objects: Indexer,
-        now: Instant,
-        *,
-        source: str = "",
-        read: frozenset[str] | None = None,
-        unread: Sequence[UnreadResource] = (),
-        logs: LogSource | Mapping[LogKey, Sequence[str]] | None = None,
-        version: str = "",
-        remarks: Sequence[str] = (),
-        partly: frozenset[str] = frozenset(),
-        events: EventSource | None = None,
-        within: Mapping[str, frozenset[str]] | None = None,
-        text: str = "",
-    ) -> None:
-        self.objects, self.now, self.source = objects, now, source
-        self.read, self.unread = read, tuple(unread)
-        self.logs: LogSource | Mapping[LogKey, Sequence[str]] = logs if logs is not None else {}
-        self.version, self.remarks = version, tuple(remarks)
-        self.partly, self.more_events, self.within, self.text = partly, events, within or {}, text
-        self.phrases: tuple[Phrase, ...] = ()
-        """The user's own phrases of logs, before the built-in ones."""
-        self.signs: tuple[Sign, ...] = ()
-        """What alerts and metrics say is wrong."""
-        self.cache: dict[str, Any] = {}
-        """Results that are the same for every case, by key."""
-        self._indexed = False
-        self._by_uid: dict[str, Objs] = {}
-        self._by_name: dict[About, Objs] = {}
-        self._parsed: dict[tuple[str, About, tuple[str, ...]], Tolds] = {}
+    # What was not read.
+    read: frozenset[str] | None = None
+    """The resources that were listed; None for all. Only their objects can be known to be absent."""
+    within: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """Resources that were listed in these namespaces only; "": in all."""
+    partly: frozenset[str] = frozenset()
+    """Resources that could be listed in some namespaces, but not in all."""
+    unread: Sequence[UnreadResource] = ()
+    remarks: tuple[str, ...] = ()
+    """What was cut, left out or assumed in reading."""
+
+    # Of manifests only.
+    documents: tuple[Manifest, ...] = ()
+    """All that were read, in order and as they were written, also those that are skipped."""
+    manifests: tuple[Manifest, ...] = ()
+    """Those of them that would be applied, each object once. `objects` has them well-formed and at served versions."""
+    places: Mapping[ObjectRef, str] = field(default_factory=dict)
+    """Where each object stands, e.g. "k8s/db.yaml:12"."""
+    implicit: frozenset[ObjectRef] = frozenset()
+    """Objects whose manifest names no namespace."""
+    mistyped: Mapping[ObjectRef, str] = field(default_factory=dict)
+    """The first field that is left out of an object, as its value has a wrong type."""
+    autoscaled: frozenset[ObjectRef] = frozenset()
+    """Workloads whose manifest has no replicas; in `objects` they have the minimum of their autoscaler."""
+
+    # What no object of the API tells.
+    volume_stats: Mapping[ClaimKey, VolumeStats] = field(default_factory=dict)
+    unread_stats: Mapping[str, str] = field(default_factory=dict)
+    """Node -> why its kubelet has not reported how full its volumes are."""
+    monitoring: Monitoring = field(default_factory=Monitoring)
+    signs: tuple[Sign, ...] = ()
+    phrases: tuple[Phrase, ...] = ()
+    """The user's own phrases of logs, which come before the built-in ones."""
+
+    cache: dict[Any, Any] = field(default_factory=dict, init=False)
+    """Results that depend on nothing but this evidence, by key."""
+
+    @property
+    def is_live(self) -> bool:
+        """Whether the objects come from a cluster, with their status, pods and nodes."""
+        return self.kind != "manifests"
+
+    @cached_property
+    def helm_output(self) -> frozenset[str]:
+        """The places of documents that helm has rendered elsewhere, for a cluster that is not known."""
+        return frozenset(m.source for m in self.manifests if m.template and m.chart is None)
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
         return self.objects.get(resource, namespace, name)
 
     def list(self, resource: str, namespace: str | None = None) -> Sequence[Obj]:
-        found = self.objects.list(resource, namespace)
-        if resource == "events" and self.more_events is not None:
-            return [*found, *self.more_events.within(namespace)]
-        return found
+        """Return the objects of a namespace, or of all, in the order of their namespaces and names."""
+        return self.objects.list(resource, namespace)
 
     def owned(self, resource: str, owner: Obj) -> Sequence[Obj]:
         """Return the objects whose controller is `owner`."""
@@ -130,53 +161,41 @@ class Evidence:
             return "" in listed or namespace in listed
         return self.read is None or resource in self.read or "" in listed
 
-    def events_of(self, obj: Obj, *reasons: str) -> Tolds:
-        """Return the events about this object, oldest first, with one of the reasons or any.
+    def why_unread(self, resource: str) -> str:
+        """Return why a request for the resource has failed; "" if none has."""
+        return next((u.message for u in self.unread if u.resource == resource), "")
+
+    def events_of(self, obj: Obj, *reasons: str) -> Events:
+        """Return the events about this object, with one of the reasons or any.
 
         Events match by uid: a re-created pod has the same name, but is another pod.
         """
         meta = obj["metadata"]
-        key = meta["uid"], (obj.get("kind", ""), meta.get("namespace", ""), meta["name"]), reasons
-        events = self._parsed.get(key)
-        if events is None:
-            events = self._parsed[key] = self._events_of(*key)
-        return list(events)
+        about = obj.get("kind", ""), meta.get("namespace", ""), meta["name"]
+        if (key := ("events of", meta["uid"], about)) not in self.cache:
+            # Some controllers omit the uid: these events match by name.
+            named = (e for e in self._events.get(about, ()) if not about_of(e).get("uid"))
+            self.cache[key] = _in_order([*self._events.get(meta["uid"], ()), *named])
+        return [event for event in self.cache[key] if not reasons or event.reason in reasons]
 
-    def _events_of(self, uid: str, about: About, reasons: tuple[str, ...]) -> Tolds:
-        self._index_events()
-        events = [*self._by_uid.get(uid, ())]
-        # Some controllers omit the uid: these events match by name.
-        events += [e for e in self._by_name.get(about, ()) if not about_of(e).get("uid")]
-        if self.more_events is not None:
-            events += self.more_events.of(uid, reasons)
-            events += self.more_events.named(about, uidless=True, reasons=reasons)
-        return _in_order(e for e in events if not reasons or e.get("reason") in reasons)
+    def events_named(self, kind: str, namespace: str, name: str) -> Events:
+        """Return the events about all objects that ever had this name."""
+        return _in_order(self._events.get((kind, namespace, name), ()))
 
-    def events_named(self, kind: str, namespace: str, name: str) -> Tolds:
-        """Return the events about all objects that ever had this name, oldest first."""
-        self._index_events()
-        about = (kind, namespace, name)
-        more = self.more_events.named(about) if self.more_events is not None else ()
-        return _in_order([*self._by_name.get(about, ()), *more])
+    def events_in(self, namespace: str | None, reason: str) -> Events:
+        """Return the events of a namespace (None: of all) with this reason."""
+        if (key := ("events in", namespace, reason)) not in self.cache:
+            self.cache[key] = _in_order(e for e in self.list("events", namespace) if e.get("reason") == reason)
+        return [*self.cache[key]]
 
-    def events_in(self, namespace: str | None, reason: str) -> Tolds:
-        """Return the events of a namespace (None: of all) with this reason, oldest first."""
-        events = self.cache.get(f"{namespace}/{reason}")
-        if events is None:
-            more = self.more_events.within(namespace, reason) if self.more_events is not None else ()
-            stored = [e for e in self.objects.list("events", namespace) if e.get("reason") == reason]
-            events = self.cache[f"{namespace}/{reason}"] = _in_order([*stored, *more])
-        return list(events)
-
-    def _index_events(self) -> None:
-        if self._indexed:
-            return
-        self._indexed = True
-        for event in self.objects.list("events"):
-            uid = about_of(event).get("uid")
-            if uid:
-                self._by_uid.setdefault(uid, []).append(event)
-            self._by_name.setdefault(_named(event), []).append(event)
+    @cached_property
+    def _events(self) -> Mapping[str | About, Sequence[Obj]]:
+        """By the uid of the object that they regard, and by its name."""
+        index: dict[str | About, list[Obj]] = {}
+        for event in self.list("events"):
+            for key in filter(None, (about_of(event).get("uid"), _named(event))):
+                index.setdefault(key, []).append(event)
+        return index
 
     def log(self, pod: Obj, container: str, previous: bool = False) -> Sequence[str]:
         """Return the last lines of a container's log, without the times of the runtime; empty if it was not read."""
@@ -188,7 +207,7 @@ class Evidence:
         return self.logs.get((meta.get("namespace", ""), meta["name"], container, previous), ())
 
 
-def _named(event: Obj) -> tuple[str, str, str]:
+def _named(event: Obj) -> About:
     about = about_of(event)
     namespace = about.get("namespace") or (
         "" if about.get("kind") == "Node" else event["metadata"].get("namespace", "")
@@ -199,6 +218,12 @@ def _named(event: Obj) -> tuple[str, str, str]:
 def _in_order(events: Iterable[Obj]) -> list[Event]:
     parsed = [t for t in map(parse_event, events) if t is not None]
     return sorted(parsed, key=lambda t: (t.last, t.first, t.reason))
+
+
+def is_namespaced(resource: str) -> bool:
+    """Whether the objects of a resource, such as "statefulsets.apps", are in namespaces. Unknown ones are assumed to be."""
+    known = api_resources.by_resource(resource)
+    return known.namespaced if known is not None else resource not in CLUSTER_SCOPED
 
 
 def collect(objects: Iterable[Obj], into: Indexer | None = None) -> Indexer:
@@ -228,9 +253,9 @@ def _identified(objects: Iterable[Obj]) -> list[tuple[str, Obj]]:
             del meta["namespace"]
         if resource == "pods" and not meta.get("namespace"):  # a manifest, not what a server stored
             meta["namespace"] = "default"
-        if not meta.get("uid"):
-            space = str(meta.get("namespace", ""))
-            meta["uid"] = given[at[1], space, meta["name"]] = f"{at[1]}/{space}/{meta['name']}"
+        key = at[1], str(meta.get("namespace", "")), meta["name"]
+        if not meta.get("uid") or meta["uid"] == "/".join(key):
+            meta["uid"] = given[key] = "/".join(key)
         if not isinstance(obj.get("spec"), dict):
             obj["spec"] = {}
         out.append((resource, obj))

@@ -1,31 +1,53 @@
-"""The manifests of a rehearsal, and checks of them before they are created."""
+"""Manifests: objects as somebody has written them, each with its place."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.drills.ports import RehearsalError
-from quorate.kube.api_resources import built_in_resources, by_kind
-from quorate.kube.decode import DecodeError, decode
-from quorate.kube.lazy_regex import lazy_regex
-from quorate.kube.strings import strings_in
+from quorate.kube.indexer import Obj
 from quorate.model.references import identity_namespace
-from quorate.simulator.runtime.plan import Obj
 
-AUTOSCALERS = frozenset({"HorizontalPodAutoscaler"})
-"""Kinds that are skipped because they would change the number of members during a drill."""
-CREATED_FIRST = ("Namespace", "CustomResourceDefinition")
-"""Kinds that other objects require, in the order in which they are created."""
 HELM_HOOK = "helm.sh/hook"
-PLACEHOLDER = lazy_regex(r"\S*(?:\$\{\w+\}|\{\{.*\}\})\S*")
-"""A value that other tools replace; no script, which may have variables."""
+
+
+@dataclass(frozen=True, slots=True)
+class Chart:
+    """A Helm chart and how to install it.
+
+    path       a folder, an archive (.tgz), or what else helm accepts, such as oci://...
+    values     files, as for `helm install -f`; "-" is standard input
+    settings   NAME=VALUE, as for `helm install --set`
+    release    by default the chart's name
+    stdin      what "-" stands for; None: helm reads our standard input
+    """
+
+    path: str
+    values: tuple[str, ...] = ()
+    settings: tuple[str, ...] = ()
+    release: str = ""
+    namespace: str = ""
+    stdin: bytes | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Manifest:
-    """One object and its place, e.g. "etcd.yaml:29"."""
+    """An object and its source, e.g. "etcd.yaml:12".
+
+    skipped    why a document of a folder is not an object; else ""
+    warnings   what kubectl accepts but the author hardly meant, such as a key that is written twice
+    template   the template of a chart from which helm rendered it, e.g. "shop/charts/redis/templates/set.yaml"; else ""
+    chart      the chart, if it was rendered here
+    is_broken  whether a skipped document was meant to be an object, but lacks its name or the like
+    unseparated  the place above which "---" is missing, so that this object has replaced the one before; else ""
+    """
 
     source: str
     obj: Obj
+    skipped: str = ""
+    warnings: tuple[str, ...] = ()
+    template: str = ""
+    chart: Chart | None = None
+    is_broken: bool = False
+    unseparated: str = ""
 
 
 def is_helm_test(manifest: Manifest) -> bool:
@@ -64,51 +86,6 @@ def is_custom(obj: Obj) -> bool:
     """Whether the object's group is not one of Kubernetes."""
     group = obj["apiVersion"].rpartition("/")[0]
     return "." in group and not group.endswith(".k8s.io")
-
-
-def in_creation_order(manifests: Sequence[Manifest]) -> list[Manifest]:
-    """Sort the kinds that others require first; keep the order of the rest."""
-    return sorted(manifests, key=_creation_order)
-
-
-def _creation_order(manifest: Manifest) -> int:
-    kind = manifest.obj["kind"]
-    return CREATED_FIRST.index(kind) if kind in CREATED_FIRST else len(CREATED_FIRST)
-
-
-def not_served_warning(manifest: Manifest) -> str:
-    """Return the warning for an object whose apiVersion and kind the API server does not serve."""
-    obj = manifest.obj
-    group = obj["apiVersion"].rpartition("/")[0]
-    # Workloads and ingresses were once in the group "extensions".
-    served = [r.api_version for r in built_in_resources() if r.kind == obj["kind"] and group in (r.group, "extensions")]
-    reason = (
-        f"{obj['apiVersion']} is no longer served, use {served[0]}"
-        if served
-        else f"{obj['apiVersion']} is not supported"
-    )
-    return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped: {reason}"
-
-
-def placeholder_hint(obj: Obj) -> str:
-    """Return what to do about the first value that other tools should have replaced, such as "${REPLICAS}"; "" without one."""
-    found = next(filter(PLACEHOLDER.fullmatch, strings_in(obj)), "")
-    command = "helm template CHART" if "{{" in found else "envsubst < FILE"
-    return f" ({found} is a placeholder: {command} | quorate rehearse -)" if found else ""
-
-
-def check_fields(manifest: Manifest) -> None:
-    """Raise RehearsalError if the object has fields that its kind does not have, as `kubectl apply` refuses them."""
-    resource = by_kind(manifest.obj["apiVersion"], manifest.obj["kind"])
-    if resource is None:
-        return
-    try:
-        unknown = decode(resource, manifest.obj).unknown
-    except DecodeError as error:
-        raise RehearsalError(f"{manifest.source}: {error}") from None
-    if unknown:
-        obj = manifest.obj
-        raise RehearsalError(f"{manifest.source}: {obj['kind']} {name_of(obj)}: {', '.join(unknown)}")
 
 
 def name_of(obj: Obj) -> str:

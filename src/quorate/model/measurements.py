@@ -1,9 +1,12 @@
-"""How full volumes are, as kubelets report it. No object of the API has that."""
+"""What no object of the API tells: how full volumes are, what monitoring has loaded, and what it says is wrong."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
+
+from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
 
 ClaimKey = tuple[str, str]
 """(namespace, name) of a PersistentVolumeClaim."""
@@ -30,6 +33,31 @@ class VolumeStats:
         return 1 - self.available / self.capacity
 
 
+@dataclass(frozen=True, slots=True)
+class Monitoring:
+    """The answers of the servers that the user has named.
+
+    groups          the rule groups that Prometheus has loaded, as in a rule file; None if it was not asked or has not answered
+    configuration   that of Alertmanager; None likewise
+    rules_error     why Prometheus has not answered; `routes_error`: why Alertmanager has not
+    """
+
+    groups: tuple[Obj, ...] | None = None
+    configuration: Obj | None = None
+    rules_error: str = ""
+    routes_error: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Sign:
+    """Something that an alert or metric says is wrong since `since`. `labels` tell of what, as Prometheus has them."""
+
+    kind: str
+    text: str
+    labels: Mapping[str, str]
+    since: Instant | None
+
+
 def stats_of_summary(summary: Any) -> Iterator[tuple[ClaimKey, VolumeStats]]:
     """Yield the claims in a kubelet's /stats/summary. Whatever has another form is left out."""
     pods = summary.get("pods") if isinstance(summary, dict) else None
@@ -42,30 +70,3 @@ def stats_of_summary(summary: Any) -> Iterator[tuple[ClaimKey, VolumeStats]]:
                 inodes = float(volume.get("inodesUsed") or 0) / float(volume["inodes"]) if volume.get("inodes") else 0
                 if capacity > 0:
                     yield key, VolumeStats(used, available, capacity, inodes)
-
-
-def stats_queries(namespace: str | None) -> dict[str, str]:
-    """Return the PromQL for each field of VolumeStats."""
-
-    def metric(name: str, offset: str = "") -> str:
-        labels = f'{{namespace="{namespace}"}}' if namespace else ""
-        return f"max by (namespace, persistentvolumeclaim) (kubelet_volume_stats_{name}{labels}{offset})"
-
-    return {
-        "used": metric("used_bytes"),
-        "available": metric("available_bytes"),
-        "capacity": f"{metric('capacity_bytes')} > 0",
-        "inode_share": f"{metric('inodes_used')} / ({metric('inodes')} > 0)",
-        "growth": f"{metric('used_bytes')} - {metric('used_bytes', ' offset 1d')}",
-    }
-
-
-def stats_of_series(results: Mapping[str, Any]) -> dict[ClaimKey, VolumeStats]:
-    """Return the claims in the instant vectors of `stats_queries`, by field."""
-    fields: dict[ClaimKey, dict[str, float]] = {}
-    for field, vector in results.items():
-        for series in vector:
-            with suppress(IndexError, KeyError, TypeError, ValueError):
-                key = series["metric"]["namespace"], series["metric"]["persistentvolumeclaim"]
-                fields.setdefault(key, {})[field] = float(series["value"][1])
-    return {key: VolumeStats(**own) for key, own in fields.items() if own.keys() >= {"used", "available", "capacity"}}

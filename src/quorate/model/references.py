@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
 from quorate.kube.claims import storage_class_name
 from quorate.kube.config_references import config_references
+from quorate.kube.indexer import Obj
 from quorate.model.workload import is_rehearsed, namespace_of
-from quorate.simulator.runtime.plan import Obj
 
 DRIVER = "csi.sim.quorate.dev"
 BUILT_IN_CLASSES = frozenset({"standard", "topology-aware", "retained"})

@@ -8,8 +8,8 @@ from contextlib import suppress
 from typing import Any
 
 from quorate.kube.api_resources import APIResource, built_in_resources, by_kind
+from quorate.kube.indexer import Obj
 from quorate.model.manifests import Manifest, name_of
-from quorate.simulator.runtime.plan import Obj
 
 NOT_CONVERTED = frozenset(
     {"CustomResourceDefinition", "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"}

@@ -15,6 +15,8 @@ UNSEEN_GROUP = "group.unseen"
 """The API group of a custom resource of which only the word for its kind is known."""
 AT_LEAST = "replicasAtLeast"
 """Stands in the status of a StatefulSet of which only pods were seen, if it may have members above these."""
+LINE_BREAK = "Cg=="
+"""What is kept of a value in a Secret that ends with a line break: nothing but this."""
 UNSEEN_EXIT_CODE = -1
 """The exit code of a container of which only the restarts are known."""
 

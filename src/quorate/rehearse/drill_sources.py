@@ -10,11 +10,10 @@ from quorate.drills.drill import Drill, drills, in_order
 from quorate.drills.drill_file import DrillFileError, parse_drill
 from quorate.kube import yaml_documents
 from quorate.kube.go_yaml import YamlError
-from quorate.model.manifests import Manifest as GivenManifest
+from quorate.model.manifests import Manifest
 from quorate.model.workload import is_rehearsed
 from quorate.rehearse.experiments import Document, drills_of, is_experiment
 from quorate.simulator.runtime.plan import Obj
-from quorate.sources.manifests.reader import Manifest
 from quorate.system.text_files import TextFileError, read_texts
 
 
@@ -60,7 +59,7 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
 
 def _workloads(manifests: Sequence[Manifest]) -> list[Obj]:
     """Return the StatefulSets and Deployments that are rehearsed."""
-    objects = [GivenManifest(m.source, m.obj) for m in manifests if not m.skipped and not is_experiment(m.obj)]
+    objects = [m for m in manifests if not m.skipped and not is_experiment(m.obj)]
     return [m.obj for m in with_rehearsed_deployments(objects) if is_rehearsed(m.obj)]
 
 

@@ -26,7 +26,6 @@ from quorate.rehearse.engine import Report, rehearse
 from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.sources.manifests.common_namespace import in_common_namespace
-from quorate.sources.manifests.reader import Manifest as ManifestDocument
 from quorate.system.parallel import ParallelMap, WorkerError
 
 SPARE = 2
@@ -123,7 +122,7 @@ def _attach_volumes(world: World) -> None:
     client.create(CSI_DRIVERS, {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": DRIVER}})
 
 
-def _skipped(manifests: Sequence[ManifestDocument]) -> list[str]:
+def _skipped(manifests: Sequence[Manifest]) -> list[str]:
     """Return one warning for all documents that are not Kubernetes objects."""
     skipped = [m for m in manifests if m.skipped]
     if len(skipped) < 2:
@@ -181,14 +180,14 @@ class PreparedManifests:
         return replace(report, warnings=(*self.warnings, *report.warnings))
 
 
-def given_objects(manifests: Sequence[ManifestDocument]) -> list[Manifest]:
+def given_objects(manifests: Sequence[Manifest]) -> list[Manifest]:
     """Return the objects as they were given, each once and at a version that is served."""
-    return latest(read_as_successors([Manifest(m.source, m.obj) for m in manifests if not m.skipped])[0])[0]
+    return latest(read_as_successors([m for m in manifests if not m.skipped])[0])[0]
 
 
-def prepare(manifests: Sequence[ManifestDocument], cluster: ClusterOptions = DEFAULT_CLUSTER) -> PreparedManifests:
+def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLUSTER) -> PreparedManifests:
     """Do once what is the same for every seed. Raises RehearsalError."""
-    successors, retired = read_as_successors([Manifest(m.source, m.obj) for m in manifests if not m.skipped])
+    successors, retired = read_as_successors([m for m in manifests if not m.skipped])
     latest_manifests, replaced = latest(successors)
     with_sets, equivalent = with_equivalent_sets(latest_manifests)
     given, left_out = to_manifests(with_sets)
@@ -228,7 +227,7 @@ def prepare(manifests: Sequence[ManifestDocument], cluster: ClusterOptions = DEF
 
 
 def rehearse_manifests(
-    manifests: Sequence[ManifestDocument],
+    manifests: Sequence[Manifest],
     drills: Sequence[Drill],
     *,
     seed: int,

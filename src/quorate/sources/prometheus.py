@@ -1,19 +1,19 @@
 """Reads alerts and metrics from Prometheus, or a server with its API, for a diagnosis or an audit. It only reads."""
 
-from collections.abc import Iterator
+from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
-from quorate.diagnose.alerts import alerts_in
-from quorate.diagnose.detection import MALFORMED
-from quorate.diagnose.target import TargetError
-from quorate.diagnose.telemetry import Sign, Telemetry, kinds, query_for, sign_of_metric, signs_of_alerts
-from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
+from quorate.model.evidence import Evidence
+from quorate.model.measurements import ClaimKey, Monitoring, VolumeStats
+from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.alerts import InputError
+from quorate.sources.cluster.reader import nodes_with_claims
 from quorate.sources.monitoring_server import MonitoringServer, NoResponseError
 
-WINDOW, STEP = 3 * HOUR, 5 * MINUTE
-"""How far back metrics are read, to know what is usual, and the time between two values."""
+MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
+"""What the reading of a response of another form raises."""
 
 
 class Prometheus(MonitoringServer):
@@ -24,41 +24,14 @@ class Prometheus(MonitoringServer):
 
     NAME, KEY = "Prometheus", "status"
 
-    def signs(self, namespace: str | None, now: Instant) -> tuple[tuple[Sign, ...], tuple[str, ...]]:
-        """Return what was wrong at `now`, and a remark for what was not told. Raises InputError for a wrong address or login.
-
-        It takes a request for the alerts, and one for each kind in telemetry.yaml.
-        """
-        found: list[Sign] = []
-        remarks: list[str] = []
-        try:
-            with suppress(TargetError):  # none fires
-                found += signs_of_alerts(alerts_in(self._get("/api/v1/alerts", {})))
-            for telemetry in kinds():
-                fields = {
-                    "query": query_for(telemetry, namespace),
-                    "step": f"{STEP // SECOND}",
-                    "timeout": "10s",
-                    "start": f"{(now - WINDOW) / SECOND:.0f}",
-                    "end": f"{now / SECOND:.0f}",
-                }
-                answer = self._get("/api/v1/query_range", fields)
-                if answer["status"] == "success":
-                    found += _signs_of(telemetry, answer["data"], now)
-                else:
-                    remarks.append(f"{self.url} does not tell {telemetry.kind}: {str(answer.get('error'))[:160]}")
-        except NoResponseError as error:
-            remarks.append(f"{error}; the diagnosis goes on without it")
-        except MALFORMED:
-            remarks.append(
-                f"--prometheus {self.url}: its responses are not like those of Prometheus; they are left out"
-            )
-        return tuple(found), tuple(remarks)
+    def get(self, path: str, **fields: str) -> Any:
+        """Return the response for a path below /api/v1, also if it refuses a query. Raises InputError, NoResponseError."""
+        return self._get(f"/api/v1/{path}", fields)
 
     def objection(self, query: str) -> str:
         """Return why a condition such as `rate(errors[5m]) < 0.1` does not hold; "" if it has a result. Raises InputError."""
         try:
-            answer = self._get("/api/v1/query", {"query": query, "timeout": "10s"})
+            answer = self.get("query", query=query, timeout="10s")
         except NoResponseError as error:
             return str(error)
         if answer["status"] != "success":
@@ -68,7 +41,7 @@ class Prometheus(MonitoringServer):
 
     def vector(self, query: str) -> list[Any]:
         """Return the present series of a query. Raises InputError, NoResponseError."""
-        answer = self._get("/api/v1/query", {"query": query, "timeout": "10s"})
+        answer = self.get("query", query=query, timeout="10s")
         try:
             return list(answer["data"]["result"] or ())
         except MALFORMED:
@@ -76,7 +49,7 @@ class Prometheus(MonitoringServer):
 
     def rule_groups(self) -> tuple[dict[str, Any], ...]:
         """Return the rules that it has loaded, as in a rule file. Raises InputError, NoResponseError."""
-        answer = self._get("/api/v1/rules", {"exclude_alerts": "true"})
+        answer = self.get("rules", exclude_alerts="true")
         try:
             groups = answer["data"]["groups"] or ()
             return tuple({"name": g["name"], "rules": list(map(_as_written, g["rules"] or ()))} for g in groups)
@@ -92,11 +65,61 @@ def _as_written(loaded: dict[str, Any]) -> dict[str, Any]:
     return {"alert": loaded["name"], **rule, "for": hold, "annotations": loaded.get("annotations") or {}}
 
 
-def _signs_of(telemetry: Telemetry, data: Any, now: Instant) -> Iterator[Sign]:
-    for series in data["result"] or ():
-        points = [(int(float(at) * SECOND), float(value)) for at, value in series.get("values") or ()]
-        # Without a value at the end, the pod is gone.
-        if points and points[-1][0] >= now - 2 * STEP:
-            sign = sign_of_metric(telemetry, series.get("metric") or {}, points)
-            if sign is not None:
-                yield sign
+def with_monitoring(evidence: Evidence, prometheus: str | None, alertmanager: str | None) -> Evidence:
+    """Add what the servers with these addresses have loaded; for a cluster also how full its volumes are.
+
+    Raises InputError for a wrong address or login.
+    """
+    monitoring = Monitoring()
+    try:
+        monitoring = replace(monitoring, groups=Prometheus(prometheus).rule_groups() if prometheus else None)
+    except NoResponseError as error:
+        monitoring = replace(monitoring, rules_error=str(error))
+    try:
+        monitoring = replace(
+            monitoring, configuration=Alertmanager(alertmanager).configuration() if alertmanager else None
+        )
+    except NoResponseError as error:
+        monitoring = replace(monitoring, routes_error=str(error))
+    if prometheus and evidence.kind == "cluster":
+        evidence = _with_volume_stats(evidence, Prometheus(prometheus))
+    return replace(evidence, monitoring=monitoring)
+
+
+def _with_volume_stats(evidence: Evidence, prometheus: Prometheus) -> Evidence:
+    """Ask Prometheus, which also knows the growth. What a kubelet has reported is newer. Raises InputError."""
+    namespace = evidence.namespaces[0] if evidence.namespaces and len(evidence.namespaces) == 1 else None
+    try:
+        found = stats_of_series({field: prometheus.vector(query) for field, query in stats_queries(namespace).items()})
+    except NoResponseError as error:
+        return replace(evidence, unread_stats=dict.fromkeys(nodes_with_claims(evidence), str(error)))
+    direct = {key: replace(own, growth=found.get(key, own).growth) for key, own in evidence.volume_stats.items()}
+    unread = dict.fromkeys(evidence.unread_stats, "Prometheus has no kubelet_volume_stats of them")
+    return replace(evidence, volume_stats=found | direct, unread_stats=unread)
+
+
+def stats_queries(namespace: str | None) -> dict[str, str]:
+    """Return the PromQL for each field of VolumeStats."""
+
+    def metric(name: str, offset: str = "") -> str:
+        labels = f'{{namespace="{namespace}"}}' if namespace else ""
+        return f"max by (namespace, persistentvolumeclaim) (kubelet_volume_stats_{name}{labels}{offset})"
+
+    return {
+        "used": metric("used_bytes"),
+        "available": metric("available_bytes"),
+        "capacity": f"{metric('capacity_bytes')} > 0",
+        "inode_share": f"{metric('inodes_used')} / ({metric('inodes')} > 0)",
+        "growth": f"{metric('used_bytes')} - {metric('used_bytes', ' offset 1d')}",
+    }
+
+
+def stats_of_series(results: Mapping[str, Any]) -> dict[ClaimKey, VolumeStats]:
+    """Return the claims in the instant vectors of `stats_queries`, by field."""
+    fields: dict[ClaimKey, dict[str, float]] = {}
+    for field, vector in results.items():
+        for series in vector:
+            with suppress(IndexError, KeyError, TypeError, ValueError):
+                key = series["metric"]["namespace"], series["metric"]["persistentvolumeclaim"]
+                fields.setdefault(key, {})[field] = float(series["value"][1])
+    return {key: VolumeStats(**own) for key, own in fields.items() if own.keys() >= {"used", "available", "capacity"}}

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.resources import SETS
+from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.first_file import Candidate
 from quorate.monitoring.slo.objective import Availability, ObjectiveError
 from quorate.simulator.runtime.plan import Obj
@@ -11,19 +11,19 @@ from quorate.software.recognition import UNKNOWN
 from quorate.watch.needs import members_needed, needs_of, software_of
 
 
-def candidates_in(given: AuditInput, *, is_namespace_given: bool) -> tuple[list[Candidate], list[str]]:
+def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Candidate], list[str]]:
     """Return the sets, and warnings. Raises ObjectiveError if there is none."""
-    sets = [obj for namespace in given.namespaces or (None,) for obj in given.evidence.list(SETS, namespace)]
-    unread = [resource.text() for resource in given.evidence.unread if resource.resource == SETS]
+    sets = [obj for namespace in given.namespaces or (None,) for obj in given.list(SETS, namespace)]
+    unread = [resource.text() for resource in given.unread if resource.resource == SETS]
     if not sets:
         where = f"namespace {', '.join(given.namespaces)}" if given.namespaces else given.source
         hint = ": name another with -n, or all with -A" if given.kind == "cluster" and given.namespaces else ""
         raise ObjectiveError(unread[0] if unread else f"there is no StatefulSet in {where}{hint}")
-    warnings = [*given.warnings, *unread]
+    warnings = [*given.remarks, *unread]
     guessed = sorted({ref.namespace for ref in given.implicit if ref.kind == "StatefulSet"})
     if guessed and not is_namespace_given:
         warnings.append(f"a StatefulSet names no namespace, so {guessed[0]} is assumed: give the real one with -n")
-    return [_candidate(obj, given.evidence.list("configmaps", obj["metadata"]["namespace"])) for obj in sets], warnings
+    return [_candidate(obj, given.list("configmaps", obj["metadata"]["namespace"])) for obj in sets], warnings
 
 
 def _candidate(stateful_set: Obj, config_maps: Iterable[Obj]) -> Candidate:

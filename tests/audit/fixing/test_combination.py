@@ -6,8 +6,6 @@ from dataclasses import replace
 import pytest
 from tests.audit.auditing import example, manifests
 
-from quorate.audit.audit_input import AuditInput
-from quorate.audit.auditing import input_of_documents
 from quorate.audit.changes import Change, ObjectRef, merge_three, patched, patched_container
 from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.fixing import regressions
@@ -17,8 +15,9 @@ from quorate.audit.fixing.summary import summary
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.drills.drill import drill_named
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
-from quorate.sources.manifests.reader import manifests_in
+from quorate.sources.manifests.reader import evidence_of, manifests_in
 
 TEXT = "apiVersion: v1\nkind: Service\nmetadata: {name: db}\nspec: {a: 0, b: 0, c: 0}\n"
 DB = ObjectRef("Service", "default", "db")
@@ -35,7 +34,7 @@ def combined(
     rules: Rules, is_worse: Callable[[Obj], bool] = lambda spec: False, with_notes: bool = False, **known: Severity
 ) -> Combination:
     def audit_texts(texts: Mapping[str, str]) -> AuditedTexts:
-        given = input_of_documents(manifests_in(texts["db.yaml"], "db.yaml"), "db.yaml")
+        given = evidence_of(manifests_in(texts["db.yaml"], "db.yaml"), "db.yaml")
         obj = given.manifests[0].obj
         findings = (
             finding(
@@ -47,7 +46,7 @@ def combined(
         )
         return AuditedTexts(texts, given, AuditResult("manifests", "db.yaml", tuple(findings)))
 
-    def worse_drill(before: AuditInput, after: AuditInput) -> str:
+    def worse_drill(before: Evidence, after: Evidence) -> str:
         return "a drill is worse" if is_worse(after.manifests[0].obj["spec"]) else ""
 
     baseline = {finding(check).key: severity for check, severity in known.items()}
@@ -128,7 +127,7 @@ def test_a_fix_of_an_immutable_field_says_so() -> None:
 def test_objects_of_one_name_in_a_list_are_told_apart() -> None:
     item = "- {apiVersion: v1, kind: Service, metadata: {name: db%s}, spec: {a: 0}}\n"
     text = "kind: List\nitems:\n" + item % ", namespace: prod" + item % ""
-    given = input_of_documents(manifests_in(text, "db.yaml"), "db.yaml")
+    given = evidence_of(manifests_in(text, "db.yaml"), "db.yaml")
     change = replace(patched(given.manifests[1].obj, {"spec": {"a": 1}}), place="db.yaml:1")
     fixed = with_fixes({"db.yaml": text}, given, [finding("a", change)])["db.yaml"]
     assert [m.obj["spec"]["a"] for m in manifests_in(fixed)] == [0, 1]

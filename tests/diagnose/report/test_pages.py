@@ -10,11 +10,11 @@ from scenarios.cluster import NAMESPACE
 from scenarios.record import recorded
 from scenarios.scenario import Scenario
 
-from quorate.diagnose.diagnosing import evidence_of_dump
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.report import render
 from quorate.diagnose.target import parse_target, resolve
+from quorate.sources.dump.reader import Dump
 
 SOME = SCENARIOS[::5]
 EVIL = "<script>alert(1)</script> | *x* `y` [z](http://evil) &amp;"
@@ -22,7 +22,7 @@ EVIL = "<script>alert(1)</script> | *x* `y` [z](http://evil) &amp;"
 
 def answer(case: Scenario) -> Diagnosis:
     path, target = recorded(case)
-    evidence = evidence_of_dump([path])
+    evidence = Dump([path]).evidence()
     parsed = parse_target([target], NAMESPACE)
     assert parsed is not None
     return diagnose(evidence, resolve(evidence, parsed)[0])

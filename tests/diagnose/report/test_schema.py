@@ -12,12 +12,12 @@ from scenarios.record import FOLDER, recorded
 from scenarios.scenario import Scenario
 
 from quorate.cli.main import main
-from quorate.diagnose.diagnosing import evidence_of_dump
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.playbook import built_in, built_in_names
 from quorate.diagnose.report import render
 from quorate.diagnose.report.data import SCHEMA_VERSION, schema
 from quorate.diagnose.target import parse_target, resolve
+from quorate.sources.dump.reader import Dump
 
 
 def closed(part: Any) -> Any:
@@ -36,7 +36,7 @@ check = fastjsonschema.compile(closed(json.loads(schema())))
 @pytest.mark.parametrize("case", SCENARIOS, ids=lambda c: c.id)
 def test_every_dump(case: Scenario) -> None:
     path, target = recorded(case)
-    evidence = evidence_of_dump([path])
+    evidence = Dump([path]).evidence()
     parsed = parse_target([target], NAMESPACE)
     assert parsed is not None
     found = [diagnose(evidence, obj) for obj in resolve(evidence, parsed)]
@@ -48,7 +48,7 @@ def test_every_dump(case: Scenario) -> None:
 
 @pytest.mark.parametrize("name", built_in_names())
 def test_every_playbook(name: str) -> None:
-    evidence = evidence_of_dump([FOLDER / "crash-application.application.tar.xz"])
+    evidence = Dump([FOLDER / "crash-application.application.tar.xz"]).evidence()
     target = parse_target(["sts/db"], NAMESPACE)
     assert target is not None
     (obj,) = resolve(evidence, target)

@@ -10,7 +10,6 @@ from scenarios.cluster import NAMESPACE
 from scenarios.record import recorded
 from scenarios.scenario import Scenario
 
-from quorate.diagnose.diagnosing import evidence_of_dump
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.finding import Subject
@@ -18,6 +17,7 @@ from quorate.diagnose.report import terminal
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.times import time_text
 from quorate.model.evidence import UnreadResource
+from quorate.sources.dump.reader import Dump
 
 SCREEN = 24
 DO = 22
@@ -26,7 +26,7 @@ DO = 22
 
 def answer(case: Scenario) -> Diagnosis:
     path, target = recorded(case)
-    evidence = evidence_of_dump([path])
+    evidence = Dump([path]).evidence()
     parsed = parse_target([target], NAMESPACE)
     assert parsed is not None
     return diagnose(evidence, resolve(evidence, parsed)[0])

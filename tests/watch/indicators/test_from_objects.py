@@ -11,9 +11,10 @@ import pytest
 from tests.e2e import troubles
 from typer.testing import CliRunner
 
-from quorate.audit.cluster import input_of_cluster
+from quorate.audit.reading import read_cluster
 from quorate.cli.app import app
 from quorate.kube.attachments import VOLUME_ATTACHMENTS
+from quorate.model.evidence import UnreadResource
 from quorate.model.measurements import VolumeStats
 from quorate.monitoring.indicators import INDICATORS
 from quorate.monitoring.restore_drills import HISTORY, NEWEST
@@ -94,9 +95,12 @@ def test_a_good_namespace_passes(cluster: Cluster) -> None:
 
 
 def test_what_was_not_read_is_a_gap(cluster: Cluster) -> None:
-    given = input_of_cluster(connect(cluster.kubeconfig, None), "slow")
+    given = read_cluster(connect(cluster.kubeconfig, None), "slow")
     given = replace(given, volume_stats={("slow", "data-db-0"): VolumeStats(10, 90, 100, 0.9)}, unread_stats={})
-    found = {m.indicator.id: m for m in measure_objects(given, {VOLUME_ATTACHMENTS: "forbidden"})}
+    found = {
+        m.indicator.id: m
+        for m in measure_objects(replace(given, unread=[UnreadResource(VOLUME_ATTACHMENTS, "", "forbidden")]))
+    }
     assert (found["M2"].result, found["M2"].gaps) == ("not-measurable", (f"{VOLUME_ATTACHMENTS}: forbidden",))
     assert found["M13"].missed == (Value("slow/db (data-db-0)", 0.9),)
     assert found["M13"].gaps == ("a kubelet does not report a claim",)

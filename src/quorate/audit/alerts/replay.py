@@ -40,7 +40,7 @@ def _is_replayed(rule: Obj) -> bool:
 
 def replay_command(scope: Scope, file: str = '"$RULE_FILE"') -> str:
     """Return the command that plays the drill against the PrometheusRules of a cluster, else against a file."""
-    source = f"--from-cluster -n {scope.namespace}" if scope.is_live else scope.input.source
+    source = f"--from-cluster -n {scope.namespace}" if scope.is_live else scope.evidence.source
     rehearse = f"quorate rehearse {source} --drill {DRILL} --no-fixes --alerts"
     if scope.is_live and scope.evidence.list(RULES):
         return f"kubectl get prometheusrules -A -o yaml | {rehearse} -"

@@ -85,7 +85,7 @@ def loaded_rules(scope: Scope) -> LoadedRules:
 
 
 def _load_rules(scope: Scope) -> LoadedRules:
-    loaded = scope.input.monitoring.groups
+    loaded = scope.evidence.monitoring.groups
     sources: list[tuple[ObjectRef, Mapping[str, str], Obj]]
     sources = [(ObjectRef("RuleGroup", "", group["name"]), {}, group) for group in loaded or ()]
     for obj in scope.evidence.list(RULES) if loaded is None or not scope.is_live else ():
@@ -105,7 +105,7 @@ def _load_rules(scope: Scope) -> LoadedRules:
 
 
 def _unknown(scope: Scope) -> str:
-    monitoring, evidence = scope.input.monitoring, scope.evidence
+    monitoring, evidence = scope.evidence.monitoring, scope.evidence
     if monitoring.groups is not None or monitoring.rules_error:
         return monitoring.rules_error
     if not scope.is_live:
@@ -117,7 +117,7 @@ def _unknown(scope: Scope) -> str:
 
 def unread_rules(check: str, scope: Scope) -> Iterator[Undecided]:
     """Yield that the rules are not known, the same for all namespaces; for manifests only if Prometheus was asked."""
-    reason, was_asked = loaded_rules(scope).unknown, bool(scope.input.monitoring.rules_error)
+    reason, was_asked = loaded_rules(scope).unknown, bool(scope.evidence.monitoring.rules_error)
     if reason and (scope.is_live or was_asked):
         yield Undecided(check, "", reason, "" if was_asked else "add --prometheus URL")
 

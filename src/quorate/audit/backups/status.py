@@ -122,7 +122,7 @@ def unread_sources(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
         is_undefined = resource != CRON_JOBS and evidence.list(CRDS) and not evidence.get(CRDS, "", resource)
         if is_read or is_undefined or message == "not served":
             continue
-        if scope.input.kind == "dump":
+        if scope.evidence.kind == "dump":
             yield f"{resource}: {NOT_IN_DUMP}", DUMP_COMMAND
         else:
             advice = f"kubectl auth can-i list {resource} {where}" if message == "forbidden" else ""

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from shlex import quote
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.checklist.ticking import unread
@@ -20,6 +19,7 @@ from quorate.kube import selectors
 from quorate.kube.ages import human_duration
 from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.model.application import who_must_serve
+from quorate.model.evidence import Evidence
 from quorate.model.pod_state import Stage
 
 MAX_EVENTS = 3
@@ -44,7 +44,7 @@ class DiagnosedWorkload:
         return f"-n {self.workload.ref.namespace}"
 
 
-def incident_checklist(given: AuditInput) -> Checklist:
+def incident_checklist(given: Evidence) -> Checklist:
     """Fill it in for the stateful workloads that are in trouble; for all if none is."""
     everyone = [_diagnosed(w) for scope in scopes_of(given) for w in scope.workloads if w.replicas]
     troubled = [p for p in everyone if p.problems]

@@ -65,7 +65,7 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
         nodes = {node for w in group.workloads for pod in w.pods if (node := pod["spec"].get("nodeName"))}
         now = f"; {group.text} run on {len(nodes)} node{'s' * (len(nodes) > 1)}" if nodes else ""
         source = (
-            f"--from-cluster -n {workload.ref.namespace}" if workload.scope.is_live else workload.scope.input.source
+            f"--from-cluster -n {workload.ref.namespace}" if workload.scope.is_live else workload.scope.evidence.source
         )
         if not rules:
             yield ItemEntry("not done", f"no rule keeps {group.text} apart{now}")
@@ -82,7 +82,7 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
 
 def alerts(workload: AuditedWorkload, simulator: Simulator) -> Iterator[ItemEntry]:
     scope, covering = workload.scope, covering_alerts(workload)
-    rules, configuration = loaded_rules(scope), scope.input.monitoring.configuration
+    rules, configuration = loaded_rules(scope), scope.evidence.monitoring.configuration
     if not covering:
         yield (
             ItemEntry("could not tell", rules.unknown) if rules.unknown else ItemEntry("not done", "no alert covers it")

@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from shlex import quote
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.changes import ObjectRef
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
@@ -14,6 +13,7 @@ from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.audit.trial import Simulator
 from quorate.checks import Check, load
+from quorate.model.evidence import Evidence
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,9 +38,7 @@ def checks_of(rules: Sequence[ItemRule]) -> list[Check]:
     return list({check.id: check for rule in rules for check in rule.checks}.values())
 
 
-def tick(
-    name: str, rules: Sequence[ItemRule], given: AuditInput, result: AuditResult, simulator: Simulator
-) -> Checklist:
+def tick(name: str, rules: Sequence[ItemRule], given: Evidence, result: AuditResult, simulator: Simulator) -> Checklist:
     """`result`: that of the checks of these rules."""
     scopes = scopes_of(given)
     workloads = [w for scope in scopes for w in scope.applications]
@@ -53,7 +51,7 @@ def tick(
 
 
 def _entries(
-    rule: ItemRule, workloads: Sequence[AuditedWorkload], given: AuditInput, result: AuditResult, simulator: Simulator
+    rule: ItemRule, workloads: Sequence[AuditedWorkload], given: Evidence, result: AuditResult, simulator: Simulator
 ) -> Iterator[ItemEntry]:
     ids = {check.id for check in rule.checks}
     findings = [f for f in result.findings if f.check in ids and f.proven.kind != "refuted"]
@@ -79,7 +77,7 @@ def _entries(
                 yield replace(entry, object=workload.ref)
 
 
-def _of_finding(finding: Finding, given: AuditInput) -> ItemEntry:
+def _of_finding(finding: Finding, given: Evidence) -> ItemEntry:
     """The audit shows the fix, with its caveat."""
     namespace = (finding.workload or finding.object).namespace or next(iter(given.namespaces or ()), "")
     source = {"cluster": "", "dump": f" --dump {quote(given.source)}", "manifests": f" {given.source}"}[given.kind]

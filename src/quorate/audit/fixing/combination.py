@@ -3,13 +3,13 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.finding import Finding
 from quorate.audit.fixing.file_changes import file_and_line, why_without_file, with_fixes
 from quorate.audit.fixing.regressions import new_findings
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.result import AuditResult
+from quorate.model.evidence import Evidence
 
 MOST_FOLLOWING_ROUNDS = 3
 """How often the fixes of findings that others have hidden are added to a combination."""
@@ -20,7 +20,7 @@ class AuditedTexts:
     """The texts of the files that can be written, by path; all manifests with them; and the result of their audit."""
 
     texts: Mapping[str, str]
-    given: AuditInput
+    given: Evidence
     result: AuditResult
 
 
@@ -79,7 +79,7 @@ class Combiner:
         selection: Selection,
         unwritable: Mapping[str, str],
         audit_texts: Callable[[Mapping[str, str]], AuditedTexts],
-        worse_drill: Callable[[AuditInput, AuditInput], str],
+        worse_drill: Callable[[Evidence, Evidence], str],
     ) -> None:
         self.start, self.selection, self.unwritable = start, selection, unwritable
         self.audit_texts, self.worse_drill = audit_texts, worse_drill

@@ -3,12 +3,12 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import Change, ObjectRef, merge_three
 from quorate.audit.finding import Finding
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.report.places import BUILT, STDIN, is_written
+from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 
 
@@ -18,7 +18,7 @@ def file_and_line(place: str) -> tuple[str, int] | None:
     return (file, int(line)) if is_written(place) else None
 
 
-def why_without_file(finding: Finding, given: AuditInput) -> str:
+def why_without_file(finding: Finding, given: Evidence) -> str:
     """Return why the fix cannot be written and what to use instead; "" if all its objects were read from files."""
     change = next((c for c in finding.fix.changes if given.is_live or file_and_line(c.place) is None), None)
     if change is None:
@@ -37,7 +37,7 @@ def why_without_file(finding: Finding, given: AuditInput) -> str:
     return f"{ref.label} is rendered from {change.place}: {command} --write-fixes DIR offers values of the chart"
 
 
-def with_fixes(texts: Mapping[str, str], given: AuditInput, findings: Sequence[Finding]) -> dict[str, str]:
+def with_fixes(texts: Mapping[str, str], given: Evidence, findings: Sequence[Finding]) -> dict[str, str]:
     """Return the texts, by file, with the changes of these findings. `given` was read from them. Raises EditError."""
     edits: dict[tuple[str, ObjectRef], ObjectEdit] = {}
     added: set[ObjectRef] = set()
@@ -64,7 +64,7 @@ def with_fixes(texts: Mapping[str, str], given: AuditInput, findings: Sequence[F
     return out
 
 
-def _manifest_of(change: Change, finding: Finding, given: AuditInput) -> Manifest:
+def _manifest_of(change: Change, finding: Finding, given: Evidence) -> Manifest:
     """Return the object to change as it is written; for a new object, the one beside which it goes."""
     refs = [ObjectRef.of(change.old)] if change.old is not None else [finding.object, finding.workload]
     for ref in filter(None, refs):

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import Finding, is_at_least
 from quorate.audit.result import AuditResult
@@ -14,6 +13,7 @@ from quorate.drills.drill import default_drills
 from quorate.drills.ports import Mapper, RehearsalError
 from quorate.drills.severity import severity, verdict_texts
 from quorate.kube.errors import StatusError
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 
 BAD_UPDATE = "bad-update"
@@ -35,7 +35,7 @@ class ChangedApplication:
     after: tuple[Obj, ...]
 
 
-def worse_drill(before: AuditInput, after: AuditInput, new_simulator: Callable[[], Simulator], mapper: Mapper) -> str:
+def worse_drill(before: Evidence, after: Evidence, new_simulator: Callable[[], Simulator], mapper: Mapper) -> str:
     """Play the default drills of each application that has changed. Return what ends worse; "" if nothing does."""
     old, new = _applications(before), _applications(after)
     changed = [
@@ -46,7 +46,7 @@ def worse_drill(before: AuditInput, after: AuditInput, new_simulator: Callable[[
     return next(filter(None, list(mapper(compare_drills, changed))), "")
 
 
-def _applications(given: AuditInput) -> dict[ObjectRef, tuple[str, tuple[Obj, ...]]]:
+def _applications(given: Evidence) -> dict[ObjectRef, tuple[str, tuple[Obj, ...]]]:
     return {w.ref: (w.title, trial_objects(w)) for scope in scopes_of(given) for w in scope.applications}
 
 

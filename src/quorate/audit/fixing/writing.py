@@ -5,7 +5,6 @@ from dataclasses import replace
 from itertools import groupby
 from pathlib import Path
 
-from quorate.audit.audit_input import AuditInput, input_of_manifests
 from quorate.audit.auditing import run_audit
 from quorate.audit.configuration import Configuration
 from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, Selection
@@ -15,14 +14,15 @@ from quorate.audit.ignoring import configured
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.checks import Check
+from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 from quorate.sources.manifests.files import ManifestFile, ManifestFileError, read_for_writing, replace_texts
-from quorate.sources.manifests.reader import ManifestError, manifests_in
+from quorate.sources.manifests.reader import ManifestError, evidence_of, manifests_in
 from quorate.system.parallel import ParallelMap
 
 
 def fix_files(
-    given: AuditInput,
+    given: Evidence,
     result: AuditResult,
     checks: Sequence[Check],
     configuration: Configuration,
@@ -49,14 +49,16 @@ def fix_files(
 
     def audit_texts(texts: Mapping[str, str]) -> AuditedTexts:
         manifests = list(_with_texts(given, {p: text for p, text in texts.items() if text != start.texts[p]}))
-        read = input_of_manifests(manifests, given.source, namespace=namespace, version=given.version)
         edited = replace(
-            given, evidence=read.evidence, manifests=read.manifests, places=read.places, implicit=read.implicit
+            evidence_of(manifests, given.source, namespace),
+            version=given.version,
+            remarks=given.remarks,
+            monitoring=given.monitoring,
         )
         on_progress("auditing the fixed manifests")
         return AuditedTexts(texts, edited, configured(run_audit(edited, checks), edited, configuration))
 
-    def play(before: AuditInput, after: AuditInput) -> str:
+    def play(before: Evidence, after: Evidence) -> str:
         on_progress("playing the fixes together")
         with ParallelMap() as mapper:
             return worse_drill(before, after, WorldSimulator, mapper)
@@ -74,10 +76,10 @@ def _path_of(manifest: Manifest) -> str:
 
 
 def _manifests_in(path: str, text: str) -> list[Manifest]:
-    return [Manifest(d.source, d.obj) for d in manifests_in(text, path, strict=False) if not d.skipped]
+    return [d for d in manifests_in(text, path, strict=False) if not d.skipped]
 
 
-def _check_unchanged(path: str, text: str, given: AuditInput) -> None:
+def _check_unchanged(path: str, text: str, given: Evidence) -> None:
     """The audit has read the file before it has played its findings."""
     try:
         present = _manifests_in(path, text)
@@ -87,7 +89,7 @@ def _check_unchanged(path: str, text: str, given: AuditInput) -> None:
         raise ManifestFileError(f"{path} has changed since it was read; nothing was written")
 
 
-def _with_texts(given: AuditInput, texts: Mapping[str, str]) -> Iterator[Manifest]:
+def _with_texts(given: Evidence, texts: Mapping[str, str]) -> Iterator[Manifest]:
     """Yield the manifests in their order, which decides between objects of the same name."""
     for path, own in groupby(given.manifests, _path_of):
         yield from _manifests_in(path, texts[path]) if path in texts else own

@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.status import BackupStatus, newest_backup
 from quorate.audit.member_volumes import MemberVolume, own_volumes
@@ -11,6 +10,7 @@ from quorate.audit.placement.spread_rules import domain_word, rules_of
 from quorate.audit.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import scopes_of
 from quorate.kube.pod import is_ready
+from quorate.model.evidence import Evidence
 from quorate.simulator.runtime.plan import Obj
 
 Known = tuple[str, ...] | None
@@ -46,7 +46,7 @@ class WorkloadInventory:
     gaps: tuple[str, ...]
 
 
-def inventory_of(given: AuditInput) -> WorkloadInventory:
+def inventory_of(given: Evidence) -> WorkloadInventory:
     scopes = [scope for scope in scopes_of(given) if scope.namespace]
     workloads = sorted((w for s in scopes for w in s.workloads), key=lambda w: (w.ref.namespace, w.ref.name))
     gaps = (

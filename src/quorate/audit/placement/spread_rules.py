@@ -55,7 +55,9 @@ class SpreadRule:
     def looks_at(self, workload: AuditedWorkload) -> bool:
         """Whether it counts pods in the namespace of the workload. A manifest without a namespace may be applied to any."""
         names, is_open = self.term.get("namespaces"), self.term.get("namespaceSelector") is not None
-        return not names or is_open or workload.ref.namespace in names or workload.ref in workload.scope.input.implicit
+        return (
+            not names or is_open or workload.ref.namespace in names or workload.ref in workload.scope.evidence.implicit
+        )
 
     def selects(self, workload: AuditedWorkload) -> bool:
         return self.looks_at(workload) and matches(self.term.get("labelSelector"), labels_of_pods(workload))

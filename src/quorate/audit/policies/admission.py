@@ -6,9 +6,10 @@ from collections.abc import Iterator, Sequence
 from quorate.audit.ignoring import ANNOTATION, NO_REASONS
 from quorate.audit.policies import Policy, load
 from quorate.audit.policies.terms import expanded
-from quorate.audit.resources import DEPLOYMENTS, SETS, is_namespaced
+from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.change.replacement import FROZEN
 from quorate.checks import Check
+from quorate.model.evidence import is_namespaced
 from quorate.simulator.runtime.plan import Obj
 
 API_VERSION = "admissionregistration.k8s.io/v1"

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import Finding
 from quorate.audit.ignoring import objects_by_ref
@@ -27,7 +26,7 @@ class Writer:
     is_gitops: bool = False
 
 
-def writers_of(findings: Sequence[Finding], given: AuditInput) -> dict[ObjectRef, Writer]:
+def writers_of(findings: Sequence[Finding], given: Evidence) -> dict[ObjectRef, Writer]:
     """Return the writers of the findings' objects and workloads, and of the objects that their fixes change."""
     if not given.is_live:
         return {}
@@ -39,7 +38,7 @@ def writers_of(findings: Sequence[Finding], given: AuditInput) -> dict[ObjectRef
             if ref is not None and (workload := operated.get(ref)) is not None:
                 edit = workload.owner.edit if workload.owner is not None else ""
                 writers[ref] = Writer(f"{workload.operator}, from which an operator makes it", edit, is_operator=True)
-            elif ref in objects and (writer := _writer(objects[ref], given.evidence)) is not None:
+            elif ref in objects and (writer := _writer(objects[ref], given)) is not None:
                 writers[ref] = writer
     return writers
 

@@ -12,7 +12,7 @@ from quorate.diagnose.connections.ports import ports_of
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged_problems, state_of_pods
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 
 ID = "address-outdated"
 TITLE = "It calls an IP address that its server does not have"

@@ -3,7 +3,7 @@
 from quorate.diagnose.autoscaling import failing, made_by_keda, target_object, target_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
 
 ID = "autoscaler-target-wrong"

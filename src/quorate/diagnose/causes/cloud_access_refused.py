@@ -5,8 +5,8 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.logged_problems import assess, explained, log_command, logged, state_of_pods
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 
 ID = "cloud-access-refused"
 TITLE = "A cloud does not let its ServiceAccount in"

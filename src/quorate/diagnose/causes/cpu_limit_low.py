@@ -7,8 +7,8 @@ from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import complaint_about
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import compare
 
 ID = "cpu-limit-low"

@@ -7,7 +7,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import advice_of, assess, logged, state_of_pods, title_of
 from quorate.diagnose.rollback import advice_with_rollback
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.software.log_phrases import GENERAL
 

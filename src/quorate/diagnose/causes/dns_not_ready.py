@@ -6,7 +6,8 @@ from quorate.diagnose.connections.listening import pods_behind
 from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
 from quorate.diagnose.logged_problems import assess, logged
 from quorate.diagnose.pods_with_labels import labels_of_pods
-from quorate.diagnose.workload import WORKLOADS, workload_of
+from quorate.diagnose.workload import workload_of
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Obj
 from quorate.model.pod_state import state_of
 

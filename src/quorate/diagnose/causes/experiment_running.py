@@ -9,7 +9,7 @@ from quorate.diagnose.experiments import experiments_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.logged_problems import logged_problems
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 
 ID = "experiment-running"
 TITLE = "A chaos experiment disturbs pods"

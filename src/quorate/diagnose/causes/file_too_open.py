@@ -7,7 +7,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.template_changes import latest_changes
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Obj
 
 ID = "file-too-open"

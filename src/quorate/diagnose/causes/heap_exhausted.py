@@ -8,8 +8,8 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, log_command, logged, state_of_pods
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import add, parse
 from quorate.software.log_phrases import GENERAL
 

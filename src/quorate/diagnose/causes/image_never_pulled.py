@@ -3,7 +3,7 @@
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.images import assess, failing_pulls, pull_error
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 ID = "image-never-pulled"

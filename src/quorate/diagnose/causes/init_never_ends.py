@@ -4,8 +4,8 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.commands import patch_command
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.helper_containers import why_it_never_ends
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState

@@ -7,8 +7,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.commands import as_settings
 from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
 from quorate.diagnose.limit_range import claim_limit_violations, limit_violations
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import compare
 
 ID = "limit-range-refused"

@@ -4,8 +4,8 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Advice, Assessment, Finding
-from quorate.diagnose.telemetry import Sign
 from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers
+from quorate.model.measurements import Sign
 
 ID = "limit-reached"
 TITLE = "It has reached a limit"

@@ -39,8 +39,9 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.pod_network import one_node_only
 from quorate.diagnose.service_addresses import dead_address
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT, WORKLOADS, workload_of
+from quorate.diagnose.workload import ROLLED_OUT, workload_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Obj
 from quorate.model.logs.messages import log_of
 from quorate.model.unseen import is_from_text

@@ -20,8 +20,8 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Obj
 
 ID = "port-taken"

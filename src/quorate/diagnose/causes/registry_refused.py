@@ -4,7 +4,7 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.cloud_registries import cloud_login
 from quorate.diagnose.finding import Advice, Finding
 from quorate.diagnose.images import assess, failing_pulls, login_command, pods_running_image, pull_error
-from quorate.diagnose.workload import WORKLOADS
+from quorate.kube.owners import WORKLOADS
 
 ID = "registry-refused"
 TITLE = "The registry refuses the pull"

@@ -12,9 +12,9 @@ from quorate.diagnose.finding import Assessment, Finding, subject_of
 from quorate.diagnose.logged_problems import LoggedProblem, advice_of, assess, log_command, logged, title_of
 from quorate.diagnose.stopped_consumers import stopped_consumer
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.claims import storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import add, parse
 

@@ -18,8 +18,8 @@ from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subje
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest

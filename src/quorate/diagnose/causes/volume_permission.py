@@ -18,8 +18,8 @@ from quorate.diagnose.logged_problems import (
     title_of,
 )
 from quorate.diagnose.server_software import runs_one_of
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Obj
 from quorate.model.unseen import is_from_text
 

@@ -6,8 +6,8 @@ import shlex
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.clock import SECOND
+from quorate.kube.owners import WORKLOADS
 from quorate.model.logs.messages import log_of
 
 ID = "wrong-architecture"

@@ -8,8 +8,9 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.commands import VALUE, edit_command, patch_command, quoted
 from quorate.diagnose.connections.settings import Setting, pod_spec
 from quorate.diagnose.finding import Advice
-from quorate.diagnose.workload import ROLLED_OUT, WORKLOADS
+from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 
 _SECRET = lazy_regex(r"@|(?<!proxy_)(?<!grpc_)(?<!cgi_)(?<!sgi_)pass|pwd|secret|token|api_?key", re.I)
 """What may hold a password is not printed."""

@@ -8,8 +8,8 @@ from typing import Any
 
 from quorate.diagnose.connections.policies import namespace_labels
 from quorate.diagnose.pods_with_labels import labels_of_pods, with_labels
-from quorate.diagnose.workload import WORKLOADS
 from quorate.kube.network_policies import NAMESPACE_LABEL, POLICIES, NetworkPolicies
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.selectors import selector
 from quorate.model.evidence import Evidence
 

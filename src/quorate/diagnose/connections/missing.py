@@ -10,7 +10,8 @@ from quorate.diagnose.connections.listening import specs_behind
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.pods_with_labels import labels_of_pods, services_selecting
 from quorate.diagnose.server_software import PORTS, runs_one_of
-from quorate.diagnose.workload import ROLLED_OUT, WORKLOADS
+from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence
 
 Obj = dict[str, Any]

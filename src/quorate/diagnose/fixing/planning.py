@@ -7,12 +7,12 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.choose import Values, choose, choose_named, remedies_for, remedy_named
 from quorate.diagnose.fixing.steps import Plan, RemedyError
-from quorate.diagnose.reading import ListRequest
 from quorate.diagnose.remedies import load
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import identify
-from quorate.diagnose.workload import ALONE, KINDS, WORKLOADS
-from quorate.model.evidence import Evidence
+from quorate.diagnose.workload import ALONE, KINDS
+from quorate.kube.owners import WORKLOADS
+from quorate.model.evidence import Evidence, ListRequest
 from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
 
 MIN_CONFIDENCE = 0.6
@@ -107,16 +107,4 @@ def _read_more(
             old = evidence.get(list_request.resource, meta.get("namespace", ""), meta["name"])
             evidence.objects.apply(list_request.resource, old, obj, 0)
         resources.add(list_request.resource)
-    complete = Evidence(
-        evidence.objects,
-        evidence.now,
-        source=evidence.source,
-        read=frozenset(resources),
-        unread=evidence.unread,
-        logs=evidence.logs,
-        version=evidence.version,
-        remarks=evidence.remarks,
-        text=evidence.text,
-    )
-    complete.phrases = evidence.phrases
-    return complete
+    return replace(evidence, read=frozenset(resources), within={}, partly=frozenset())

@@ -19,7 +19,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding, RemedyRef
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan
-from quorate.diagnose.reading import ListRequest
+from quorate.model.evidence import ListRequest
 
 
 def _suggest_nothing(case: Case, finding: Finding) -> RemedyRef | None:

@@ -2,7 +2,7 @@
 
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
-from quorate.diagnose.reading import ListRequest
+from quorate.model.evidence import ListRequest
 from quorate.model.fix import ObjectRef, Patch
 
 ID = "cordon"

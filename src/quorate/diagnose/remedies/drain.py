@@ -5,11 +5,11 @@ from typing import Any
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
-from quorate.diagnose.reading import ListRequest
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
+from quorate.model.evidence import ListRequest
 from quorate.model.fix import Evict, ObjectRef, Patch, Wait
 
 Obj = dict[str, Any]

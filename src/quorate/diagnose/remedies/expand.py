@@ -2,9 +2,9 @@
 
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
-from quorate.diagnose.reading import ListRequest
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.quantity import compare
+from quorate.model.evidence import ListRequest
 from quorate.model.fix import ObjectRef, Patch
 
 ID = "expand"

@@ -5,10 +5,10 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
-from quorate.diagnose.reading import ListRequest
 from quorate.diagnose.workload import desired_pods
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.pod import claim_names
+from quorate.model.evidence import ListRequest
 from quorate.model.fix import Delete, ObjectRef
 
 Obj = dict[str, Any]

@@ -5,7 +5,7 @@ from quorate.diagnose.fixing.disruption import scale_down_blocker
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.managed_fields import managed_fields_of
-from quorate.diagnose.reading import ListRequest
+from quorate.model.evidence import ListRequest
 from quorate.model.fix import ObjectRef, Patch
 
 ID = "scale"

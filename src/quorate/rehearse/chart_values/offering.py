@@ -6,9 +6,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from quorate.drills.manifest_checks import check_fields
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import Outcomes, by_drill, improvement, severity
-from quorate.model.manifests import check_fields
+from quorate.model.manifests import Chart, Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.candidates import merged
 from quorate.rehearse.chart_values.offer import ChartValues
@@ -17,20 +18,19 @@ from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, Manifests
 from quorate.rehearse.fixes import combine, merge
 from quorate.simulator.runtime.plan import Obj
-from quorate.sources.manifests.reader import Manifest as ManifestDocument
 from quorate.sources.manifests.reader import ManifestError, with_values
-from quorate.sources.manifests.rendering import Chart
+from quorate.sources.manifests.rendering import helm_arguments
 
 if TYPE_CHECKING:
     from quorate.rehearse.chart_values.search import Found
     from quorate.rehearse.rehearsing import PreparedManifests
 
-Prepare = Callable[[Sequence[ManifestDocument]], "PreparedManifests"]
+Prepare = Callable[[Sequence[Manifest]], "PreparedManifests"]
 Play = Callable[["PreparedManifests"], Report]
 """Runs the drills, without a search for fixes."""
 
 
-def offer_values(report: Report, documents: Sequence[ManifestDocument], prepare: Prepare, play: Play) -> Report:
+def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare, play: Play) -> Report:
     """Return the report with the values of each fix whose StatefulSet comes from a chart."""
     evaluation = report.fix_evaluation
     if evaluation is None or not evaluation.fixes:
@@ -53,10 +53,7 @@ def offer_values(report: Report, documents: Sequence[ManifestDocument], prepare:
 
 
 def _from_known_keys(
-    fixes: Sequence[EvaluatedFix],
-    manifests: Manifests,
-    sets: Mapping[str, ManifestDocument],
-    releases: Mapping[str, Release],
+    fixes: Sequence[EvaluatedFix], manifests: Manifests, sets: Mapping[str, Manifest], releases: Mapping[str, Release]
 ) -> dict[int, ChartValues]:
     """Return the values of well-known charts that are not at hand, by the identity of the fix."""
     from quorate.rehearse.chart_values.known import known_values_for
@@ -85,7 +82,7 @@ class _RenderedChart:
 
     chart: Chart
     report: Report
-    documents: Sequence[ManifestDocument]
+    documents: Sequence[Manifest]
     releases: Mapping[str, Release]
     prepare: Prepare
     play: Play
@@ -109,7 +106,7 @@ class _RenderedChart:
     def _offer(self, fix: EvaluatedFix, found: "Found") -> ChartValues:
         own = _values_for(fix, found)
         values = merged(values for _, values in own)
-        release = self.chart.arguments[0]
+        release = helm_arguments(self.chart)[0]
         return ChartValues(self.releases[fix.fix.workload].whole, release, values, frozenset(id for (_, id), _ in own))
 
     def _render(self, values: Obj) -> Manifests | None:

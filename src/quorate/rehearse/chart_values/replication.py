@@ -10,6 +10,7 @@ from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import severity, verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.model.application import Application
+from quorate.model.manifests import Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.chart_values.offering import Play, Prepare
@@ -17,11 +18,11 @@ from quorate.rehearse.chart_values.release import release_of
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.fixes import REPLICATE, Fix
-from quorate.sources.manifests.reader import Manifest as ManifestDocument
 from quorate.sources.manifests.reader import ManifestError, with_values
+from quorate.sources.manifests.rendering import helm_arguments
 
 
-def offer_replication(report: Report, documents: Sequence[ManifestDocument], prepare: Prepare, play: Play) -> Report:
+def offer_replication(report: Report, documents: Sequence[Manifest], prepare: Prepare, play: Play) -> Report:
     """Return the report with a fix for each application that needs it and whose chart is at hand and has such values."""
     for application in report.workloads:
         failing = {o.workload for o in report.outcomes if severity(o)}
@@ -31,7 +32,7 @@ def offer_replication(report: Report, documents: Sequence[ManifestDocument], pre
 
 
 def _with_offer(
-    report: Report, application: Application, documents: Sequence[ManifestDocument], prepare: Prepare, play: Play
+    report: Report, application: Application, documents: Sequence[Manifest], prepare: Prepare, play: Play
 ) -> Report:
     from quorate.rehearse.chart_values.known import replicating_values
 
@@ -62,7 +63,7 @@ def _with_offer(
         return report
     keeps_volumes = _sets(report.workloads, application.title) <= _sets(played.workloads)
     fix = Fix(REPLICATE, 0, application.title, *_texts(application, keeps_volumes), ())
-    offer = ChartValues(release.whole, document.chart.arguments[0], values, fix.ids)
+    offer = ChartValues(release.whole, helm_arguments(document.chart)[0], values, fix.ids)
     better, worse = (tuple(c for effect, c in changes if effect * sign > 0) for sign in (1, -1))
     remaining = [o for o in evaluation.remaining if o.workload != application.title] + [o for o in after if severity(o)]
     fixes = (EvaluatedFix(fix, effect, better, worse, offer), *evaluation.fixes)

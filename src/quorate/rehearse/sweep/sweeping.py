@@ -7,11 +7,11 @@ from typing import Protocol, TypeVar
 from quorate.drills.cluster_options import ClusterOptions
 from quorate.drills.drill import Drill
 from quorate.drills.ports import RehearsalError
+from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.rehearsing import PreparedManifests, prepare
 from quorate.rehearse.sweep.grid import Case, Combination
 from quorate.rehearse.sweep.results import CaseResult, case_result
-from quorate.sources.manifests.reader import Manifest
 
 T = TypeVar("T")
 R = TypeVar("R")

@@ -1,7 +1,7 @@
-"""Reads a live cluster for a diagnosis. It never writes.
+"""Requests that read a live cluster. It never writes.
 
 At most MAX_REQUESTS requests are made, unless the user allows more.
-The diagnosis reports those that fail or exceed the limit, and goes on without.
+The evidence names those that fail or exceed the limit (reader.py).
 """
 
 import re
@@ -15,6 +15,7 @@ import orjson
 from quorate.kube import api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
+from quorate.model.evidence import FORBIDDEN, NOT_SERVED
 from quorate.sources.cluster.api_connection import (
     CONNECT_TIMEOUT,
     READ_TIMEOUT,
@@ -46,7 +47,6 @@ UNAUTHORIZED = (
 ANONYMOUS = (
     "your request had no credentials that the server knows: log in again, or choose another --context or --kubeconfig"
 )
-NOT_SERVED = "not served"
 NOT_KUBERNETES = "the response is not from a Kubernetes API server: is it the login page of a proxy, or the wrong port?"
 
 
@@ -71,12 +71,14 @@ class ClusterClient:
         self.context_fields: Obj = {}
         self.requests, self.max_requests = 0, MAX_REQUESTS
         self._failed = 0
-        self._custom: list[APIResource] | None = None
+        self._custom: list[APIResource] | StatusError | None = None
         self.timeouts = (CONNECT_TIMEOUT, READ_TIMEOUT)
 
     def begin(self) -> None:
         """Begin a diagnosis: the limits apply to each."""
         self.requests = self._failed = 0
+        if isinstance(self._custom, StatusError):
+            self._custom = None
 
     @property
     def now(self) -> Instant:
@@ -118,10 +120,17 @@ class ClusterClient:
 
     def custom_resource(self, name: str) -> APIResource | None:
         """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises StatusError."""
-        if self._custom is None:
-            self._custom = []  # asked for once, even if the server refuses
-            response = orjson.loads(self._request("/apis", {"Accept": AGGREGATED_DISCOVERY}))
-            self._custom = list(_custom_resources(response))
+        if self._custom is None:  # asked for once, even if the server refuses
+            try:
+                self._custom = list(
+                    _custom_resources(orjson.loads(self._request("/apis", {"Accept": AGGREGATED_DISCOVERY})))
+                )
+            except StatusError as error:
+                self._custom = (
+                    error if error.message == NOT_SERVED else StatusError(f"discovery failed: {error.message}")
+                )
+        if isinstance(self._custom, StatusError):
+            raise self._custom
         lower = name.lower()
         return next(
             (
@@ -169,7 +178,7 @@ class ClusterClient:
             case 403 if '"system:anonymous"' in message:
                 raise ClusterError(f"{self.source}: {ANONYMOUS}")
             case 403:
-                raise StatusError("forbidden")
+                raise StatusError(FORBIDDEN)
             case 404:
                 raise StatusError(NOT_SERVED)
             case _:

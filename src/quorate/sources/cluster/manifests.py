@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from quorate.kube.claims import is_default, storage_class_name
+from quorate.model.manifests import Manifest
 from quorate.sources.cluster.client import ClusterClient, StatusError
-from quorate.sources.manifests.reader import Manifest, ManifestError
+from quorate.sources.manifests.reader import ManifestError
 
 NEEDED = ("statefulsets.apps", "pods")
 """Without one of these there may be nothing to rehearse."""

@@ -1,11 +1,18 @@
-"""The files of a dump: on disk, in a tar or in a zip archive. Logs are opened only when needed."""
+"""The files of a dump, on disk or in an archive, and the logs among them.
 
+A dump comes from somebody else, and a small archive can expand to any size. So an archive is read once, as a stream. Of a log
+only its end is kept, an archive within it is not opened, and all that is kept of it must fit a budget.
+"""
+
+import bz2
 import gzip
 import io
 import lzma
 import sys
 import tarfile
+import zipfile
 import zlib
+from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -13,206 +20,192 @@ from pathlib import Path
 from typing import IO, Any
 
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.evidence import LogKey
 from quorate.model.unseen import UNNAMED_CONTAINER, is_unnamed
 
 MANIFEST_SUFFIXES = (".json", ".yaml", ".yml")
 TEXT_SUFFIXES = (".txt", ".md", ".out")
-TAIL_BYTES = 16_384
-"""Bytes read from the end of a log."""
-DAMAGED = (tarfile.TarError, EOFError, gzip.BadGzipFile, lzma.LZMAError, zlib.error)
-"""What the readers of archives raise for damaged ones, but for that of zip, which is imported when it is needed."""
+ARCHIVE_SUFFIXES = (".zip", ".tar", ".tgz", ".gz", ".xz", ".bz2", ".zst")
+
+# All limits are in bytes.
+BLOCK = 1 << 20
+LOG_TAIL = 16 << 10
+"""What is read of a container's log, from its end."""
+MAX_LINE = 16 << 10
+"""What is read of a line of a log, in characters."""
+MAX_TEXT = 8 << 20
+"""Up to this size a whole file is searched for pasted output."""
+MAX_UNPACKED = 16 << 30
+"""All files of an archive together. Most of that is not kept, but it takes time."""
+MIN_BUDGET, MAX_EXPANSION = 64 << 20, 200
+"""What is kept of an archive may be so many times as large as the archive; the JSON of a cluster packs 20 to 50 times."""
+FILE_COST = 1 << 10
+"""What each file counts against that budget, so that empty ones are limited, too."""
+
+DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
+    b"\x1f\x8b": gzip.open,
+    b"\xfd7zXZ": lzma.open,
+    b"BZh": bz2.open,
+}
+"""By the first bytes of a file."""
+DAMAGED = (tarfile.TarError, zipfile.BadZipFile, EOFError, gzip.BadGzipFile, lzma.LZMAError, zlib.error)
+
+
+class DumpError(Exception):
+    """The dump cannot be read. The message gives the file, the place and the problem, in one line."""
 
 
 @dataclass(frozen=True, slots=True)
-class Member:
-    """A file or a member of an archive. `modified` is in seconds since the epoch, `size` in bytes."""
+class DumpFile:
+    """A file on disk or in an archive. `modified` is in seconds since the epoch, `size` in bytes.
+
+    tail   returns its last bytes, at most so many. Raises OSError
+    """
 
     path: str
     modified: float
     size: int
-    open: Callable[[], IO[bytes]]
-
-    @property
-    def is_manifest(self) -> bool:
-        return self.path.endswith(MANIFEST_SUFFIXES)
-
-    @property
-    def is_text(self) -> bool:
-        """Whether the file may hold what somebody pasted."""
-        return self.path.endswith(TEXT_SUFFIXES)
-
-    @property
-    def is_markdown(self) -> bool:
-        """Whether it is text with manifests in it, although its last part alone may be valid YAML."""
-        return self.path.endswith(".md")
+    tail: Callable[[int], bytes]
 
     def read(self) -> bytes:
-        with self.open() as stream:
-            return stream.read()
-
-    def tail(self, max_bytes: int) -> bytes:
-        with self.open() as stream:
-            if stream.seekable() and self.size > max_bytes:
-                stream.seek(self.size - max_bytes)
-            return stream.read()[-max_bytes:]
+        return self.tail(self.size)
 
 
-def members(path: Path) -> Iterator[Member]:
-    """Return the files of a folder or archive, or the file itself; "-" is standard input. Raises OSError, ValueError."""
-    if str(path) == "-":
-        yield from _standard_input()
-    elif path.is_dir():
-        for file in sorted(path.rglob("*")):
-            if file.is_file():
-                yield _on_disk(file)
-    elif not path.exists():
-        raise ValueError("no such file or folder")
-    elif path.suffix in MANIFEST_SUFFIXES:
-        yield _on_disk(path)
-    else:
-        with path.open("rb") as stream:
-            yield from _archive(stream, str(path), _on_disk(path))
+def is_log(path: str) -> bool:
+    return path.endswith((".log", "/logs.txt"))
 
 
-def _on_disk(path: Path) -> Member:
-    stat = path.stat()
-    return Member(str(path), stat.st_mtime, stat.st_size, partial(_open, path))
-
-
-def _open(path: Path) -> IO[bytes]:
-    return path.open("rb")
-
-
-def _standard_input() -> Iterator[Member]:
-    """Standard input may also be an archive. It is kept in memory, because it can be read only once."""
-    data = sys.stdin.buffer.read()
-    yield from _archive(io.BytesIO(data), "<stdin>", Member("<stdin>", 0.0, len(data), partial(io.BytesIO, data)))
-
-
-def _archive(stream: IO[bytes], path: str, plain: Member) -> Iterator[Member]:
-    """Return the members of a zip, a tar (compressed or not) or a gzip; `plain` if it is neither."""
-    start = stream.read(4)
-    stream.seek(0)
+def files_in(path: Path) -> Iterator[DumpFile]:
+    """Yield the files of a folder or an archive, or the file itself; "-" is standard input. Raises DumpError."""
+    name = "<stdin>" if str(path) == "-" else str(path)
     try:
-        if start == b"PK\x03\x04":
-            yield from _zip(stream, path, plain)
-            return
-        try:
-            archive = tarfile.open(fileobj=stream)  # noqa: SIM115  # closed below
-        except tarfile.ReadError:
-            stream.seek(0)
-            if start[:2] == b"\x1f\x8b":
-                data = gzip.decompress(stream.read())
-                yield Member(path.removesuffix(".gz"), plain.modified, len(data), partial(io.BytesIO, data))
-            else:
-                yield plain
-            return
-        with archive:
-            yield from _tar(archive, path)
+        if path.is_dir() and str(path) != "-":
+            yield from (_on_disk(file) for file in sorted(path.rglob("*")) if file.is_file())
+        elif path.is_file() and str(path) != "-":
+            with path.open("rb") as stream:
+                yield from _Unpacker(_on_disk(path)).files(stream)
+        else:  # a pipe can be read only once
+            data = sys.stdin.buffer.read() if str(path) == "-" else path.read_bytes()
+            yield from _Unpacker(DumpFile(name, 0.0, len(data), partial(_end_of, data))).files(io.BytesIO(data))
+    except FileNotFoundError:
+        raise DumpError(f"{name}: no such file or folder") from None
     except DAMAGED as error:
-        raise _damaged(error) from None
+        raise DumpError(f"{name}: the archive is damaged or cut off: {error}") from None
+    except OSError as error:
+        raise DumpError(f"{name}: {error.strerror or error}") from None
 
 
-def _damaged(error: Exception) -> ValueError:
-    return ValueError(f"the archive is damaged or cut off: {error}")
+def _on_disk(path: Path) -> DumpFile:
+    status = path.stat()
+
+    def tail(size: int) -> bytes:
+        with path.open("rb") as stream:
+            stream.seek(max(0, status.st_size - size))
+            return stream.read(size)
+
+    return DumpFile(str(path), status.st_mtime, status.st_size, tail)
 
 
-def _zip(stream: IO[bytes], path: str, plain: Member) -> Iterator[Member]:
-    import zipfile
+def _end_of(data: bytes, size: int) -> bytes:
+    return data[-size:]
 
-    try:
-        archive = zipfile.ZipFile(stream)
-    except zipfile.BadZipFile as error:
-        raise _damaged(error) from None
-    with archive:
-        for info in archive.infolist():
-            if not info.is_dir():
-                yield Member(
-                    f"{path}/{info.filename}", plain.modified, info.file_size, partial(_from_zip, plain, info.filename)
+
+def _refuse(message: str, size: int) -> bytes:
+    raise OSError(f"cannot be unpacked: {message}")
+
+
+class _BlockReader(io.BufferedReader):
+    """tarfile reads a long name or an extended header at once, whatever size it claims."""
+
+    def read(self, size: int | None = -1) -> bytes:
+        if size is not None and size > 2 * BLOCK:
+            raise tarfile.ReadError("a header in it is too long")
+        return super().read(size)
+
+
+class _Unpacker:
+    """Unpacks one file within the limits: a zip, a tar, or a single file, the last two compressed or not."""
+
+    def __init__(self, packed: DumpFile) -> None:
+        self.packed = packed
+        self.budget = max(MIN_BUDGET, MAX_EXPANSION * packed.size)
+        self.unpacked = self.kept = self.count = 0
+
+    def files(self, stream: IO[bytes]) -> Iterator[DumpFile]:
+        """Yield its files; itself if it is not packed. Raises DumpError, OSError and DAMAGED."""
+        start = stream.read(8)
+        stream.seek(0)
+        if start.startswith(b"PK\x03\x04"):
+            yield from self._zip(stream)
+            return
+        decompress = next((opened for mark, opened in DECOMPRESSORS.items() if start.startswith(mark)), None)
+        with _BlockReader(decompress(stream) if decompress else stream) as content:  # type: ignore[arg-type]
+            if _is_tar(content.peek(tarfile.BLOCKSIZE)[: tarfile.BLOCKSIZE]):
+                yield from self._tar(content)
+            elif decompress is None:
+                yield self.packed
+            else:
+                name = self.packed.path
+                yield self._file(
+                    name.rpartition(".")[0] if name.endswith(ARCHIVE_SUFFIXES) else name, self.packed.modified, content
                 )
 
+    def _zip(self, stream: IO[bytes]) -> Iterator[DumpFile]:
+        with zipfile.ZipFile(stream) as archive:
+            for info in (info for info in archive.infolist() if not info.is_dir()):
+                path = f"{self.packed.path}/{info.filename}"
+                try:
+                    # zipfile expands a block of the other methods without any limit.
+                    if info.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
+                        raise RuntimeError("only the method deflate is read")
+                    with archive.open(info) as content:
+                        yield self._file(path, self.packed.modified, content)
+                except (*DAMAGED, RuntimeError) as error:  # the last also if it is encrypted
+                    yield DumpFile(path, self.packed.modified, info.file_size, partial(_refuse, str(error)))
 
-def _from_zip(whole: Member, name: str) -> IO[bytes]:
-    return io.BytesIO(_unzipped(whole, name))
+    def _tar(self, stream: IO[bytes]) -> Iterator[DumpFile]:
+        with tarfile.open(fileobj=stream, mode="r:") as archive:
+            for info in archive:
+                self._spend(kept=len(info.name) + FILE_COST)
+                if info.isfile() and (content := archive.extractfile(info)) is not None:
+                    yield self._file(f"{self.packed.path}/{info.name}", info.mtime, content)
+        # tarfile takes a damaged header for the end, which is a block of zeros. Checksums of compressed files come last.
+        if stream.read(tarfile.BLOCKSIZE).strip(b"\0"):
+            raise tarfile.ReadError("a file in it does not begin where it should")
+        while block := stream.read(BLOCK):
+            self._spend(unpacked=len(block))
+
+    def _file(self, path: str, modified: float, content: IO[bytes]) -> DumpFile:
+        """Keep all of a file that may hold objects, as the only one may under any name; of others the last MAX_TEXT bytes."""
+        self.count += 1
+        is_whole = path.endswith(MANIFEST_SUFFIXES) or (self.count == 1 and not is_log(path))
+        blocks: deque[bytes] = deque(maxlen=None if is_whole else MAX_TEXT // BLOCK + 1)
+        size = 0
+        while block := content.read(BLOCK):
+            self._spend(unpacked=len(block), kept=len(block) if is_whole else 0)
+            blocks.append(block)
+            size += len(block)
+        if not is_whole and (is_log(path) or path.endswith(TEXT_SUFFIXES)):
+            self._spend(kept=min(size, LOG_TAIL if is_log(path) else MAX_TEXT))
+        return DumpFile(path, modified, size, partial(_end_of, b"".join(blocks)))
+
+    def _spend(self, *, unpacked: int = 0, kept: int = 0) -> None:
+        """Raise DumpError beyond a limit: a part of an archive must not look like a whole one, in which nothing is wrong."""
+        self.unpacked += unpacked
+        self.kept += kept
+        if self.kept > self.budget or self.unpacked > MAX_UNPACKED:
+            limit = self.budget if self.kept > self.budget else MAX_UNPACKED
+            raise DumpError(
+                f"{self.packed.path}: it expands to more than {limit >> 20} MB; if you trust it, unpack it and give the folder"
+            )
 
 
-def _unzipped(whole: Member, name: str) -> bytes:
-    """Raises OSError if the member is damaged, or encrypted (RuntimeError), or its compression unknown (its subclass)."""
-    import zipfile
-
+def _is_tar(first_block: bytes) -> bool:
     try:
-        with whole.open() as stream, zipfile.ZipFile(stream) as archive:
-            return archive.read(name)
-    except (*DAMAGED, zipfile.BadZipFile, RuntimeError) as error:
-        raise OSError(f"cannot be unpacked: {error}") from None
-
-
-def _tar(archive: tarfile.TarFile, path: str) -> Iterator[Member]:
-    """Copy the members into an unnamed temporary file, because a compressed archive allows no random access."""
-    spool = _Spool()
-    for info in archive:
-        found = archive.extractfile(info) if info.isfile() else None
-        if found is None:
-            continue
-        at = spool.file.tell()
-        while block := found.read(1 << 20):
-            spool.write(block)
-        yield Member(f"{path}/{info.name}", info.mtime, info.size, partial(_open_section, spool, at, info.size))
-    # tarfile takes a damaged header for the end, which is a block of zeros. Checksums of compressed files come last.
-    rest = archive.fileobj
-    assert rest is not None
-    if rest.read(tarfile.BLOCKSIZE).strip(b"\0"):
-        raise tarfile.ReadError("a file in it does not begin where it should")
-    while rest.read(1 << 20):
-        pass
-
-
-class _Spool:
-    """Bytes in memory, or if they are many in an unnamed temporary file, deleted with its last reference."""
-
-    IN_MEMORY = 1 << 24
-
-    def __init__(self) -> None:
-        self.file: IO[bytes] = io.BytesIO()
-
-    def write(self, block: bytes) -> None:
-        if isinstance(memory := self.file, io.BytesIO) and memory.tell() + len(block) > self.IN_MEMORY:
-            import tempfile
-
-            self.file = tempfile.TemporaryFile()  # noqa: SIM115  # closed in __del__
-            self.file.write(memory.getbuffer())
-        self.file.write(block)
-
-    def __del__(self) -> None:
-        self.file.close()
-
-
-def _open_section(whole: _Spool, start: int, size: int) -> IO[bytes]:
-    return io.BufferedReader(_Section(whole, start, size), min(size + 1, 1 << 20))
-
-
-class _Section(io.RawIOBase):
-    """A section of a file, as a file."""
-
-    def __init__(self, whole: _Spool, start: int, size: int) -> None:
-        self._files_of_pods, self._start, self._size, self._at = whole, start, size, 0
-
-    def readable(self) -> bool:
-        return True
-
-    def seekable(self) -> bool:
-        return True
-
-    def seek(self, to: int, whence: int = 0) -> int:
-        self._at = to + (self._at if whence == 1 else self._size if whence == 2 else 0)
-        return self._at
-
-    def readinto(self, into: Any) -> int:
-        self._files_of_pods.file.seek(self._start + self._at)
-        found = self._files_of_pods.file.read(min(len(into), max(0, self._size - self._at)))
-        into[: len(found)] = found
-        self._at += len(found)
-        return len(found)
+        tarfile.TarInfo.frombuf(first_block, "utf-8", "replace")
+    except tarfile.HeaderError:
+        return False
+    return True
 
 
 _REFUSAL = lazy_regex(
@@ -223,71 +216,56 @@ _REFUSAL = lazy_regex(
 
 
 class Logs:
-    """The logs of a dump by (namespace, pod, container, previous). `get` opens the file."""
+    """The last lines of the logs of a dump (a model.evidence.LogSource). The container "" is the only one of its pod."""
 
     def __init__(self) -> None:
-        self._files: dict[tuple[str, str, str, bool], Member] = {}
-        self._texts: dict[tuple[str, str, str, bool], list[str]] = {}
-        self._files_of_pods: dict[tuple[str, str], Member] = {}
+        self._lines: dict[LogKey, list[str]] = {}
+        self._of_pods: dict[tuple[str, str], list[str]] = {}
+        """The logs.txt of `kubectl cluster-info dump`, which has all containers of a pod."""
 
     def __bool__(self) -> bool:
-        """Whether there is a log at all."""
-        return bool(self._files or self._texts or self._files_of_pods)
+        return bool(self._lines or self._of_pods)
 
-    def take(self, member: Member) -> bool:
-        """Register the file if it is a log. Return whether it is one."""
-        parts = member.path.split("/")
-        last = parts[-1]
-        if last == "logs.txt" and len(parts) >= 3:
-            self._files_of_pods[parts[-3], parts[-2]] = member
-            return True
-        if not last.endswith(".log"):
-            return False
-        if len(parts) >= 7 and parts[-2] == "logs" and "pods" in parts:
+    def add_file(self, file: DumpFile) -> None:
+        """Add a log whose path tells its container. Raises OSError."""
+        *folders, name = file.path.split("/")
+        if len(folders) < 2:
+            return
+        is_of_pod = name == "logs.txt"
+        lines = file.tail(4 * LOG_TAIL if is_of_pod else LOG_TAIL).decode("utf-8", "replace").splitlines()
+        if is_of_pod:
+            self._of_pods[folders[-2], folders[-1]] = _cut(lines)
+        elif len(folders) >= 6 and folders[-1] == "logs" and "pods" in folders:
             # must-gather: namespaces/NS/pods/POD/CONTAINER/CONTAINER/logs/current.log
-            at = len(parts) - 1 - parts[::-1].index("pods")
-            if at >= 1 and len(parts) > at + 2:
-                self._files[parts[at - 1], parts[at + 1], parts[at + 2], last.startswith("previous")] = member
-            return True
-        stem = last.removesuffix(".log")
-        previous = stem.endswith("-previous")
-        container = stem.removesuffix("-previous")
-        if len(parts) >= 3:
+            at = len(folders) - 1 - folders[::-1].index("pods")
+            if at >= 1 and len(folders) > at + 2:
+                self._lines[folders[at - 1], folders[at + 1], folders[at + 2], name.startswith("previous")] = lines
+        else:
             # support bundle: .../NS/POD/CONTAINER.log; collectors with a name write .../NAME/POD/CONTAINER.log
-            self._files[parts[-3], parts[-2], container, previous] = member
-        return True
+            stem = name.removesuffix(".log")
+            self._lines[folders[-2], folders[-1], stem.removesuffix("-previous"), stem.endswith("-previous")] = lines
 
-    def put(
-        self, namespace: str, pod: str, container: str, text: str, *, previous: bool = False, lines: int = 100
-    ) -> None:
-        """Add the last lines of a log. The container "" is the only one of its pod."""
-        self._texts[namespace, pod, container, previous] = text.splitlines()[-lines:]
+    def add_text(self, key: LogKey, text: str, lines: int = 100) -> None:
+        self._lines[key] = _cut(text.splitlines()[-lines:])
 
-    def get(self, key: tuple[str, str, str, bool], default: Sequence[str] = ()) -> Sequence[str]:
-        lines = self._get(key, default)
+    def get(self, key: LogKey, default: Sequence[str] = ()) -> Sequence[str]:
+        namespace, pod, container, previous = key
+        lines = self._lines.get(key) or self._lines.get((namespace, pod, "", previous))
+        if lines is None and container == UNNAMED_CONTAINER:
+            lines = next((own for k, own in self._lines.items() if (*k[:2], k[3]) == (namespace, pod, previous)), None)
+        if lines is None and not previous and (namespace, pod) in self._of_pods:
+            lines = _of_container(self._of_pods[namespace, pod], container)
         # What kubectl itself was pasted to have said is no log that is missing.
-        is_refusal = not is_unnamed(key[1]) and len(lines) <= 3 and any(map(_REFUSAL.match, lines))
-        return default if is_refusal else lines
-
-    def _get(self, key: tuple[str, str, str, bool], default: Sequence[str]) -> Sequence[str]:
-        text = self._texts.get(key) or self._texts.get((key[0], key[1], "", key[3]))
-        if text is None and key[2] == UNNAMED_CONTAINER:
-            text = next((t for k, t in self._texts.items() if (k[0], k[1], k[3]) == (key[0], key[1], key[3])), None)
-        if text is not None:
-            return text
-        file = self._files.get(key)
-        if file is not None:
-            return _lines(file)
-        if not key[3] and (key[0], key[1]) in self._files_of_pods:
-            return _of_container(_lines(self._files_of_pods[key[0], key[1]], 4 * TAIL_BYTES), key[2])
-        return default
+        if lines is None or (not is_unnamed(pod) and len(lines) <= 3 and any(map(_REFUSAL.match, lines))):
+            return default
+        return lines
 
 
-def _lines(file: Member, max_bytes: int = TAIL_BYTES) -> list[str]:
-    try:
-        return file.tail(max_bytes).decode("utf-8", "replace").splitlines()
-    except OSError:
-        return []
+def _cut(lines: list[str]) -> list[str]:
+    return [
+        line if len(line) <= MAX_LINE else f"{line[:MAX_LINE]} [{len(line) - MAX_LINE} characters cut]"
+        for line in lines
+    ]
 
 
 def _of_container(lines: list[str], container: str) -> list[str]:

@@ -3,9 +3,8 @@
 from collections.abc import Container, Iterable, Iterator
 from typing import Any
 
-from quorate.diagnose.workload import WORKLOADS, hash_label
 from quorate.kube.indexer import Indexer
-from quorate.kube.owners import controller_of
+from quorate.kube.owners import WORKLOADS, controller_of, hash_label
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
 from quorate.model.unseen import AT_LEAST
@@ -52,6 +51,15 @@ def infer_workloads(objects: Indexer, read: Iterable[str], listed: Container[str
             are_all = "pods" in read_resources or "" in listed or workload["metadata"]["namespace"] in listed
             _note_size(workload, pods, are_all)
     return [workload for workload, _ in found]
+
+
+def add_inferred_workloads(objects: Indexer, read: Iterable[str], listed: Container[str]) -> list[str]:
+    """Add what `infer_workloads` returns, and return a remark for each."""
+    inferred = infer_workloads(objects, read, listed)
+    for workload in inferred:
+        objects.apply(WORKLOADS[workload["kind"]], None, workload, 0)
+    labels = (f"{workload['kind']}/{workload['metadata']['name']}" for workload in inferred)
+    return [f"{label} itself is not in the dump: its spec is inferred from its pods" for label in labels]
 
 
 def _note_size(workload: Obj, pods: list[Obj], are_all: bool) -> None:

@@ -10,7 +10,7 @@ from quorate.kube.well_formed import well_formed
 from quorate.model.logs.quoted_errors import is_known
 from quorate.model.operator_status import complaints
 from quorate.model.unseen import UNNAMED
-from quorate.sources.dump.objects import unfold
+from quorate.sources.dump.documents import unfold
 from quorate.sources.kubectl_text.bare_rows import parse_bare_row
 from quorate.sources.kubectl_text.blocks import Block
 from quorate.sources.kubectl_text.commands import Command, kind_named

@@ -9,9 +9,9 @@ from pathlib import Path
 
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.yaml_documents import decode
+from quorate.model.manifests import Chart, Manifest
 from quorate.sources.manifests.folders import CHART, KUSTOMIZATIONS, SUFFIXES, read_by, references_of
-from quorate.sources.manifests.reader import Manifest, ManifestError, check_complete, manifests_in, read_manifests
-from quorate.sources.manifests.rendering import Chart
+from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in, read_manifests
 
 WORKLOADS = ("StatefulSet", "Deployment")
 RELATED = lazy_regex(

@@ -8,8 +8,9 @@ from typing import Any
 
 from quorate.kube import go_yaml
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.manifests import Chart
 from quorate.simulator.runtime.plan import Obj
-from quorate.sources.manifests.rendering import Chart, show_values
+from quorate.sources.manifests.rendering import show_values
 
 VALUE = lazy_regex(r"\.Values\.([\w.]*\w)")
 """A value to which a template refers."""

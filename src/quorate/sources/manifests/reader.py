@@ -4,22 +4,28 @@ import re
 import sys
 from bisect import bisect
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from operator import itemgetter
 from pathlib import Path
 from typing import Any
 
+from quorate.audit.changes import ObjectRef
 from quorate.kube import yaml_documents
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.go_yaml import YamlError
+from quorate.kube.indexer import Indexer
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.well_formed import well_formed
+from quorate.model.evidence import Evidence, is_namespaced, resource_of
+from quorate.model.manifests import HELM_HOOK, Chart, Manifest, is_helm_test, latest, name_of
+from quorate.model.retired_versions import read_as_successors
 from quorate.simulator.runtime.plan import Obj
+from quorate.sources.manifests.common_namespace import in_common_namespace
 from quorate.sources.manifests.folders import SUFFIXES, ChoiceError, choose_environment, contents_of, is_kustomization
-from quorate.sources.manifests.rendering import Chart, RenderError, build_kustomization, render_chart
+from quorate.sources.manifests.rendering import RenderError, build_kustomization, render_chart
 
 TEMPLATE = lazy_regex(r"^# Source: (\S+/templates/\S+)$", re.MULTILINE)
 """The comment that helm writes above each object."""
-HELM_HOOK = "helm.sh/hook"
 HEAD = frozenset(("apiVersion", "kind", "metadata"))
 
 
@@ -27,34 +33,81 @@ class ManifestError(Exception):
     """A file cannot be read as Kubernetes manifests. The message gives the file, the line and the problem."""
 
 
-@dataclass(frozen=True, slots=True)
-class Manifest:
-    """An object and its source, e.g. "etcd.yaml:12".
-
-    skipped    why a document of a folder is not an object; else ""
-    warnings   what kubectl accepts but the author hardly meant, such as a key that is written twice
-    template   the template of a chart from which helm rendered it, e.g. "shop/charts/redis/templates/set.yaml"; else ""
-    chart      the chart, if it was rendered here
-    is_broken  whether a skipped document was meant to be an object, but lacks its name or the like
-    unseparated  the place above which "---" is missing, so that this object has replaced the one before; else ""
-    """
-
-    source: str
-    obj: Obj
-    skipped: str = ""
-    warnings: tuple[str, ...] = ()
-    template: str = ""
-    chart: Chart | None = None
-    is_broken: bool = False
-    unseparated: str = ""
-
-
 class _NotAnObjectError(Exception):
     """A YAML document is not a Kubernetes object."""
 
 
+def read(
+    paths: Sequence[str], kustomizations: Sequence[str] = (), chart: Chart | None = None, namespace: str = ""
+) -> Evidence:
+    """Return the evidence of what `read_manifests` reads. Raises ManifestError."""
+    source = " ".join((*paths, *kustomizations, *([chart.path] if chart else [])))
+    return evidence_of(read_manifests(paths, kustomizations, chart), source, namespace)
+
+
+def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str = "") -> Evidence:
+    """Index documents. `namespace` is for the objects that name none, as with kubectl apply -n."""
+    applied, replaced = latest([m for m in documents if not m.skipped and not is_helm_test(m)])
+    successors = read_as_successors(applied)[0]
+    left_out: list[list[str]] = [[] for _ in successors]
+    served = [Manifest(m.source, well_formed(m.obj, own.append)) for m, own in zip(successors, left_out, strict=True)]
+    moved, assumed = (served, ()) if namespace else in_common_namespace(served)
+    objects, places, implicit, mistyped = Indexer(), {}, set(), {}
+    for written, manifest, paths in zip(served, moved, left_out, strict=True):
+        stored = resource_of(manifest.obj)
+        own = manifest.obj["metadata"].get("namespace") or namespace or "default"
+        meta = {**manifest.obj["metadata"], "name": name_of(manifest.obj), "namespace": own}
+        if not is_namespaced(stored):
+            del meta["namespace"]
+        obj = {**manifest.obj, "metadata": meta}
+        ref = ObjectRef.of(obj)
+        objects.apply(stored, objects.get(stored, ref.namespace, ref.name), obj, 0)
+        places[ref] = manifest.source
+        if not written.obj["metadata"].get("namespace"):
+            implicit.add(ref)
+        if paths:
+            mistyped[ref] = paths[0]
+    return Evidence(
+        objects,
+        0,
+        kind="manifests",
+        source=source,
+        remarks=(*_remarks(documents), *replaced, *assumed),
+        documents=tuple(documents),
+        manifests=tuple(applied),
+        places=places,
+        implicit=frozenset(implicit),
+        mistyped=mistyped,
+        autoscaled=_scale_to_minimum(objects),
+    )
+
+
+def _remarks(documents: Sequence[Manifest]) -> Iterator[str]:
+    if skipped := [m.skipped for m in documents if m.skipped]:
+        yield skipped[0] + (f" (and {len(skipped) - 1} more)" if len(skipped) > 1 else "")
+    yield from (warning for m in documents for warning in m.warnings)
+    for m in documents:
+        if m.obj.get("kind") == "Template" and m.obj["apiVersion"] in ("v1", "template.openshift.io/v1"):
+            yield f"{m.source}: the objects in this OpenShift Template are not read: audit the output of oc process"
+
+
+def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:
+    """Do what the autoscalers will. The manifest of an autoscaled workload should have no replicas, which apply would reset."""
+    scaled = set()
+    for autoscaler in objects.list("horizontalpodautoscalers.autoscaling"):
+        spec = autoscaler.get("spec") or {}
+        target, minimum = spec.get("scaleTargetRef") or {}, spec.get("minReplicas") or 1
+        ref = ObjectRef(target.get("kind", ""), autoscaler["metadata"]["namespace"], target.get("name", ""))
+        resource = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps"}.get(ref.kind, "")
+        obj = objects.get(resource, ref.namespace, ref.name) if resource and minimum > 1 else None
+        if obj is not None and obj.get("spec") and "replicas" not in obj["spec"]:
+            objects.apply(resource, obj, {**obj, "spec": {**obj["spec"], "replicas": minimum}}, 0)
+            scaled.add(ref)
+    return frozenset(scaled)
+
+
 def read_manifests(
-    paths: list[str], kustomizations: list[str] | None = None, chart: Chart | None = None
+    paths: Sequence[str], kustomizations: Sequence[str] | None = None, chart: Chart | None = None
 ) -> list[Manifest]:
     """Return the documents of files and folders ("-": standard input), kustomizations and a chart, in order.
 

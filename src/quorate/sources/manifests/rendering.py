@@ -2,11 +2,11 @@
 
 import json
 import re
-from dataclasses import dataclass
 from pathlib import Path
 from shlex import quote
 
 from quorate.kube.api_resources import built_in_resources
+from quorate.model.manifests import Chart
 from quorate.simulator.runtime.plan import Obj
 
 KUBERNETES_VERSION = "1.36.0"
@@ -17,33 +17,14 @@ class RenderError(Exception):
     """A tool is missing, or it failed. The message says what to do."""
 
 
-@dataclass(frozen=True, slots=True)
-class Chart:
-    """A Helm chart and how to install it.
-
-    path       a folder, an archive (.tgz), or what else helm accepts, such as oci://...
-    values     files, as for `helm install -f`; "-" is standard input
-    settings   NAME=VALUE, as for `helm install --set`
-    release    by default the chart's name
-    stdin      what "-" stands for; None: helm reads our standard input
-    """
-
-    path: str
-    values: tuple[str, ...] = ()
-    settings: tuple[str, ...] = ()
-    release: str = ""
-    namespace: str = ""
-    stdin: bytes | None = None
-
-    @property
-    def arguments(self) -> list[str]:
-        """The arguments that helm install and helm template share."""
-        chart = re.sub(r"[-:]v?\d[^/]*$|\.tgz$", "", Path(self.path).resolve().name)
-        name = re.sub(r"[^a-z0-9.]+", "-", chart.lower()).strip("-.")  # a folder may have a name that helm refuses
-        arguments = [self.release or name, self.path]
-        for option, values in (("-f", self.values), ("--set", self.settings)):
-            arguments += [argument for value in values for argument in (option, value)]
-        return arguments + (["--namespace", self.namespace] if self.namespace else [])
+def helm_arguments(chart: Chart) -> list[str]:
+    """Return the arguments that helm install and helm template share."""
+    folder = re.sub(r"[-:]v?\d[^/]*$|\.tgz$", "", Path(chart.path).resolve().name)
+    name = re.sub(r"[^a-z0-9.]+", "-", folder.lower()).strip("-.")  # a folder may have a name that helm refuses
+    arguments = [chart.release or name, chart.path]
+    for option, values in (("-f", chart.values), ("--set", chart.settings)):
+        arguments += [argument for value in values for argument in (option, value)]
+    return arguments + (["--namespace", chart.namespace] if chart.namespace else [])
 
 
 def build_kustomization(folder: str) -> str:
@@ -74,7 +55,7 @@ def render_chart(chart: Chart, values: Obj | None = None) -> str:
     from tempfile import NamedTemporaryFile
 
     if shutil.which("helm") is None:
-        command = " ".join(quote(a) for a in ("helm", "template", *chart.arguments))
+        command = " ".join(quote(a) for a in ("helm", "template", *helm_arguments(chart)))
         raise RenderError(
             f"{chart.path}: a Helm chart, and helm is not in PATH. Install it (https://helm.sh/docs/intro/install), or "
             f"render the chart elsewhere: {command} | quorate rehearse -"
@@ -86,7 +67,7 @@ def render_chart(chart: Chart, values: Obj | None = None) -> str:
             json.dump(values, file)
             file.flush()
             options += ["-f", file.name]
-        text, error = _run(["helm", "template", *chart.arguments, *options], chart.stdin)
+        text, error = _run(["helm", "template", *helm_arguments(chart), *options], chart.stdin)
     if "missing in charts/" in error:
         missing = error.rpartition("directory: ")[2]
         raise RenderError(

@@ -5,7 +5,6 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from quorate.audit.audit_input import AuditInput
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.status import newest_backup
 from quorate.audit.member_volumes import own_volumes
@@ -14,6 +13,7 @@ from quorate.audit.scope import scopes_of
 from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
+from quorate.model.evidence import Evidence
 from quorate.monitoring.family import seconds, text
 from quorate.monitoring.indicators import INDICATORS, Indicator
 from quorate.monitoring.restore_drills import DRILL_PREFIX, HISTORY, newest_results
@@ -30,8 +30,8 @@ ATTACH_PATIENCE = 30
 class _Cluster:
     """The workloads of the input, and the attachments by volume."""
 
-    def __init__(self, given: AuditInput) -> None:
-        self.given, self.evidence, self.now = given, given.evidence, given.evidence.now // SECOND
+    def __init__(self, given: Evidence) -> None:
+        self.evidence, self.now = given, given.now // SECOND
         self.workloads = [workload for scope in scopes_of(given) for workload in scope.workloads]
         self._attachments: dict[str, list[Obj]] = {}
         for attachment in self.evidence.list(VOLUME_ATTACHMENTS):
@@ -94,7 +94,7 @@ def _deleted_claims(cluster: _Cluster) -> Found:
         if text(volume, "status.phase") == "Released":
             counts[text(volume, "spec.claimRef.namespace")] += 1
     for namespace, count in counts.items():
-        if namespace in (cluster.given.namespaces or (namespace,)) and not namespace.startswith(DRILL_PREFIX):
+        if namespace in (cluster.evidence.namespaces or (namespace,)) and not namespace.startswith(DRILL_PREFIX):
             yield Value(namespace, count)
 
 
@@ -124,7 +124,7 @@ def _pending(cluster: _Cluster) -> Found:
 
 
 def _disk_usage(cluster: _Cluster) -> Found:
-    given = cluster.given
+    given = cluster.evidence
     for workload in cluster.workloads:
         for pod in (pod for pod in workload.pods if phase(pod) == "Running"):
             for claim in claim_names(pod):
@@ -199,20 +199,20 @@ METHODS: Mapping[str, Method] = {
 }
 
 
-def measure_objects(given: AuditInput, unread: Mapping[str, str]) -> tuple[Measurement, ...]:
-    """Measure every indicator. `unread`: resource -> why it could not be read."""
+def measure_objects(given: Evidence) -> tuple[Measurement, ...]:
+    """Measure every indicator."""
     cluster = _Cluster(given)
-    return tuple(_measure(indicator, cluster, unread) for indicator in INDICATORS)
+    return tuple(_measure(indicator, cluster) for indicator in INDICATORS)
 
 
-def _measure(indicator: Indicator, cluster: _Cluster, unread: Mapping[str, str]) -> Measurement:
+def _measure(indicator: Indicator, cluster: _Cluster) -> Measurement:
     method = METHODS.get(indicator.id)
     if method is None:
         advice = f"--prometheus URL with {indicator.source}"
         return Measurement(indicator, gaps=("not in the Kubernetes API",), advice=advice)
     indicator = replace(indicator, measures=method.measures or indicator.measures)
-    if lacking := [resource for resource in method.reads if resource in unread]:
-        reasons = tuple(f"{resource}: {unread[resource]}" for resource in lacking)
+    if lacking := [resource for resource in method.reads if cluster.evidence.why_unread(resource)]:
+        reasons = tuple(f"{resource}: {cluster.evidence.why_unread(resource)}" for resource in lacking)
         return Measurement(indicator, gaps=reasons, advice=f"the right to list {', '.join(lacking)}")
     found = list(method.measure(cluster))
     gaps = tuple(dict.fromkeys(item for item in found if isinstance(item, str)))

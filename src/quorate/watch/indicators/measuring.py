@@ -3,11 +3,12 @@
 from collections.abc import Mapping
 from functools import partial
 
-from quorate.audit.cluster import input_of_cluster
-from quorate.audit.resources import SETS, is_namespaced
-from quorate.model.evidence import collect
+from quorate.audit.reading import read_cluster
+from quorate.audit.resources import SETS
+from quorate.model.evidence import ListRequest, UnreadResource
 from quorate.sources.alerts import InputError
-from quorate.sources.cluster.client import ClusterClient, ClusterError, StatusError
+from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.reader import UnreadError
 from quorate.sources.monitoring_server import NoResponseError
 from quorate.sources.prometheus import Prometheus
 from quorate.watch.indicators.from_objects import MORE_RESOURCES, measure_objects
@@ -21,17 +22,10 @@ MAX_REQUESTS = 200
 def measure_cluster(cluster: ClusterClient, namespace: str) -> tuple[Measurement, ...]:
     """`namespace` "": all. Raises ClusterError, also if the StatefulSets cannot be read."""
     cluster.max_requests = MAX_REQUESTS
-    given = input_of_cluster(cluster, namespace or None)
-    unread = {resource.resource: resource.message for resource in given.evidence.unread}
-    if SETS in unread:
-        raise ClusterError(f"{cluster.source}: {SETS}: {unread[SETS]} (kubectl auth can-i list {SETS} -n {namespace})")
-    cluster.max_requests += len(MORE_RESOURCES)
-    for resource in MORE_RESOURCES:
-        try:
-            collect(cluster.list(resource, namespace if is_namespaced(resource) else ""), given.evidence.objects)
-        except StatusError as error:
-            unread[resource] = error.message
-    return measure_objects(given, unread)
+    evidence = read_cluster(cluster, namespace or None, more=[ListRequest(resource) for resource in MORE_RESOURCES])
+    if refusal := evidence.why_unread(SETS):
+        raise UnreadError(cluster.source, UnreadResource(SETS, namespace, refusal))
+    return measure_objects(evidence)
 
 
 def measure_prometheus(url: str, namespace: str, own: Mapping[str, str]) -> tuple[Measurement, ...]:

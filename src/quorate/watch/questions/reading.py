@@ -5,11 +5,10 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from quorate.diagnose.dump_evidence import read_repaired
 from quorate.kube.clock import Instant
 from quorate.simulator.runtime.plan import Obj
 from quorate.sources.cluster.client import ClusterClient, StatusError
-from quorate.sources.dump.reader import DumpFiles
+from quorate.sources.dump import reader as dump
 from quorate.watch.needs import depends_on_config_maps
 from quorate.watch.questions.asking import OF_NAMESPACES, RESOURCES
 from quorate.watch.what_if import QuestionError
@@ -53,7 +52,7 @@ def read_cluster(cluster: ClusterClient, namespace: str = "") -> Reading:
 
 def read_dump(paths: Sequence[Path]) -> Reading:
     """Raises QuestionError if the dump has no nodes or no pods, and DumpError."""
-    evidence = read_repaired(DumpFiles(paths))
+    evidence = dump.read(paths)
     objects = {r: found for r in RESOURCES if (found := list(evidence.objects.list(r))) or r in (evidence.read or ())}
     for resource in ("nodes", "pods"):
         if not objects.get(resource):

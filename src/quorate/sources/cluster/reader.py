@@ -1,0 +1,186 @@
+"""Read evidence from a live cluster: one GET request for each list or log. Nothing is written."""
+
+from collections import Counter
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import replace
+
+from quorate.kube.clock import Instant
+from quorate.kube.indexer import Indexer, Obj
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import claim_names, is_ready, phase
+from quorate.model.evidence import (
+    FORBIDDEN,
+    NOT_SERVED,
+    Evidence,
+    ListRequest,
+    LogKey,
+    UnreadResource,
+    collect,
+    is_namespaced,
+)
+from quorate.model.evidence_time import latest_time, time_of_cluster
+from quorate.model.logs.lines import parse_lines
+from quorate.model.measurements import stats_of_summary
+from quorate.sources.cluster.api_connection import ClusterError
+from quorate.sources.cluster.client import ClusterClient, StatusError
+
+Request = ListRequest | LogKey
+
+
+class UnreadError(ClusterError):
+    """A required list could not be read. The message says how to check the right to it."""
+
+    def __init__(self, source: str, unread: UnreadResource) -> None:
+        resource, namespace = unread.resource, unread.namespace
+        where, option = (f" in namespace {namespace}", f" -n {namespace}") if namespace else ("", "")
+        super().__init__(
+            f"{source}: cannot list {resource}{where}: {unread.message} (kubectl auth can-i list {resource}{option})"
+        )
+        self.unread = unread
+
+
+def read(
+    cluster: ClusterClient,
+    needs: Iterable[Request],
+    namespace: str = "",
+    on_progress: Callable[[str], None] | None = None,
+) -> Evidence:
+    """Read these lists and logs of a namespace ("": of all), as far as the client's limit of requests allows.
+
+    Raises UnreadError, and ClusterError if the cluster does not respond.
+    """
+    cluster.begin()
+    return ClusterReader(cluster, namespace, on_progress).read(needs)
+
+
+class ClusterReader:
+    """For commands that decide what to read next by what they have read. Each request is made once."""
+
+    def __init__(
+        self, cluster: ClusterClient, namespace: str = "", on_progress: Callable[[str], None] | None = None
+    ) -> None:
+        self.cluster, self.namespace, self._on_progress = cluster, namespace, on_progress
+        self._objects = Indexer()
+        self._latest: Instant = 0
+        self._listed: set[str] = set()
+        self._asked: dict[str, set[str]] = {}
+        """The namespaces in which each resource was asked for; "" for all."""
+        self._asked_logs: set[tuple[str, str, str]] = set()
+        self._unread: list[UnreadResource] = []
+        self._partly: set[str] = set()
+        self._logs: dict[LogKey, list[str]] = {}
+        self.evidence = self._evidence()
+        """As far as it has been read."""
+
+    def read(self, needs: Iterable[Request]) -> Evidence:
+        """Make those of the requests that are new, and return all that has been read. Raises as `read` does."""
+        for request in filter(self.is_new, needs):
+            if isinstance(request, ListRequest):
+                self._list(request)
+            else:
+                self._log(request)
+            self.evidence = self._evidence()
+        return self.evidence
+
+    def is_new(self, request: Request) -> bool:
+        if not isinstance(request, ListRequest):
+            return request[:3] not in self._asked_logs
+        return self._asked.get(request.resource, set()).isdisjoint(("", self._namespace_of(request)))
+
+    def _namespace_of(self, request: ListRequest) -> str:
+        scopes = {"namespace": request.namespace or self.namespace, "kube-system": "kube-system"}
+        return scopes.get(request.scope, "") if is_namespaced(request.resource) else ""
+
+    def _list(self, request: ListRequest) -> None:
+        resource, namespace = request.resource, self._namespace_of(request)
+        self._asked.setdefault(resource, set()).add(namespace)
+        items: list[Obj] = []
+        try:
+            if request.only_if is None or request.only_if(self.evidence):
+                if self._on_progress is not None:
+                    self._on_progress(f"reading {resource.partition('.')[0]}")
+                items = self.cluster.list(resource, namespace)
+        except StatusError as error:
+            if not (request.optional and error.message == NOT_SERVED):
+                self._fail(request, UnreadResource(resource, namespace, error.message))
+                return
+        collect(items, self._objects)
+        self._listed.add(resource)
+        self._latest = max(self._latest, latest_time(items))
+
+    def _fail(self, request: ListRequest, unread: UnreadResource) -> None:
+        if request.required:
+            raise UnreadError(self.cluster.source, unread) from None
+        self._unread.append(unread)
+        if not unread.namespace and self.namespace in self._asked[unread.resource] and unread.resource in self._listed:
+            self._partly.add(unread.resource)
+
+    def _log(self, key: LogKey) -> None:
+        """Read a log. Where that of the previous run is gone, the present one is read."""
+        namespace, pod, container, previous = key
+        self._asked_logs.add(key[:3])
+        message = ""
+        for run in (True, False) if previous else (False,):
+            if not self.cluster.requests_left or message == FORBIDDEN:
+                break
+            try:
+                lines = self._logs[namespace, pod, container, run] = self.cluster.log(namespace, pod, container, run)
+            except StatusError as error:
+                message = error.message
+                continue
+            message = "" if parse_lines(lines) else "it is gone"
+            if not message:
+                break
+        found = self._objects.get("pods", namespace, pod)
+        # That a ready pod has written nothing is no gap, but that its kubelet does not answer is one.
+        if message and found is not None and (not is_ready(found) or message.startswith("5")):
+            self._unread.append(UnreadResource(f"log of {pod}", namespace, message))
+
+    def _evidence(self) -> Evidence:
+        return Evidence(
+            self._objects,
+            time_of_cluster(self.cluster.now, self._latest),
+            source=self.cluster.source,
+            namespaces=(self.namespace,) if self.namespace else None,
+            logs=self._logs,
+            read=frozenset(self._listed),
+            within={resource: frozenset(self._asked[resource]) for resource in self._listed},
+            partly=frozenset(self._partly),
+            unread=tuple(self._unread),
+        )
+
+
+def check_namespace(cluster: ClusterClient, evidence: Evidence, namespace: str) -> None:
+    """Raise ClusterError if the namespace does not exist: the API server lists nothing for a misspelt one, without an error."""
+    if any(evidence.list(resource, namespace) for resource in evidence.objects.resources()):
+        return
+    with suppress(StatusError):
+        if namespace not in {n["metadata"]["name"] for n in cluster.list("namespaces")}:
+            raise ClusterError(f"{cluster.source}: there is no namespace {namespace} (kubectl get namespaces)")
+
+
+def with_volume_stats(evidence: Evidence, cluster: ClusterClient) -> Evidence:
+    """Ask the kubelets how full the volumes are, with the requests that are left. Raises ClusterError."""
+    stats, unread, refusal = dict(evidence.volume_stats), {}, ""
+    for node in nodes_with_claims(evidence):
+        if refusal or cluster.requests_left <= 0:
+            unread[node] = refusal or "no requests were left for their nodes; --prometheus URL tells all"
+            continue
+        try:
+            stats.update(stats_of_summary(cluster.kubelet_summary(node)))
+        except StatusError as error:
+            unread[node] = f"nodes/proxy: {error.message}"
+            refusal = unread[node] if error.message == FORBIDDEN else ""
+    return replace(evidence, volume_stats=stats, unread_stats=unread)
+
+
+def nodes_with_claims(evidence: Evidence) -> list[str]:
+    """Return the nodes on which PVCs are mounted, first those with most PVCs of StatefulSets."""
+    of_sets: Counter[str] = Counter()
+    of_all: Counter[str] = Counter()
+    for pod in evidence.list("pods"):
+        if phase(pod) == "Running" and (claims := len(claim_names(pod))) and (node := pod["spec"].get("nodeName")):
+            of_all[node] += claims
+            of_sets[node] += claims if (controller_of(pod) or {}).get("kind") == "StatefulSet" else 0
+    return sorted(of_all, key=lambda node: (-of_sets[node], -of_all[node], node))
