@@ -24,8 +24,6 @@ _NOT_IN_NEW_OBJECTS = frozenset(
     {"selfLink", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds", "generation"}
 )
 _NOT_COMPARED = {"resourceVersion": None, "managedFields": None}
-COPIED_METADATA = ("selfLink", "generation")
-"""Metadata that each update takes from the committed object."""
 
 
 def has_generated_name(obj: Obj, name: str) -> bool:
@@ -57,7 +55,7 @@ def new_metadata(resource: APIResource, namespace: str, obj: Obj, now: Instant, 
 def _kept_metadata(resource: APIResource, meta: Obj, old: Obj) -> Obj:
     """Return the metadata of an update with the fields that clients cannot change as in the committed object."""
     meta = dict(meta)
-    for field in COPIED_METADATA:
+    for field in ("selfLink", "generation"):
         if field in meta or field in old:
             copy_field(meta, field, old)
     # A deletionTimestamp cannot be removed or changed. Validation rejects setting one.

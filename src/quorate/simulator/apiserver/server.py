@@ -10,7 +10,7 @@ from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.errors import StatusError, not_found
 from quorate.kube.patch.managed import track
 from quorate.kube.times import time_text
-from quorate.simulator.apiserver import deletion, patching, prepare, status_writes, write_steps
+from quorate.simulator.apiserver import deletion, patching, prepare, write_steps
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode, Authorizer
 from quorate.simulator.apiserver.admission import POSTED, RBAC_PLUGINS, webhook_rules
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -96,10 +96,6 @@ class ApiServer:
         self, resource: APIResource, namespace: str, name: str, body: Body, options: Options, subresource: str = ""
     ) -> WriteResult:
         old = self.store.objects.get(resource.stored_resource, namespace, name)
-        if subresource == "status" and old is not None and not body.duplicates:
-            committed = status_writes.commit(self, resource, body.tree, old, options)
-            if committed is not None:
-                return WriteResult(200, committed)
         obj, warnings = decode_body(self.rest_mapper, resource, body, options.field_validation, old)
         if old is None or obj.get("metadata") is not old["metadata"]:
             _check_identity(resource, namespace, name, subresource, obj, old)
@@ -127,10 +123,6 @@ class ApiServer:
             raise not_found(resource.plural, resource.group, name)
         current = to_served(resource, old) if is_converted(resource) else old
         changed = patching.patch_object(resource, current, body, type)
-        if subresource == "status" and not body.duplicates:
-            committed = status_writes.commit(self, resource, changed, old, options)
-            if committed is not None:
-                return WriteResult(200, committed)
         obj, warnings = decode_patched(
             self.rest_mapper, resource, current, changed, body, type, options.field_validation
         )

@@ -7,17 +7,9 @@ from functools import lru_cache
 from typing import Any
 
 from quorate.kube.api_resources import APIResource, by_resource
-from quorate.kube.decode_steps import object_step
-from quorate.kube.schema import type_named
 from quorate.simulator.apiserver import prepare, write_steps
 from quorate.simulator.apiserver.access.rbac import GROUP as RBAC_GROUP
-from quorate.simulator.apiserver.admission import (
-    MUTATING,
-    STATUS_PLUGINS,
-    VALIDATING,
-    namespace_lifecycle,
-    webhook_rules,
-)
+from quorate.simulator.apiserver.admission import MUTATING, STATUS_PLUGINS, VALIDATING, webhook_rules
 from quorate.simulator.apiserver.admission.chain import Handler, Plugin, plugins_for, without
 from quorate.simulator.apiserver.admission.simulated_webhooks import WebhookRule
 from quorate.simulator.apiserver.conversion import is_converted
@@ -35,11 +27,10 @@ class WritePath:
     is_dynamic             whether the cluster has policies or webhooks
     mutating, validating   the plugins that run if it has none
     warns                  whether the strategy may have warnings
-    decode_status          decodes a status, if `status_writes` can stand in for the steps; else None
     steps                  those of `write_steps.STEPS` that can have an effect
     """
 
-    __slots__ = ("decode_status", "is_dynamic", "mutating", "steps", "stored_kind", "strategy", "validating", "warns")
+    __slots__ = ("is_dynamic", "mutating", "steps", "stored_kind", "strategy", "validating", "warns")
 
     def __init__(
         self, paths: "WritePaths", resource: APIResource, subresource: str, creates: bool, is_dynamic: bool
@@ -52,16 +43,6 @@ class WritePath:
         self.validating = _handlers(paths.validating, stored, creates, is_status)
         self.warns = not subresource and (strategy.warn is not None or strategy.overrides("warnings"))
         completes = strategy.completes_status if is_status else strategy.overrides("complete")
-        is_plain_status = (
-            is_status
-            and resource.custom is None
-            and self.stored_kind is None
-            and not (completes or is_dynamic)
-            and {*self.mutating, *self.validating} <= {namespace_lifecycle.admit}
-            and not strategy.overrides("decode")
-        )
-        status = type_named(resource.type).field("status") if is_plain_status else None
-        self.decode_status = None if status is None else object_step(status.type)
         has_initial_fields = strategy.initial_status is not None or strategy.overrides("prepare_for_create")
         applies: dict[write_steps.Step, bool] = {
             write_steps.set_identity: creates,
