@@ -76,20 +76,6 @@ class Writer(Protocol):
         """Return the pod as it is now."""
         ...
 
-    def create_event(self, event: Obj) -> Obj:
-        """Like `create`, but faster, for a core/v1 Event as the recorder builds it. Its parts may be shared with other Events.
-
-        It begins with kind, apiVersion and metadata, which is name and namespace, all in this order. It has involvedObject
-        (without empty fields), reason, message, type, source (component as in reportingComponent, host unless empty; or nothing),
-        reportingComponent, reportingInstance, and eventTime, firstTimestamp and lastTimestamp (canonical or None).
-        With an eventTime it has an action, else a count.
-        """
-        ...
-
-    def patch_event(self, namespace: str, name: str, changes: Obj) -> Obj:
-        """Like a merge patch, but faster, for the next occurrence of an Event: count, lastTimestamp and message, or series."""
-        ...
-
     def issue_token(self, secret: Obj, claims: Obj) -> Obj:
         """Update a Secret with a signed service account token."""
         ...

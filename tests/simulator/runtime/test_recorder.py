@@ -23,13 +23,13 @@ class Written:
         self.events: dict[str, Obj] = {}
         self.refusing: StatusError | None = None
 
-    def create_event(self, obj: Obj) -> Obj:
+    def create(self, resource: str, obj: Obj) -> Obj:
         if self.refusing is not None:
             raise self.refusing
         self.events[obj["metadata"]["name"]] = obj
         return obj
 
-    def patch_event(self, namespace: str, name: str, body: Obj) -> Obj:
+    def patch(self, resource: str, namespace: str, name: str, body: Obj) -> Obj:
         assert namespace == "shop"
         if name not in self.events:
             raise StatusError("NotFound", f'events "{name}" not found')

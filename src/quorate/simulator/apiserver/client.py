@@ -8,7 +8,6 @@ from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.kube.errors import not_found
 from quorate.kube.selectors import parse
-from quorate.simulator.apiserver import recorded_events
 from quorate.simulator.apiserver.access.user import user_named
 from quorate.simulator.apiserver.bodies import Body
 from quorate.simulator.apiserver.field_selectors import field_filter, field_terms
@@ -107,13 +106,6 @@ class LocalClient:
 
     def bind(self, namespace: str, name: str, uid: str, node: str) -> Obj:
         return binding.bind(self.server, namespace, name, (uid, ""), node, {}, self.options)
-
-    def create_event(self, event: Obj) -> Obj:
-        return recorded_events.create(self.server, event, self.options) or self.create("events", event)
-
-    def patch_event(self, namespace: str, name: str, changes: Obj) -> Obj:
-        patched = recorded_events.patch(self.server, namespace, name, changes, self.options)
-        return patched or self.patch("events", namespace, name, changes)
 
     def issue_token(self, secret: Obj, claims: Obj) -> Obj:
         token = b64encode(self.server.authorizer.sign(claims).encode()).decode()

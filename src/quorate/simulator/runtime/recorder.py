@@ -99,14 +99,18 @@ class EventRecorder:
         namespace, last = namespace or "default", time_text(now)
         if recorded.count > 1:
             try:
-                writer.patch_event(
-                    namespace, recorded.name, {"count": recorded.count, "lastTimestamp": last, "message": message}
+                writer.patch(
+                    "events",
+                    namespace,
+                    recorded.name,
+                    {"count": recorded.count, "lastTimestamp": last, "message": message},
                 )
                 return
             except StatusError as error:
                 if error.reason != "NotFound":
                     raise
-        writer.create_event(
+        writer.create(
+            "events",
             {
                 "kind": "Event",
                 "apiVersion": "v1",
@@ -122,7 +126,7 @@ class EventRecorder:
                 "eventTime": None,
                 "reportingComponent": component,
                 "reportingInstance": event.host,
-            }
+            },
         )
 
     def _too_many_similar(self, group: str, message: str, now: Instant) -> bool:
@@ -187,10 +191,11 @@ class EventRecorder:
             recorded.count += 1
             recorded.last = now
             series = {"count": recorded.count, "lastObservedTime": micro_time_text(now)}
-            writer.patch_event(namespace, recorded.name, {"series": series})
+            writer.patch("events", namespace, recorded.name, {"series": series})
             return
         name = f"{meta['name']}.{self._next_stamp(now):x}"
-        writer.create_event(
+        writer.create(
+            "events",
             {
                 "kind": "Event",
                 "apiVersion": "v1",
@@ -206,7 +211,7 @@ class EventRecorder:
                 "source": _NO_SOURCE,
                 "firstTimestamp": None,
                 "lastTimestamp": None,
-            }
+            },
         )
         self._recorded.pop(key, None)
         _add(self._recorded, key, _Recorded(name, now))

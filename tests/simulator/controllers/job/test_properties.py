@@ -24,7 +24,6 @@ class Flaky:
 
     def __init__(self, writer: Any) -> None:
         self.writer, self.refuses = writer, 0
-        self.create_event, self.patch_event = writer.create_event, writer.patch_event
 
     def _try(self) -> None:
         if self.refuses:

@@ -97,12 +97,6 @@ class Cluster:
         self.events.append((body.get("reason", "again"), body["message"]))
         return {"metadata": {}}
 
-    def create_event(self, event: Obj) -> Obj:
-        return self.create("events", event)
-
-    def patch_event(self, namespace: str, name: str, changes: Obj) -> Obj:
-        return self.patch("events", namespace, name, changes)
-
     def update(self, resource: str, obj: Obj, subresource: str = "") -> Obj:
         self.writes.append(("update", resource))
         meta = obj["metadata"]

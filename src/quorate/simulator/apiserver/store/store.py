@@ -132,20 +132,17 @@ class Store:
         # In this order, so that lists can leave out the first two, as Kubernetes' typed lists do.
         new = {"kind": "", "apiVersion": "", "metadata": None, **obj}
         new["metadata"] = meta.copy()
-        return self.commit(resource, "ADDED" if old is None else "MODIFIED", old, new)
+        return self._commit(resource, "ADDED" if old is None else "MODIFIED", old, new)
 
     def remove(self, resource: str, namespace: str, name: str) -> Obj:
         """Commit a removal and return the last state, with the revision of the removal."""
         old = self.objects.get(resource, namespace, name)
         if old is None:
             raise KeyError((resource, namespace, name))
-        return self.commit(resource, "DELETED", old, {**old, "metadata": old["metadata"].copy()})
+        return self._commit(resource, "DELETED", old, {**old, "metadata": old["metadata"].copy()})
 
-    def commit(self, resource: str, type: ChangeType, old: Obj | None, new: Obj) -> Obj:
-        """Like `put`, for a caller that has the committed object (`old`) at hand and has made the copies.
-
-        The store takes over `new` and its metadata. `new` begins with kind, apiVersion and metadata.
-        """
+    def _commit(self, resource: str, type: ChangeType, old: Obj | None, new: Obj) -> Obj:
+        """Give `new`, which is a copy, its revision, and tell the subscribers."""
         self.revision = revision = self.revision + 1
         new["metadata"]["resourceVersion"] = str(revision)
         self.objects.apply(resource, old, None if type == "DELETED" else new, revision)
