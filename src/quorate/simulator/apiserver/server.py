@@ -12,7 +12,7 @@ from quorate.kube.patch.managed import track
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver import deletion, patching, prepare, write_steps
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode, Authorizer
-from quorate.simulator.apiserver.admission import POSTED, RBAC_PLUGINS, webhook_rules
+from quorate.simulator.apiserver.admission import MUTATING, POSTED, RBAC_PLUGINS, VALIDATING, webhook_rules
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import PluginChain, without
 from quorate.simulator.apiserver.admission.dynamic.configurations import RESOURCES as CONFIGURATIONS
@@ -30,7 +30,6 @@ from quorate.simulator.apiserver.naming import check_name, check_namespace, chec
 from quorate.simulator.apiserver.request import Options, WriteResult
 from quorate.simulator.apiserver.store.store import Store
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.apiserver.write_paths import write_paths
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.random_streams import RandomStreams
 from quorate.simulator.runtime.plan import Obj
@@ -74,9 +73,9 @@ class ApiServer:
     def set_webhook_rules(self, rules: tuple[WebhookRule, ...]) -> None:
         """Replace the simulated webhooks."""
         self.webhook_rules = rules
-        self.paths = write_paths(self.disabled_plugins, rules, self.managed_fields)
-        self.mutating = MutatingPhase(PluginChain(self.paths.mutating), self.dynamic_admission)
-        plugins = self.paths.validating
+        plugins = webhook_rules.add_annotate_rules(without(MUTATING, self.disabled_plugins), rules)
+        self.mutating = MutatingPhase(PluginChain(plugins), self.dynamic_admission)
+        plugins = webhook_rules.add_deny_rules(without(VALIDATING, self.disabled_plugins), rules)
         quota = tuple(plugin for plugin in plugins if plugin[0] == webhook_rules.QUOTA)
         self.validating = ValidatingPhase(
             PluginChain(plugins[: len(plugins) - len(quota)]), PluginChain(quota), self.dynamic_admission
@@ -146,12 +145,8 @@ class ApiServer:
 
         `applied`: a server-side apply has already set its managed fields.
         """
-        path = self.paths.get(resource, subresource, old is None, self.dynamic_admission.configurations.has_any)
-        if path.stored_kind is not None:
-            obj = convert_to_stored(self.rest_mapper, resource, obj)
-        request = write_steps.WriteRequest(
-            self, path, resource, namespace, subresource, old, options, applied, warnings
-        )
+        obj = convert_to_stored(self.rest_mapper, resource, obj)
+        request = write_steps.WriteRequest(self, resource, namespace, subresource, old, options, applied, warnings)
         return write_steps.run(request, obj)
 
     def delete(self, resource: APIResource, namespace: str, name: str, options: Options) -> WriteResult:

@@ -1,7 +1,6 @@
 """The steps of every create and update, in order. Each takes the request and the object, and returns the object.
 
-A write takes only those that can have an effect on it (see `write_paths`). A `StatusError` at any step leaves the store
-unchanged.
+A `StatusError` at any step leaves the store unchanged.
 """
 
 from collections.abc import Callable
@@ -12,7 +11,9 @@ from quorate.kube.errors import StatusError, already_exists, conflict
 from quorate.kube.patch.managed import same_managers
 from quorate.simulator.apiserver import prepare
 from quorate.simulator.apiserver.access import escalation_check
+from quorate.simulator.apiserver.access.rbac import GROUP as RBAC_GROUP
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
+from quorate.simulator.apiserver.conversion import stored_kind
 from quorate.simulator.apiserver.naming import MODIFIED, missing_resource_version, parse_resource_version
 from quorate.simulator.apiserver.owner_references import dedup_owner_references
 from quorate.simulator.apiserver.request import Options, WriteResult
@@ -22,24 +23,22 @@ from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.server import ApiServer
-    from quorate.simulator.apiserver.write_paths import WritePath
 
 MAX_NAME_ATTEMPTS = 8
 """Attempts to generate a free name (maxNameGenerationCreateAttempts)."""
 
 
 class WriteRequest(AdmissionAttributes):
-    """A create or update. The built-in plugins read it as their attributes; `name` and `obj` are set for them by `mutate`.
+    """A create or update. Admission reads it as its attributes; `name` and `obj` are set for that by `mutate`.
 
     request_kind   the kind that the request names
     resource       the kind as which the object is stored
     old            the committed object; None for a create
     applied        whether a server-side apply has already set the managed fields
     warnings       API warnings of the steps so far
-    mutated        the request as the cluster's policies and webhooks have left it; None if it has none
     """
 
-    __slots__ = ("applied", "mutated", "path", "server")
+    __slots__ = ("applied", "server")
 
     request_kind: APIResource
     options: Options
@@ -47,7 +46,6 @@ class WriteRequest(AdmissionAttributes):
     def __init__(
         self,
         server: "ApiServer",
-        path: "WritePath",
         request_kind: APIResource,
         namespace: str,
         subresource: str,
@@ -56,16 +54,24 @@ class WriteRequest(AdmissionAttributes):
         applied: bool,
         warnings: tuple[str, ...],
     ) -> None:
-        self.server, self.path, self.strategy = server, path, path.strategy
-        self.operation = "CREATE" if old is None else "UPDATE"
-        self.request_kind, self.resource = request_kind, path.stored_kind or request_kind
-        self.group_resource, self.subresource = self.resource.group_resource, subresource
-        self.namespace, self.name = namespace, ""
-        self.obj, self.old, self.object_kind = None, old, None
-        self.options, self.user, self.dry_run = options, options.user, options.dry_run
-        self.now, self.rng, self.authorizer = server.loop.clock.instant, server.rng, server.authorizer
-        self.applied, self.warnings = applied, warnings
-        self.mutated: AdmissionAttributes | None = None
+        super().__init__(
+            "CREATE" if old is None else "UPDATE",
+            stored_kind(server.rest_mapper, request_kind),
+            namespace,
+            "",
+            subresource,
+            None,
+            old,
+            options.user,
+            server.loop.now(),
+            server.rng,
+            options.dry_run,
+            request_kind,
+            options,
+            warnings,
+            authorizer=server.authorizer,
+        )
+        self.server, self.applied = server, applied
 
 
 Step = Callable[[WriteRequest, Obj], Obj]
@@ -97,6 +103,8 @@ def deduplicate_owners(request: WriteRequest, obj: Obj) -> Obj:
 
 def set_identity(request: WriteRequest, obj: Obj) -> Obj:
     """Give a new object its name, uid and time of creation."""
+    if request.old is not None:
+        return obj
     resource = request.resource
     meta = prepare.new_metadata(resource, request.namespace, obj, request.now, request.rng)
     if request.strategy.has_generation:
@@ -106,7 +114,7 @@ def set_identity(request: WriteRequest, obj: Obj) -> Obj:
 
 def track_managers(request: WriteRequest, obj: Obj) -> Obj:
     """Update metadata.managedFields. This comes before admission, so that fields added by plugins have no manager."""
-    if request.applied:
+    if request.applied or not request.server.managed_fields:
         return obj
     return request.server.update_managed_fields(
         request.request_kind, request.old, obj, request.options, request.subresource
@@ -116,7 +124,7 @@ def track_managers(request: WriteRequest, obj: Obj) -> Obj:
 def find_free_name(request: WriteRequest, obj: Obj) -> Obj:
     """Generate another name if the generated one exists. A name that the client chose stays."""
     meta, server = obj["metadata"], request.server
-    if not meta.get("generateName"):
+    if request.old is not None or not meta.get("generateName"):
         return obj
     for _ in range(MAX_NAME_ATTEMPTS - 1):
         existing = server.store.objects.get(request.group_resource, request.namespace, obj["metadata"]["name"])
@@ -129,34 +137,31 @@ def find_free_name(request: WriteRequest, obj: Obj) -> Obj:
 
 def check_create(request: WriteRequest, obj: Obj) -> Obj:
     """Raise StatusError if no objects of the kind can be created now."""
-    name = obj["metadata"]["name"]
-    request.strategy.check_create(request.resource, "" if prepare.has_generated_name(obj, name) else name)
+    if request.old is None:
+        name = obj["metadata"]["name"]
+        request.strategy.check_create(request.resource, "" if prepare.has_generated_name(obj, name) else name)
     return obj
 
 
 def mutate(request: WriteRequest, obj: Obj) -> Obj:
     """Run mutating admission."""
-    server, objects = request.server, request.server.store.objects
     request.name, request.obj = obj["metadata"]["name"], obj
-    if request.path.is_dynamic:
-        request.mutated = mutated = server.mutating.run(request.copy(obj, (), request.authorizer), objects)
-        request.warnings += mutated.warnings
-        request.obj = obj = mutated.obj or obj
-    else:
-        for plugin in request.path.mutating:
-            request.obj = obj = plugin(request, objects) or obj
-    return obj
+    mutated = request.server.mutating.run(request, request.server.store.objects)
+    request.obj, request.warnings = mutated.obj, mutated.warnings
+    return mutated.obj or obj
 
 
 def check_escalation(request: WriteRequest, obj: Obj) -> Obj:
     """Raise StatusError (403) if a role or binding grants more than its writer may."""
-    if not request.options.internal:
+    if request.resource.group == RBAC_GROUP and not request.options.internal:
         escalation_check.check(request.server.authorizer, request)
     return obj
 
 
 def complete(request: WriteRequest, obj: Obj) -> Obj:
     """Set the allocated and generated fields of the kind."""
+    if request.subresource == "status" and not request.strategy.completes_status:
+        return obj
     return request.strategy.complete(request, obj, request.server.store.objects)
 
 
@@ -168,7 +173,7 @@ def validate(request: WriteRequest, obj: Obj) -> Obj:
         errors = [*errors, *validate_as(request.request_kind.group_resource, request.resource.group_resource, obj, old)]
     if errors:
         raise status_error(resource, obj["metadata"]["name"], errors)
-    if request.path.warns and not request.options.internal:  # clients in this process get no warnings
+    if not (request.subresource or request.options.internal):  # clients in this process get no warnings
         warnings = warnings + request.strategy.warnings(obj, old)
     if warnings:
         request.warnings += tuple(warnings)
@@ -177,13 +182,8 @@ def validate(request: WriteRequest, obj: Obj) -> Obj:
 
 def admit(request: WriteRequest, obj: Obj) -> Obj:
     """Run validating admission."""
-    server, objects, mutated = request.server, request.server.store.objects, request.mutated
     request.obj = obj
-    if mutated is not None:
-        request.warnings += server.validating.run(mutated.with_obj(obj), objects).warnings[len(mutated.warnings) :]
-    else:
-        for plugin in request.path.validating:
-            request.warnings += plugin(request, objects) or ()
+    request.warnings = request.server.validating.run(request, request.server.store.objects).warnings
     return obj
 
 
@@ -204,8 +204,8 @@ STEPS: tuple[Step, ...] = (
 
 
 def run(request: WriteRequest, obj: Obj) -> WriteResult:
-    """Take the object through the steps of its path and commit it. Raises StatusError."""
-    for step in request.path.steps:
+    """Take the object through the steps and commit it. Raises StatusError."""
+    for step in STEPS:
         obj = step(request, obj)
     return _commit_new(request, obj) if request.old is None else _commit_update(request, obj, request.old)
 

@@ -84,8 +84,6 @@ RBAC_PLUGINS = frozenset(
 )
 """Plugins that restrict users. They are off in the authorization mode AlwaysAllow, in which all users can do everything."""
 
-STATUS_PLUGINS = frozenset({"NamespaceLifecycle", "NodeRestriction", "CertificateSigning"})
-"""The only plugins that look at writes to a status."""
 
 MUTATING: tuple[Plugin, ...] = (
     ("NamespaceLifecycle", None, WRITE, namespace_lifecycle.admit),

@@ -54,10 +54,6 @@ class Strategy:
     warn: Callable[[Obj, Obj | None], list[str]] | None = None
     etcd_prefix: str = ""
 
-    def overrides(self, method: str) -> bool:
-        """Whether the kind has rules of its own in this method."""
-        return getattr(type(self), method) is not getattr(Strategy, method)
-
     # -- versions
 
     def decode(self, resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:

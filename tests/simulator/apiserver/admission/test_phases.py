@@ -1,6 +1,5 @@
-"""What a write leaves out makes no difference: plugins that cannot apply, and the steps of a plain status write."""
+"""A policy that concerns other resources makes no difference to a write."""
 
-import pickle
 from collections.abc import Callable
 from typing import Any
 
@@ -138,8 +137,3 @@ def test_a_policy_that_admits_everything_changes_no_write(
         return found
 
     assert outcomes(server_with_policy(False, managed_fields)) == outcomes(server_with_policy(True, managed_fields))
-
-
-def test_servers_with_equal_settings_share_their_paths_also_after_a_fork(api: ApiClient) -> None:
-    assert ApiClient().server.paths is api.server.paths is pickle.loads(pickle.dumps(api.server.paths))
-    assert ApiClient(managed_fields=False).server.paths is not api.server.paths
