@@ -1,18 +1,12 @@
 """The kubelet's shortcuts change nothing: steps shared between replicas, and syncs of pods whose status is posted."""
 
-import inspect
-import re
-from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
-import orjson
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.kube.clock import HOUR, SECOND
-from quorate.simulator.nodes.simulated import calls, probes, pulling, replicas, restarts
-from quorate.simulator.nodes.simulated import containers as container_steps
 from quorate.simulator.nodes.simulated.decide import decide
 from quorate.simulator.nodes.simulated.snapshot import take_snapshot
 from quorate.simulator.nodes.simulated.sync import Idle
@@ -88,25 +82,6 @@ def change(cluster: Any, kind: str, name: str, annotations: dict[str, str]) -> N
 
 
 @settings(max_examples=60, deadline=None)
-@given(CONTAINERS, st.lists(st.tuples(ANNOTATIONS, FIELDS), min_size=1, max_size=2), MOVES)
-def test_pods_that_share_a_template_behave_as_those_that_do_not(
-    make: Any, containers: Any, variants: Any, moves: Any
-) -> None:
-    def play(shared: bool) -> bytes:
-        cluster, seen = make(), []
-        for i, name in enumerate(NAMES):
-            annotations, fields = variants[i * len(variants) // len(NAMES)]
-            cluster.run_pod(name, annotations, containers=containers if shared else deepcopy(containers), **fields)
-        for kind, name, annotations, seconds in [*moves, ("nothing", NAMES[0], {}, 12)]:
-            change(cluster, kind, name, annotations)
-            cluster.run(seconds)
-            seen.append(list(cluster.objects.list("pods")))
-        return orjson.dumps([seen, cluster.events, cluster.trail])
-
-    assert play(shared=True) == play(shared=False)
-
-
-@settings(max_examples=60, deadline=None)
 @given(CONTAINERS, ANNOTATIONS, FIELDS, MOVES)
 def test_a_sync_decides_the_same_without_knowing_what_was_posted(
     make: Any, containers: Any, first: Any, fields: Any, moves: Any
@@ -144,13 +119,3 @@ def test_replicas_share_the_equal_parts_of_their_statuses_and_settle(cluster: An
     key = ("default", "web-2")
     snapshot = take_snapshot(cluster.objects, key, cluster.manager.runners["kubelet"].memory_of(key))
     assert isinstance(snapshot, Idle)
-
-
-def test_a_shared_step_is_given_all_that_containers_read() -> None:
-    read = {
-        name
-        for module in (calls, container_steps, probes, pulling, restarts)
-        for name in re.findall(r"sync\.snapshot\.(\w+)", inspect.getsource(module))
-    }
-    given = set(re.findall(r"snapshot\.(\w+)", inspect.getsource(replicas.step_once)))
-    assert read - given == {"address"}, "only warnings may tell of what is not in `given`: their steps are not shared"

@@ -11,7 +11,6 @@ from quorate.simulator.nodes.simulated.allocations import NO_IMAGES
 from quorate.simulator.nodes.simulated.annotations import END_FAULTS
 from quorate.simulator.nodes.simulated.containers import step
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
-from quorate.simulator.nodes.simulated.replicas import Containers, step_once
 from quorate.simulator.nodes.simulated.restarts import exit_reason
 from quorate.simulator.nodes.simulated.sync import Role, SyncContext
 from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, Delete, Obj, Ref
@@ -65,13 +64,16 @@ def advance(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
         lifecycle = _mount_volumes(sync, lifecycle)
         if not lifecycle.address:
             return lifecycle
-    init_containers, containers = step_once(sync, lifecycle, _run_all_containers)
+    init_containers, containers = _run_all_containers(sync, lifecycle)
     if containers != lifecycle.containers or init_containers != lifecycle.init_containers:
         lifecycle = replace(lifecycle, init_containers=init_containers, containers=containers)
     return _check_phase(sync, lifecycle)
 
 
-def _run_all_containers(sync: SyncContext, lifecycle: PodLifecycle) -> Containers:
+def _run_all_containers(
+    sync: SyncContext, lifecycle: PodLifecycle
+) -> tuple[tuple[Container, ...], tuple[Container, ...]]:
+    """Return the init containers and the main ones."""
     specs = sync.pod["spec"]
     init_containers, done = _run_init_containers(sync, lifecycle, specs.get("initContainers") or ())
     if not done:
