@@ -1,11 +1,8 @@
 """One sync of a pod by its kubelet: events, at most one status update, and the final delete."""
 
-from dataclasses import replace
-
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.simulator.nodes.simulated.advance import advance, new_lifecycle
 from quorate.simulator.nodes.simulated.lifecycle import PodLifecycle
-from quorate.simulator.nodes.simulated.posted import posted
 from quorate.simulator.nodes.simulated.resize import advance_resize
 from quorate.simulator.nodes.simulated.status import status
 from quorate.simulator.nodes.simulated.sync import Idle, Snapshot, SyncContext
@@ -28,18 +25,11 @@ def decide(snapshot: Snapshot | Idle, now: Instant) -> Plan:
     lifecycle = advance(sync, lifecycle)
     if snapshot.resize is not None or lifecycle.resize:
         lifecycle = advance_resize(sync, lifecycle)
-    update = outcome = None
-    if snapshot.is_posted and lifecycle is snapshot.lifecycle and not lifecycle.resize:
-        outcome = posted(sync, lifecycle, sync.pod["status"])
-    elif not (sync.stopping and any(isinstance(a, Delete) for a in sync.actions)):
+    update = None
+    if not (sync.stopping and any(isinstance(a, Delete) for a in sync.actions)):
         new_status = status(sync, lifecycle)
-        if new_status == sync.pod.get("status"):
-            new_status = sync.pod["status"]
-        else:
+        if new_status != sync.pod.get("status"):
             update = Update("pods", {**sync.pod, "status": new_status}, "status")
-        outcome = posted(sync, lifecycle, new_status)
-    if outcome is not lifecycle.posted:
-        lifecycle = replace(lifecycle, posted=outcome)
     return Plan(tuple(sync.actions), update, sync.requeue_at, lifecycle)
 
 

@@ -4,10 +4,9 @@ All of it is frozen and hashable, as `Plan.memory` must be. `status.py` derives 
 """
 
 from dataclasses import dataclass, field
-from typing import Literal, NamedTuple
+from typing import Literal
 
 from quorate.kube.clock import Duration, Instant
-from quorate.simulator.runtime.plan import Obj
 
 State = Literal["waiting", "running", "terminated"]
 
@@ -84,18 +83,6 @@ class Container:
         return self.state != "waiting" or self.last_termination is not None
 
 
-class Posted(NamedTuple):
-    """The status at the end of a sync, and the pod's spec and annotations then.
-
-    `settled`: nothing happens to the pod until one of them changes.
-    """
-
-    spec: Obj
-    annotations: Obj | None
-    status: Obj
-    settled: bool
-
-
 @dataclass(frozen=True, slots=True)
 class PodLifecycle:
     """A pod on its node.
@@ -108,7 +95,6 @@ class PodLifecycle:
     phase, reason, message                  set once it is Failed or Succeeded
     resize, resized_at                      "Deferred", "Infeasible", or "InProgress" until that time; "": there is none
     announced_images                        images with a Pulling event already
-    posted                                  the outcome of the last sync; it only saves work (posted.py)
     """
 
     uid: str
@@ -127,7 +113,6 @@ class PodLifecycle:
     resize: str = ""
     resized_at: Instant | None = None
     announced_images: frozenset[str] = field(default=frozenset())
-    posted: Posted | None = field(default=None, compare=False, repr=False)
 
     @property
     def all_started(self) -> bool:

@@ -15,7 +15,6 @@ from quorate.simulator.nodes.simulated.mounts import config_problem, find_unatta
 from quorate.simulator.nodes.simulated.needs import needs_of
 from quorate.simulator.nodes.simulated.node import address_of
 from quorate.simulator.nodes.simulated.peers import find_peers
-from quorate.simulator.nodes.simulated.posted import is_current
 from quorate.simulator.nodes.simulated.recover import recover
 from quorate.simulator.nodes.simulated.resize import requested_resize
 from quorate.simulator.nodes.simulated.sync import Idle, Snapshot
@@ -31,10 +30,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
         return None
     uid = pod["metadata"]["uid"]
     lifecycle: PodLifecycle | None = memory if isinstance(memory, PodLifecycle) and memory.uid == uid else None
-    last = lifecycle.posted if lifecycle is not None else None
-    is_posted = last is not None and is_current(last, pod, node)
-    settled = is_posted and last is not None and last.settled and last.annotations is pod["metadata"].get("annotations")
-    if settled or is_unreachable(node):
+    if is_unreachable(node):
         return Idle(lifecycle)
     if lifecycle is None and "startTime" in (pod.get("status") or ()):
         lifecycle = recover(pod, 0)
@@ -49,14 +45,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
     if lifecycle is not None and lifecycle.all_started:
         resize = requested_resize(reader, pod, node)
         return Snapshot(
-            pod,
-            node,
-            lifecycle,
-            address=lifecycle.address,
-            peers=peers,
-            call_errors=call_errors,
-            resize=resize,
-            is_posted=is_posted,
+            pod, node, lifecycle, address=lifecycle.address, peers=peers, call_errors=call_errors, resize=resize
         )
     allocations = reader.view(NodeAllocations)
     address = lifecycle.address if lifecycle is not None else ""
@@ -82,8 +71,6 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
         unattached_volumes,
         peers,
         call_errors,
-        None,
-        is_posted,
     )
 
 

@@ -35,7 +35,6 @@ class Snapshot:
     peers                the number of pods of its workload, itself included, that it finds by name; 0 if it needs none
     call_errors          (URL, what the client logs) of the calls that fail; calls.PEERS stands for those to its peers
     resize               None: its containers have the resources of its spec
-    is_posted            it has the status that follows from `lifecycle`
     """
 
     pod: Obj
@@ -50,12 +49,11 @@ class Snapshot:
     peers: int = 0
     call_errors: tuple[tuple[str, str], ...] = ()
     resize: Resize | None = None
-    is_posted: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Idle:
-    """In place of a snapshot while nothing happens to a pod: its kubelet is stopped, or it has settled."""
+    """In place of a snapshot while nothing happens to a pod: its kubelet is stopped."""
 
     lifecycle: PodLifecycle | None
 
