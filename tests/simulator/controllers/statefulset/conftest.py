@@ -12,7 +12,6 @@ from quorate.kube.indexer import Indexer
 from quorate.kube.ports import Writer
 from quorate.kube.times import time_text
 from quorate.simulator.controllers.statefulset import CONTROLLERS
-from quorate.simulator.controllers.statefulset.snapshot import Memory
 from quorate.simulator.runtime.executor import PlanExecutor
 from quorate.simulator.runtime.plan import Action, Create, Delete, Patch, Plan, RecordEvent, Ref, Subresource, Update
 from quorate.simulator.runtime.recorder import EventRecorder
@@ -168,23 +167,13 @@ class Stage:
     # Controller
 
     def sync(self) -> Plan:
-        """Return the next plan without executing it. Of its memory only the collision count is left; None for none."""
-        return self._checked_plan()[0]
-
-    def _checked_plan(self) -> tuple[Plan, Memory | None]:
-        """Return the next plan and its memory. What is remembered of the last snapshot must not change the plan."""
-        plan, memory = self._plan(self.memory)
-        assert plan == self._plan(self.memory and Memory(self.memory.collisions))[0]
-        return plan, memory
-
-    def _plan(self, memory: Memory | None) -> tuple[Plan, Memory | None]:
-        plan = CONTROLLER.decide(CONTROLLER.take_snapshot(self.cache, ("default", "web"), memory), self.now)
-        remembered: Any = plan.memory
-        return replace(plan, memory=(remembered and remembered.collisions) or None), remembered
+        """Return the next plan without executing it."""
+        return CONTROLLER.decide(CONTROLLER.take_snapshot(self.cache, ("default", "web"), self.memory), self.now)
 
     def step(self) -> Plan:
         """Execute the next plan as the controller's runner does."""
-        plan, self.memory = self._checked_plan()
+        plan = self.sync()
+        self.memory = plan.memory
         self._executor.execute(plan, self.now)
         status, meta = self.status, self.stateful_set["metadata"]
         assert status.get("observedGeneration", 0) <= meta["generation"]

@@ -17,33 +17,25 @@ from quorate.simulator.controllers.adoption import adopt, claim_objects
 from quorate.simulator.controllers.history import template_of
 from quorate.simulator.controllers.statefulset import replicas, revisions, rolling, status
 from quorate.simulator.controllers.statefulset.names import PODS, REVISIONS, pod_name
-from quorate.simulator.controllers.statefulset.observed import belongs_to
 from quorate.simulator.controllers.statefulset.pods import Replica, desired_ordinals, new_pod
 from quorate.simulator.controllers.statefulset.replicas import SyncContext, delete
 from quorate.simulator.controllers.statefulset.revisions import History
-from quorate.simulator.controllers.statefulset.snapshot import Memory, Snapshot
+from quorate.simulator.controllers.statefulset.snapshot import Snapshot, belongs_to
 from quorate.simulator.runtime.plan import NOTHING, Action, Batch, Obj, Plan
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:
-    stateful_set, idle_status = snapshot.stateful_set, snapshot.idle_status
-    if idle_status is not None:
-        return Plan(
-            (), status.write(stateful_set, idle_status), None, Memory(0, snapshot, snapshot.history, idle_status)
-        )
-    selected = snapshot.revisions.selected
+    stateful_set, selected = snapshot.stateful_set, snapshot.revisions
     terminating = is_terminating(stateful_set)
     orphans = [revision for revision in selected if controller_of(revision) is None]
     if terminating and orphans:
         return NOTHING  # A terminating set cannot adopt its revisions.
     if not terminating and (orphans or snapshot.unclaimed):
-        return Plan(_adopt_and_release(stateful_set, orphans, snapshot.unclaimed), memory=Memory(snapshot.collisions))
-    history = snapshot.history or revisions.get_revisions(
-        stateful_set, selected, snapshot.revisions.new_name, snapshot.collisions
-    )
+        return Plan(_adopt_and_release(stateful_set, orphans, snapshot.unclaimed), memory=snapshot.collisions or None)
+    history = revisions.get_revisions(stateful_set, selected, snapshot.new_name, snapshot.collisions)
     if history.write is not None and not terminating:
-        return Plan((history.write,), memory=Memory(history.collisions))
-    replicas, requeue_at = snapshot.observed.replicas, None
+        return Plan((history.write,), memory=history.collisions or None)
+    replicas, requeue_at = snapshot.replicas, None
     min_ready = stateful_set["spec"].get("minReadySeconds")
     if min_ready:
         replicas = [_as_of(replica, min_ready, now) for replica in replicas]
@@ -71,7 +63,7 @@ def _update_status_only(
     actions = [] if history.write is None else [history.write]
     actions += _truncate_history(snapshot, history)
     status_update = status.write(snapshot.stateful_set, _new_status(snapshot.stateful_set, history, replicas, 0))
-    return Plan(tuple(actions), status_update, requeue_at, Memory(0, snapshot, history))
+    return Plan(tuple(actions), status_update, requeue_at)
 
 
 def _update_stateful_set(
@@ -80,7 +72,7 @@ def _update_stateful_set(
     stateful_set = snapshot.stateful_set
     context = SyncContext(
         stateful_set,
-        snapshot.observed.claims,
+        snapshot.claims,
         snapshot.foreign_pods,
         partial(_build_pod, stateful_set, history),
         desired_ordinals(stateful_set),
@@ -94,8 +86,7 @@ def _update_stateful_set(
     if old_revisions:
         batches.insert(0, (tuple(old_revisions),))
     unsaved = failed or (status_update is not None and snapshot.collisions)
-    idle = not (batches or outdated or failed or snapshot.collisions) and _stays_idle(context, desired)
-    memory = Memory(history.collisions if unsaved else 0, snapshot, history, new_status if idle else None)
+    memory = history.collisions if unsaved and history.collisions else None
     if not outdated:
         return Plan((), status_update, requeue_at, memory, batches=tuple(batches), retry=failed)
     # After an error the remaining pods still count as current.
@@ -108,16 +99,6 @@ def _update_stateful_set(
         batches=tuple(batches),
         status_on_error=status_on_error or "none",
     )
-
-
-def _stays_idle(context: SyncContext, desired: Sequence[Replica]) -> bool:
-    """Whether neither time nor the set's own status can give it something to do.
-
-    The revision of a missing replica may follow from the status. An ordered set does not get past such a replica.
-    """
-    if context.stateful_set["spec"].get("minReadySeconds"):
-        return False
-    return context.ordered or all(replica.pod is not None for replica in desired)
 
 
 def _desired_and_condemned(
@@ -203,5 +184,5 @@ def _new_status(stateful_set: Obj, history: History, replicas: Sequence[Replica]
 
 
 def _truncate_history(snapshot: Snapshot, history: History) -> list[Action]:
-    running = (replica.revision for replica in snapshot.observed.replicas)
-    return revisions.truncate_history(snapshot.stateful_set, snapshot.revisions.selected, history, running)
+    running = (replica.revision for replica in snapshot.replicas)
+    return revisions.truncate_history(snapshot.stateful_set, snapshot.revisions, history, running)

@@ -18,7 +18,6 @@ class Replica(NamedTuple):
 
     ready       Running and Ready
     available   Ready for minReadySeconds
-    consistent  ready, not terminating, and known to have the right identity, volumes and owners of its claims
     """
 
     pod: Obj | None
@@ -29,11 +28,6 @@ class Replica(NamedTuple):
     terminating: bool = False
     ready: bool = False
     available: bool = False
-    consistent: bool = False
-
-    def has_state_of(self, other: "Replica") -> bool:
-        """Whether all fields but the pod itself are equal."""
-        return self[1:] == other[1:]
 
     @property
     def created(self) -> bool:

@@ -78,8 +78,6 @@ def run_for_all(
 
 def process_replica(context: SyncContext, replica: Replica) -> Step:
     """Create, replace, wait for or update a desired replica (processReplica)."""
-    if replica.consistent and replica.available:
-        return DONE
     stateful_set = context.stateful_set
     if replica.finished:
         deletions = [] if replica.terminating else [delete(stateful_set, replica)]
