@@ -26,7 +26,6 @@ def owners(obj: Obj) -> list[str]:
 def compare(indexer: Indexer, model: dict[tuple[str, str, str], Obj], resource: str) -> None:
     objects = [model[key] for key in sorted(model)]
     own = [obj for obj in objects if obj["kind"] == resource]
-    assert indexer.populated == {obj["kind"] for obj in objects}
     assert (list(indexer.list(resource)), indexer.count(resource)) == (own, len(own))
     assert list(indexer.list(resource, "a")) == [obj for obj in own if obj["metadata"]["namespace"] == "a"]
     for value in VALUES:
@@ -40,7 +39,7 @@ def compare(indexer: Indexer, model: dict[tuple[str, str, str], Obj], resource: 
 def test_lists_and_indexes_equal_a_scan(steps: list) -> None:
     indexer, model = Indexer(), dict[tuple[str, str, str], Obj]()
     for resource in RESOURCES:
-        indexer.add_index(resource, "tag", tags, ("spec", "tags"))
+        indexer.add_index(resource, "tag", tags)
     for number, (verb, key, values) in enumerate(steps):
         old = model.get(key)
         new = {

@@ -54,26 +54,16 @@ def pod_claims(pod: Obj) -> Iterable[str]:
     return [f"{namespace}/{name}" for name in claim_names(pod)]
 
 
-Definition = tuple[IndexFunc, tuple[str, ...]]
-"""The function of an index, and the path of the part that it reads (see contract.controller.Index)."""
-
-COMMON_INDEXES: dict[str, Definition] = {
-    "owner": (controller_uids, ("metadata", "ownerReferences")),
-    "owners": (owner_uids, ("metadata", "ownerReferences")),
-    "uid": (own_uid, ("metadata", "uid")),
-}
+COMMON_INDEXES: dict[str, IndexFunc] = {"owner": controller_uids, "owners": owner_uids, "uid": own_uid}
 """Indexes of every resource. They also work across all resources: `indexed("*", "uid", uid)`."""
 
-POD_INDEXES: dict[str, Definition] = {
-    "node": (pod_node, ("spec", "nodeName")),
-    "claim": (pod_claims, ("spec", "volumes")),
-}
+POD_INDEXES: dict[str, IndexFunc] = {"node": pod_node, "claim": pod_claims}
 
 
 def check_indexable(resource: str, obj: Obj) -> None:
     """Raise now what these indexes would raise for a malformed object when they are first read."""
     for definitions in (COMMON_INDEXES, POD_INDEXES) if resource == "pods" else (COMMON_INDEXES,):
-        for values, _ in definitions.values():
+        for values in definitions.values():
             set(values(obj))
 
 
@@ -88,11 +78,10 @@ _NONE: dict[str, Any] = {}
 class _Index:
     """The entries under each value, in order."""
 
-    __slots__ = ("entries", "field", "part", "values")
+    __slots__ = ("entries", "values")
 
-    def __init__(self, values: IndexFunc, reads: tuple[str, ...]) -> None:
+    def __init__(self, values: IndexFunc) -> None:
         self.values = values
-        self.part, self.field = (*reads, "", "")[:2]
         self.entries: dict[str, list[Entry]] = {}
 
     def add(self, entry: Entry, values: Iterable[str]) -> None:
@@ -149,11 +138,10 @@ class _Table:
 
 
 class Indexer:
-    """`populated`: the resources of which there is an object now. It is another set only after it has changed."""
+    """The objects of a cluster, with their indexes and views."""
 
     def __init__(self) -> None:
         self.revision = 0
-        self.populated = frozenset[str]()
         self._tables: dict[str, _Table] = {}
         self._spaces: dict[str, dict[str, Names]] = {}
         """The `spaces` of each table."""
@@ -162,9 +150,9 @@ class Indexer:
         self._views: dict[type, Any] = {}
         self._views_of: dict[str, list[View]] = {}
 
-    def add_index(self, resource: str, name: str, values: IndexFunc, reads: tuple[str, ...] = ()) -> None:
+    def add_index(self, resource: str, name: str, values: IndexFunc) -> None:
         """Add an index over the present and all future objects. A second index of the same name is ignored."""
-        self._definitions.setdefault((resource, name), (values, reads))
+        self._definitions.setdefault((resource, name), values)
 
     def add_view(self, view: type) -> None:
         """Keep a view of this type up to date, starting with the present objects."""
@@ -179,7 +167,7 @@ class Indexer:
     def copy(self) -> "Indexer":
         """Return an Indexer of the same objects, with its own indexes and views."""
         new = Indexer()
-        new.revision, new.populated, new._definitions = self.revision, self.populated, dict(self._definitions)
+        new.revision, new._definitions = self.revision, dict(self._definitions)
         new._views, new._views_of = deepcopy((self._views, self._views_of))
         for resource, table in self._tables.items():
             new._add_table(resource).spaces.update({space: names.copy() for space, names in table.spaces.items()})
@@ -238,8 +226,6 @@ class Indexer:
         elif last is None:
             if names is _NONE:
                 names = table.spaces[namespace] = {}
-                if resource not in self.populated:
-                    self.populated |= {resource}
             elif table.order:
                 table.order.pop(namespace, None)
             names[name] = new
@@ -251,12 +237,6 @@ class Indexer:
         else:
             names[name] = new
             for index in table.indexes:
-                if index.part:
-                    before, after = last.get(index.part), new.get(index.part)
-                    if before is after:
-                        continue
-                    if index.field and before and after and before.get(index.field) is after.get(index.field):
-                        continue
                 index.update((resource, namespace, name, names), last, new)
         for view in table.views:
             view.apply(resource, old, new)
@@ -267,8 +247,6 @@ class Indexer:
         table.order.pop(namespace, None)
         if not names:
             del table.spaces[namespace]
-            if not table.spaces:
-                self.populated -= {resource}
         for index in table.indexes:
             index.remove(entry, index.values(obj))
 
@@ -283,7 +261,7 @@ class Indexer:
         definition = COMMON_INDEXES.get(name) or self._definitions.get((resource, name))
         if definition is None:
             return None
-        index = _Index(*definition)
+        index = _Index(definition)
         tables = {of: self._tables[of] for of in sorted(self._tables) if resource in (of, "*")}
         for of, table in tables.items():
             for space, names in sorted(table.spaces.items()):

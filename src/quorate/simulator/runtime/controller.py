@@ -17,28 +17,20 @@ class Watch:
     """The keys to enqueue when an object of `resource` changes: `keys(reader, old, new)`.
 
     `old` is None for a created object, `new` is None for a deleted one. The reader already holds the change.
-    `only_with`: a resource without whose objects there are no keys, so that `keys` need not be called while there is none.
-    `but`: for "*", which is all resources, one whose changes have no keys.
+    The resource "*" stands for all.
     """
 
     resource: str
     keys: Keys
-    only_with: str = ""
-    but: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class Index:
-    """An index of a resource's objects: `values(obj)` returns the strings under which an object is found.
-
-    `reads`: the path of the only part, besides name and namespace, on which the values depend: ("metadata", "labels"), ("spec",).
-    `values` is not called for an update that leaves that part identical.
-    """
+    """An index of a resource's objects: `values(obj)` returns the strings under which an object is found."""
 
     resource: str
     name: str
     values: Callable[[Obj], Iterable[str]]
-    reads: tuple[str, ...] = ()
 
 
 class View(Protocol):

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from quorate.kube.ports import Writer
 from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.runtime.controller import Controller, Keys, Watch
+from quorate.simulator.runtime.controller import Controller, Keys
 from quorate.simulator.runtime.executor import PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
 from quorate.simulator.runtime.plan import Obj
@@ -25,21 +25,18 @@ class Manager:
     ) -> None:
         self.loop, self.informer = loop, informer
         self.runners: dict[str, Runner] = {}
-        self._watches: dict[str, list[tuple[Runner, Watch]]] = {}
-        self._populated = frozenset[str]()
-        self._active: dict[str, list[tuple[Runner, Keys]]] = {}
-        """The watches that a change of a resource concerns, while there are objects of the resources in `_populated`."""
+        self._watches: dict[str, list[tuple[Runner, Keys]]] = {}
         for controller in controllers:
             if controller.name in self.runners:
                 raise ValueError(f"two controllers are named {controller.name!r}")
             executor = PlanExecutor(controller.name, writer_for(controller), recorder)
             runner = self.runners[controller.name] = Runner(controller, loop, informer, executor)
             for index in controller.indexes:
-                informer.cache.add_index(index.resource, index.name, index.values, index.reads)
+                informer.cache.add_index(index.resource, index.name, index.values)
             for view in controller.views:
                 informer.cache.add_view(view)
             for watch in controller.watches:
-                self._watches.setdefault(watch.resource, []).append((runner, watch))
+                self._watches.setdefault(watch.resource, []).append((runner, watch.keys))
         informer.subscribe(self._on_change)
 
     def start(self) -> None:
@@ -51,26 +48,13 @@ class Manager:
 
     def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
         cache = self.informer.cache
-        if self._populated is not cache.populated:
-            self._populated = cache.populated
-            self._active.clear()
-        watches = self._active.get(resource)
-        if watches is None:
-            watches = self._active[resource] = self._watches_of(resource)
-        for runner, keys in watches:
+        for runner, keys in (*self._watches.get(resource, ()), *self._watches.get("*", ())):
             try:
                 found = keys(cache, old, new)
                 if found:
                     runner.queue.add_all(found)
             except Exception as error:
                 runner.warn_of_watch(resource, new or old or {}, error)
-
-    def _watches_of(self, resource: str) -> list[tuple[Runner, Keys]]:
-        present = self.informer.cache.populated | {"", resource}  # the last object of a resource still has keys
-        watches = (*self._watches.get(resource, ()), *self._watches.get("*", ()))
-        return [
-            (runner, watch.keys) for runner, watch in watches if watch.only_with in present and watch.but != resource
-        ]
 
     @property
     def is_idle(self) -> bool:

@@ -137,5 +137,5 @@ WATCHES = (
 INDEXES = (
     Index("services", "label", service_labels),
     Index("persistentvolumes", "unclaimed", unclaimed_class),
-    Index("persistentvolumes", "claim", volume_claim, reads=("spec",)),
+    Index("persistentvolumes", "claim", volume_claim),
 )

@@ -169,7 +169,7 @@ def _dns(options: UpOptions, world: World, api: WorldApi) -> Iterator["DnsServer
     from quorate.simulator.server.dns_server import DnsServer
 
     for index in INDEXES:
-        world.store.objects.add_index(index.resource, index.name, index.values, index.reads)
+        world.store.objects.add_index(index.resource, index.name, index.values)
     with closing(DnsServer("127.0.0.1", options.dns, api.dns)) as dns_server:
         yield dns_server
 

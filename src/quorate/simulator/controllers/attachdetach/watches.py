@@ -63,8 +63,8 @@ def _relevant_fields(node: Obj) -> tuple[bool, bool, list[str]]:
 
 
 WATCHES = (
-    Watch("pods", pod_changed, only_with=CLAIMS),
+    Watch("pods", pod_changed),
     Watch(CLAIMS, claim_changed),
     Watch(VOLUME_ATTACHMENTS, attachment_changed),
-    Watch("nodes", node_changed, only_with=VOLUME_ATTACHMENTS),
+    Watch("nodes", node_changed),
 )

@@ -7,7 +7,7 @@ from quorate.simulator.runtime.controller import Controller, Watch
 CONTROLLERS: tuple[Controller, ...] = (
     Controller(
         name="crd-controller",
-        watches=(Watch(CRDS, definition_changed), Watch("*", object_deleted, only_with=CRDS)),
+        watches=(Watch(CRDS, definition_changed), Watch("*", object_deleted)),
         take_snapshot=take_snapshot,
         decide=decide,
         expectations="controller",

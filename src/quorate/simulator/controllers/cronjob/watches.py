@@ -13,4 +13,4 @@ def of_job(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     return concerned_keys(reader, old, new, CRON_JOBS, "CronJob")
 
 
-WATCHES = (Watch(CRON_JOBS, own_key), Watch(JOBS, of_job, only_with=CRON_JOBS))
+WATCHES = (Watch(CRON_JOBS, own_key), Watch(JOBS, of_job))

@@ -53,7 +53,7 @@ class Snapshot:
     memory: Memory = BLANK
 
 
-INDEXES = (ORPHAN_PODS, Index(REVISIONS, ORPHAN_REVISIONS, orphan_namespace, reads=("metadata", "ownerReferences")))
+INDEXES = (ORPHAN_PODS, Index(REVISIONS, ORPHAN_REVISIONS, orphan_namespace))
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot | None:

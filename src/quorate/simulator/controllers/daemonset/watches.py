@@ -50,9 +50,4 @@ def of_node(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     return keys
 
 
-WATCHES = (
-    Watch(DAEMONSETS, own_key),
-    Watch(PODS, of_owned, only_with=DAEMONSETS),
-    Watch(REVISIONS, of_owned, only_with=DAEMONSETS),
-    Watch(NODES, of_node, only_with=DAEMONSETS),
-)
+WATCHES = (Watch(DAEMONSETS, own_key), Watch(PODS, of_owned), Watch(REVISIONS, of_owned), Watch(NODES, of_node))

@@ -29,7 +29,7 @@ class Snapshot:
     name_conflict: Obj | None = None
 
 
-INDEXES = (Index(REPLICA_SETS, ORPHANS, orphan_namespace, reads=("metadata", "ownerReferences")),)
+INDEXES = (Index(REPLICA_SETS, ORPHANS, orphan_namespace),)
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:

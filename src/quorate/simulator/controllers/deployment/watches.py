@@ -36,4 +36,4 @@ def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     return () if left else (key_of(owner),)
 
 
-WATCHES = (Watch(DEPLOYMENTS, own_key), Watch(REPLICA_SETS, of_replica_set), Watch(PODS, of_pod, only_with=DEPLOYMENTS))
+WATCHES = (Watch(DEPLOYMENTS, own_key), Watch(REPLICA_SETS, of_replica_set), Watch(PODS, of_pod))

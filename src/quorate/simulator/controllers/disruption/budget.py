@@ -133,7 +133,7 @@ def budget_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]
 
 CONTROLLER = Controller(
     name="disruption-controller",
-    watches=(Watch(BUDGETS, budget_changed), Watch("pods", pod_changed, only_with=BUDGETS)),
+    watches=(Watch(BUDGETS, budget_changed), Watch("pods", pod_changed)),
     take_snapshot=take_snapshot,
     decide=decide,
     views=(PodsByLabel, BudgetSelectors),

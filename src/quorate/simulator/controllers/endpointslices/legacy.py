@@ -134,6 +134,6 @@ def service_or_endpoints_changed(_: Reader, old: Obj | None, new: Obj | None) ->
 
 WATCHES = (
     Watch("services", service_or_endpoints_changed),
-    Watch("pods", pod_changed, only_with="services"),
+    Watch("pods", pod_changed),
     Watch("endpoints", service_or_endpoints_changed),
 )

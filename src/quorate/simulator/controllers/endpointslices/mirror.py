@@ -126,9 +126,7 @@ def _write_slice(endpoints: Obj, endpoint_slice: Obj | None, group: Group, slice
     return Update(SLICES, {**endpoint_slice, **body, "metadata": {**endpoint_slice["metadata"], **metadata}})
 
 
-SERVICE_INDEX = Index(
-    SLICES, "mirrored-service", partial(service_index_values, manager=MANAGER), reads=("metadata", "labels")
-)
+SERVICE_INDEX = Index(SLICES, "mirrored-service", partial(service_index_values, manager=MANAGER))
 
 
 def endpoints_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

@@ -82,9 +82,7 @@ def service_index_values(endpoint_slice: Obj, manager: str) -> Iterable[str]:
     return (f"{endpoint_slice['metadata']['namespace']}/{labels[SERVICE_NAME]}",)
 
 
-SERVICE_INDEX = Index(
-    SLICES, "endpointslice-service", partial(service_index_values, manager=MANAGER), reads=("metadata", "labels")
-)
+SERVICE_INDEX = Index(SLICES, "endpointslice-service", partial(service_index_values, manager=MANAGER))
 
 
 def _same_endpoint(old: Obj, new: Obj) -> bool:
@@ -144,6 +142,6 @@ def services_of_slice(manager: str, _: Reader, old: Obj | None, new: Obj | None)
 
 WATCHES = (
     Watch("services", service_changed),
-    Watch("pods", pod_changed, only_with="services"),
+    Watch("pods", pod_changed),
     Watch(SLICES, partial(services_of_slice, MANAGER)),
 )

@@ -7,7 +7,7 @@ from quorate.simulator.runtime.controller import Controller, Watch
 CONTROLLERS: tuple[Controller, ...] = (
     Controller(
         name="garbage-collector-controller",
-        watches=(Watch("*", object_changed, but="events"),),
+        watches=(Watch("*", object_changed),),
         take_snapshot=take_snapshot,
         decide=decide,
         user="system:serviceaccount:kube-system:generic-garbage-collector",

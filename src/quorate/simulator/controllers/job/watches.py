@@ -54,5 +54,5 @@ def uncounted_pods(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
     return [key_of(p) for p in pods if is_tracked(p)]
 
 
-WATCHES = (Watch(JOBS, own_key), Watch(PODS, of_pod, only_with=JOBS))
+WATCHES = (Watch(JOBS, own_key), Watch(PODS, of_pod))
 ORPHAN_WATCHES = (Watch(PODS, orphan_pod), Watch(JOBS, uncounted_pods))

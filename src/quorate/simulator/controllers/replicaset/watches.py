@@ -15,12 +15,12 @@ BY_LABEL = "by-selected-label"
 
 
 def watches(workload: WorkloadKind) -> tuple[Watch, ...]:
-    return Watch(workload.resource, own_key), Watch(PODS, partial(of_pod, workload), only_with=workload.resource)
+    return Watch(workload.resource, own_key), Watch(PODS, partial(of_pod, workload))
 
 
 def index(workload: WorkloadKind) -> Index:
     """Return the index that finds ReplicaSets by a label that they select."""
-    return Index(workload.resource, BY_LABEL, partial(_index_values, workload), reads=("spec", "selector"))
+    return Index(workload.resource, BY_LABEL, partial(_index_values, workload))
 
 
 def _index_values(workload: WorkloadKind, replica_set: Obj) -> Iterable[str]:

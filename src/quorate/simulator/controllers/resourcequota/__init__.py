@@ -8,7 +8,7 @@ from quorate.simulator.runtime.controller import Controller, Watch
 CONTROLLERS = (
     Controller(
         name="resourcequota-controller",
-        watches=(Watch("*", quota_keys, only_with="resourcequotas"),),
+        watches=(Watch("*", quota_keys),),
         take_snapshot=take_snapshot,
         decide=decide,
         views=(QuotaUsage,),

@@ -76,8 +76,8 @@ def orphan_parent(pod: Obj) -> Iterable[str]:
 
 INDEXES = (
     Index(CLAIMS, CLAIMS_BY_PREFIX, _prefix_of),
-    Index(PODS, ORPHAN_PODS, orphan_parent, reads=("metadata", "ownerReferences")),
-    Index(REVISIONS, ORPHAN_REVISIONS, orphan_namespace, reads=("metadata", "ownerReferences")),
+    Index(PODS, ORPHAN_PODS, orphan_parent),
+    Index(REVISIONS, ORPHAN_REVISIONS, orphan_namespace),
 )
 
 

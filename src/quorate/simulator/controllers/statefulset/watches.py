@@ -42,4 +42,4 @@ def of_revision(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
     return () if stateful_set is None or is_terminating(stateful_set) else (key_of(stateful_set),)
 
 
-WATCHES = (Watch(STATEFULSETS, own_key), Watch(PODS, of_pod, only_with=STATEFULSETS), Watch(REVISIONS, of_revision))
+WATCHES = (Watch(STATEFULSETS, own_key), Watch(PODS, of_pod), Watch(REVISIONS, of_revision))

@@ -56,8 +56,8 @@ CONTROLLER = Controller(
     name="volumeattributesclass-protection-controller",
     watches=(
         Watch(CLASSES, class_changed),
-        Watch("persistentvolumeclaims", user_changed, only_with=CLASSES),
-        Watch("persistentvolumes", user_changed, only_with=CLASSES),
+        Watch("persistentvolumeclaims", user_changed),
+        Watch("persistentvolumes", user_changed),
     ),
     take_snapshot=take_class_snapshot,
     decide=decide,

@@ -93,10 +93,7 @@ def _uses_claim(pod: Obj, claim: Obj) -> bool:
 
 CLAIMS = Controller(
     name="pvc-protection-controller",
-    watches=(
-        Watch("persistentvolumeclaims", claim_changed),
-        Watch("pods", pod_changed, only_with="persistentvolumeclaims"),
-    ),
+    watches=(Watch("persistentvolumeclaims", claim_changed), Watch("pods", pod_changed)),
     take_snapshot=take_claim_snapshot,
     decide=decide,
     user="system:serviceaccount:kube-system:pvc-protection-controller",

@@ -105,7 +105,7 @@ def _free_in_class(volume: Obj) -> Iterable[str]:
     return () if volume["spec"].get("claimRef") else (storage_class_name(volume),)
 
 
-RESERVED_FOR_CLAIM = Index("persistentvolumes", "binder-reserved", _reserved_for, reads=("spec",))
+RESERVED_FOR_CLAIM = Index("persistentvolumes", "binder-reserved", _reserved_for)
 FREE_IN_CLASS = Index("persistentvolumes", "binder-free", _free_in_class)
 
 

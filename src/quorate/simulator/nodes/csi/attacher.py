@@ -127,8 +127,8 @@ CONTROLLER = Controller(
     name="csi-attacher",
     watches=(
         Watch(VOLUME_ATTACHMENTS, attachment_changed),
-        Watch("persistentvolumeclaims", annotations_changed, only_with=VOLUME_ATTACHMENTS),
-        Watch("persistentvolumes", annotations_changed, only_with=VOLUME_ATTACHMENTS),
+        Watch("persistentvolumeclaims", annotations_changed),
+        Watch("persistentvolumes", annotations_changed),
     ),
     indexes=(Index(VOLUME_ATTACHMENTS, ATTACHMENTS_BY_VOLUME, by_volume),),
     take_snapshot=take_snapshot,

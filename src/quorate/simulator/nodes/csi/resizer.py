@@ -212,10 +212,7 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
 
 CONTROLLER = Controller(
     name=RESIZER,
-    watches=(
-        Watch("persistentvolumeclaims", claim_changed),
-        Watch("pods", pod_changed, only_with="persistentvolumeclaims"),
-    ),
+    watches=(Watch("persistentvolumeclaims", claim_changed), Watch("pods", pod_changed)),
     take_snapshot=take_snapshot,
     decide=decide,
     user="system:serviceaccount:kube-system:csi-resizer",

@@ -43,11 +43,7 @@ def _attachment_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterab
 
 KUBELET = Controller(
     name="kubelet",
-    watches=(
-        Watch("pods", _pod_keys),
-        Watch("nodes", _node_keys, only_with="pods"),
-        Watch(VOLUME_ATTACHMENTS, _attachment_keys),
-    ),
+    watches=(Watch("pods", _pod_keys), Watch("nodes", _node_keys), Watch(VOLUME_ATTACHMENTS, _attachment_keys)),
     take_snapshot=take_snapshot,
     decide=decide,
     views=(NodeAllocations, VolumeDrivers),

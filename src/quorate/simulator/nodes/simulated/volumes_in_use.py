@@ -71,7 +71,7 @@ def node_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 CONTROLLER = Controller(
     name="kubelet-volumes",
-    watches=(Watch("pods", pod_keys, only_with="persistentvolumes"), Watch("nodes", node_keys)),
+    watches=(Watch("pods", pod_keys), Watch("nodes", node_keys)),
     take_snapshot=take_snapshot,
     decide=decide,
     views=(VolumeDrivers,),

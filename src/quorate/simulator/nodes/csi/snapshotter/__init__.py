@@ -12,10 +12,7 @@ CONTROLLERS: tuple[Controller, ...] = (
     Controller(
         name="snapshot-controller",
         watches=WATCHES,
-        indexes=(
-            Index(SNAPSHOTS, OF_CLAIM, by_claim),
-            Index("persistentvolumeclaims", RESTORING, by_restored, reads=("spec",)),
-        ),
+        indexes=(Index(SNAPSHOTS, OF_CLAIM, by_claim), Index("persistentvolumeclaims", RESTORING, by_restored)),
         take_snapshot=take_snapshot,
         decide=decide,
         backoff=RETRY_BACKOFF,

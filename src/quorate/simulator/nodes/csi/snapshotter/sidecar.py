@@ -210,7 +210,7 @@ def content_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key
 CONTROLLER = Controller(
     name="csi-snapshotter",
     watches=(Watch(CONTENTS, content_changed),),
-    indexes=(Index("persistentvolumes", HANDLE, by_handle, reads=("spec",)),),
+    indexes=(Index("persistentvolumes", HANDLE, by_handle),),
     take_snapshot=take_snapshot,
     decide=decide,
     user="system:serviceaccount:kube-system:csi-snapshotter",
