@@ -5,12 +5,14 @@ it stays true if a client changes the object later, and it is the same in every 
 """
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from functools import wraps
+from typing import Any, ParamSpec, TypeVar
 
 import orjson
 
 from quorate.kube.json_bytes import trimmed
 
+P = ParamSpec("P")
 T = TypeVar("T")
 
 MAX_BYTES = 256 * 1024
@@ -35,23 +37,24 @@ class _Contents:
         self.entries[trimmed(text)] = entry
 
 
-class ValidContents(_Contents):
-    """The decoded values in which one validation has found no errors."""
+def skipping_valid(validate: Callable[P, list[T]]) -> Callable[P, list[T]]:
+    """Wrap a pure validation of decoded values: arguments in which it once found no errors are skipped."""
+    valid = _Contents()
 
-    __slots__ = ()
-
-    def errors(self, content: Any, validate: Callable[..., list[T]], *arguments: Any) -> list[T]:
-        """Return `validate(*arguments)`. `content` holds everything that decides whether there are errors."""
+    @wraps(validate)
+    def run(*arguments: P.args, **named: P.kwargs) -> list[T]:
         try:
-            text = orjson.dumps(content, option=_PLAIN)
+            text = orjson.dumps((arguments, named), option=_PLAIN)
         except TypeError:
-            return validate(*arguments)
-        if text in self.entries:
+            return validate(*arguments, **named)
+        if text in valid.entries:
             return []
-        errors = validate(*arguments)
+        errors = validate(*arguments, **named)
         if not errors and len(text) <= MAX_BYTES:
-            self.add(text, None)
+            valid.add(text, None)
         return errors
+
+    return run
 
 
 def skipping_unchanged(change: Callable[..., Any]) -> Callable[..., Any]:

@@ -10,41 +10,11 @@ from hypothesis import strategies as st
 from quorate.kube import names
 from quorate.kube.decode_scalars import SCALARS, FastPathError
 from quorate.kube.times import micro_time_text, parse_time
-from quorate.simulator.apiserver.defaults import default
-from quorate.simulator.apiserver.validation import claim_specs, persistentvolume, pod, texts, workloads
+from quorate.simulator.apiserver.validation import texts, workloads
 from quorate.simulator.apiserver.validation.endpointslice import special_errors
 
 Obj = dict[str, Any]
-NAMES = st.sampled_from(["", "a", "web-0-scratch", "a.b", "A", "a" * 250])
-CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 OCTETS = st.sampled_from(["0", "1", "00", "01", "99", "127", "169", "199", "224", "249", "254", "255", "256", "", "٣"])
-
-
-@given(st.lists(st.tuples(st.sampled_from(["web-0", "a" * 250]), NAMES, NAMES, NAMES), min_size=2), st.booleans())
-def test_pods_of_a_template(pods: list[tuple[str, str, str, str]], has_ephemeral: bool) -> None:
-    for name, hostname, node, claim in [("web-0", "a", "a", "a"), *pods]:
-        volumes: list[Obj] = [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}]
-        if has_ephemeral:
-            volumes.append({"name": "scratch", "ephemeral": {"volumeClaimTemplate": {"spec": CLAIM}}})
-        container = {"name": "c", "image": "i", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
-        spec = {"containers": [container], "volumes": volumes, "hostname": hostname, "nodeName": node}
-        obj = default("pods", {"metadata": {"name": name}, "spec": spec})
-        assert pod.validate(obj) == pod._spec(obj["spec"], name)
-
-
-@given(st.lists(st.tuples(NAMES, NAMES), min_size=2))
-def test_claims_and_volumes_of_a_template(cases: list[tuple[str, str]]) -> None:
-    for name, storage_class in [("a", "a"), *cases]:
-        claim = {**CLAIM, "volumeName": name, "storageClassName": storage_class}
-        assert claim_specs.claim_spec(claim, "spec") == claim_specs._claim_spec(claim, "spec")
-        volume = {
-            "accessModes": ["ReadWriteOnce"],
-            "capacity": {"storage": "1Gi"},
-            "claimRef": {"name": name},
-            "csi": {"driver": "d", "volumeHandle": name},
-            "storageClassName": storage_class,
-        }
-        assert persistentvolume.validate({"spec": volume}) == persistentvolume._spec(volume)
 
 
 COUNTS = ("replicas", "readyReplicas", "availableReplicas", "updatedReplicas", "observedGeneration")

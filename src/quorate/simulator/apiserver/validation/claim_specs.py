@@ -3,7 +3,7 @@
 (Kubernetes: pkg/apis/core/validation, ValidatePersistentVolumeClaimSpec.)
 """
 
-from quorate.kube.contents import ValidContents
+from quorate.kube.contents import skipping_valid
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -21,7 +21,6 @@ ACCESS_MODES = ("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOnce
 VOLUME_MODES = ("Block", "Filesystem")
 SINGLE_POD = "ReadWriteOncePod"
 _NAMED = ("apiGroup", "kind", "name")
-_VALID_SPECS = ValidContents()
 
 
 def access_modes(field: str, modes: list[str]) -> list[FieldError]:
@@ -39,13 +38,9 @@ def volume_mode(field: str, mode: str | None) -> list[FieldError]:
     return [not_supported(field, mode, VOLUME_MODES)] if mode is not None and mode not in VOLUME_MODES else []
 
 
+@skipping_valid
 def claim_spec(spec: Obj, at: str) -> list[FieldError]:
     """Validate the spec of a claim. `at`: its path, e.g. "spec" or "spec.volumeClaimTemplates[0].spec"."""
-    # The claims of a template differ in their volume, for whose name there is no rule.
-    return _VALID_SPECS.errors({**spec, "volumeName": ""}, _claim_spec, spec, at)
-
-
-def _claim_spec(spec: Obj, at: str) -> list[FieldError]:
     modes: list[str] = spec.get("accessModes") or []
     errors: list[FieldError] = []
     if not modes:

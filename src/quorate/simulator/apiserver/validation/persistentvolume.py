@@ -3,7 +3,6 @@
 (Kubernetes: pkg/apis/core/validation, ValidatePersistentVolume and ValidatePersistentVolumeUpdate.)
 """
 
-from quorate.kube.contents import ValidContents
 from quorate.simulator.apiserver.validation.claim_specs import access_modes, class_name, volume_mode
 from quorate.simulator.apiserver.validation.diff import diff_text
 from quorate.simulator.apiserver.validation.errors import (
@@ -45,19 +44,10 @@ SOURCES = (
     "csi",
 )
 """Volume sources in the order in which Kubernetes checks them: only the first may be set."""
-_VALID_SPECS = ValidContents()
 
 
 def validate(obj: Obj) -> list[FieldError]:
     spec: Obj = obj.get("spec") or {}
-    # Provisioned volumes differ in their claim, for which there is no rule, and in their handle, which only has to be set.
-    shared, csi = {**spec, "claimRef": None}, spec.get("csi")
-    if csi and csi.get("volumeHandle"):
-        shared["csi"] = {**csi, "volumeHandle": "any"}
-    return _VALID_SPECS.errors(shared, _spec, spec)
-
-
-def _spec(spec: Obj) -> list[FieldError]:
     modes: list[str] = spec.get("accessModes") or []
     errors: list[FieldError] = [] if modes else [required("spec.accessModes")]
     errors += access_modes("spec.accessModes", modes)

@@ -1,7 +1,6 @@
 """Validation of Pod (core/validation, ValidatePodCreate and its siblings)."""
 
-from quorate.kube.contents import ValidContents
-from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
+from quorate.kube.contents import skipping_valid
 from quorate.simulator.apiserver.validation.containers import image_whitespace
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden
 from quorate.simulator.apiserver.validation.pod_annotations import (
@@ -17,7 +16,6 @@ from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "pods"
 _ANNOTATIONS = "metadata.annotations"
-_VALID_SPECS = ValidContents()
 
 
 def validate(obj: Obj) -> list[FieldError]:
@@ -63,29 +61,10 @@ def _full_validation(obj: Obj) -> list[FieldError]:
     """Validate a Pod, new or updated."""
     spec = obj.get("spec") or {}
     errors = pod_annotations(_ANNOTATIONS, obj["metadata"].get("annotations"), spec)
-    name, shared = obj["metadata"].get("name") or "", _shared_part(spec)
-    return errors + (_spec(spec, name) if shared is None else _VALID_SPECS.errors(shared, _spec, spec, name))
+    return errors + _spec(spec, obj["metadata"].get("name") or "")
 
 
-def _shared_part(spec: Obj) -> Obj | None:
-    """Return the spec without the names in which the pods of a template differ: hostname, node and claims.
-
-    None if they matter: if one is invalid, or if the name of a claim follows from that of the pod.
-    """
-    hostname, node = spec.get("hostname"), spec.get("nodeName")
-    if (hostname and dns1123_label_errors(hostname)) or (node and dns1123_subdomain_errors(node)):
-        return None
-    volumes = []
-    for volume in spec.get("volumes") or ():
-        if "ephemeral" in volume:
-            return None
-        claim = volume.get("persistentVolumeClaim")
-        if claim and claim.get("claimName"):
-            volume = {**volume, "persistentVolumeClaim": {**claim, "claimName": "any"}}
-        volumes.append(volume)
-    return {**spec, "hostname": "", "nodeName": "", "volumes": volumes}
-
-
+@skipping_valid
 def _spec(spec: Obj, name: str) -> list[FieldError]:
     errors = pod_spec("spec", spec, name, in_pod=True)
     if not spec.get("serviceAccountName"):
