@@ -81,16 +81,7 @@ def deploy(
     for application in applications:
         application.start()
     _wait_until_serving(world, applications, nodes)
-    return DeployedWorld(checkpoint_of(world, applications), tuple(specs), tuple(warnings))
-
-
-def checkpoint_of(world: World, applications: list[SimulatedApplication]) -> Deployed:
-    unchanging = [
-        part
-        for a in applications
-        for part in (a.spec, a.spec.rules, *a.spec.workloads, *a.spec.members, *a.unavailabilities)
-    ]
-    return world.checkpoint((world, applications), *unchanging)
+    return DeployedWorld(Checkpoint((world, applications)), tuple(specs), tuple(warnings))
 
 
 def _applications(created: list[Manifest], judgement: Judgement) -> list[Application]:

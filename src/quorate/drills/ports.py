@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.ports import Reader, Writer
-from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.random_streams import RandomStreams
 from quorate.simulator.runtime.plan import Obj
@@ -44,8 +43,6 @@ class World(Protocol):
         It must be a bound method, as worlds are pickled.
         """
         ...
-
-    def checkpoint(self, state: T, *immutable: object) -> Checkpoint[T]: ...
 
     def run_for(self, duration: Duration) -> None: ...
 

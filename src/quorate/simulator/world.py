@@ -10,7 +10,7 @@ The same seed and the same calls give the same world, byte for byte. A world can
 import pickle
 from collections.abc import Callable, Iterable
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from quorate.kube.clock import MILLISECOND, Clock, Duration, Instant
 from quorate.kube.indexer import key_of
@@ -38,8 +38,6 @@ from quorate.simulator.world_config import WorldConfig
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.handler import RequestHandler
-
-T = TypeVar("T")
 
 
 class World:
@@ -140,18 +138,7 @@ class World:
 
     def fork(self) -> "World":
         """Return an independent copy of the world in its current state."""
-        return self.checkpoint(self).load()
-
-    def checkpoint(self, state: T, *immutable: object) -> Checkpoint[T]:
-        """Return a checkpoint of a state that holds this world. Its copies share the committed objects, and `immutable`."""
-        objects = self.store.objects
-        committed = [obj for resource in objects.resources() for obj in objects.list(resource)]
-        runners = self.manager.runners.values()
-        writers = [runner.executor.writer for runner in runners]
-        options = [writer.options for writer in writers if isinstance(writer, LocalClient)]
-        controllers = [runner.controller for runner in runners]
-        parts = [part for controller in controllers for part in (controller.backoff, *controller.watches)]
-        return Checkpoint(state, (*committed, *controllers, *parts, *options, self.config, *immutable))
+        return Checkpoint(self).load()
 
     def to_bytes(self) -> bytes:
         """Return the state as bytes, for `world_from_bytes` in any process."""
