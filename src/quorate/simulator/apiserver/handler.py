@@ -84,7 +84,7 @@ def _with_warning(response: Response, text: str) -> Response:
     """Return the response with one more Warning header, before its own."""
     headers = (*warning_headers((text,)), *response.headers)
     if isinstance(response, HttpResponse):
-        return HttpResponse(response.code, response.content, response.content_type, headers)
+        return HttpResponse(response.code, response.body, response.content_type, headers)
     if isinstance(response, WatchRequest):
         return WatchRequest(
             response.resource, response.namespace, response.query, response.encode, response.content_type, headers

@@ -33,16 +33,10 @@ class HttpRequest:
 
 @dataclass(slots=True)
 class HttpResponse:
-    """`content` is the body. That of a long list is in parts, which are sent without being joined."""
-
     code: int
-    content: bytes | tuple[bytes, ...]
+    body: bytes
     content_type: str = JSON
     headers: tuple[tuple[str, str], ...] = ()
-
-    @property
-    def body(self) -> bytes:
-        return self.content if isinstance(self.content, bytes) else b"".join(self.content)
 
 
 def json_response(code: int, obj: Any, warnings: tuple[str, ...] = ()) -> HttpResponse:

@@ -33,10 +33,6 @@ def get(server: ApiServer, request: HttpRequest, route: Route) -> HttpResponse:
         requested = parse_version(version, watch=True)
         if requested > store.revision:
             raise too_large_version(requested, store.revision)
-    if not media_type.shape and resource.custom is None and not is_converted(resource):
-        raw = store.known_json(resource.group_resource, route.namespace or "", route.name)
-        if raw is not None:
-            return respond.encode(200, raw, media_type)
     obj = store.objects.get(resource.stored_resource, route.namespace or "", route.name)
     if obj is None:
         raise not_found(resource.plural, resource.group, route.name)

@@ -13,13 +13,11 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.conversion import is_converted, to_served
 from quorate.simulator.apiserver.http import HttpResponse, json_response, retry_after, warning_headers
-from quorate.simulator.apiserver.list_items import PART_OBJECTS, items_json, items_parts, metadata_json
 from quorate.simulator.apiserver.listing import ListResult
 from quorate.simulator.apiserver.negotiate import JSON, YAML, MediaTypeOptions, negotiate_error_media_type
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.apiserver.table import check_include, printer_of, table
-from quorate.simulator.apiserver.table_rows import rows_parts
+from quorate.simulator.apiserver.table import check_include, table
 from quorate.simulator.apiserver.watching import encode_event
 from quorate.simulator.runtime.plan import Obj
 
@@ -92,12 +90,9 @@ def write_list(
         return _write_items(server, resource, result.objects, meta, media_type)
     api = f"meta.k8s.io/{media_type.version}"
     if media_type.shape == "Table":
-        if _is_in_parts(result.objects, media_type) and query.get("includeObject", "") in ("", "Metadata"):
-            return _write_rows(server, resource, result.objects, meta, media_type)
         body = {**_table(server, resource, result.objects, media_type, query), "metadata": meta}
     elif media_type.shape == "PartialObjectMetadataList":
         items = [_metadata(o, api) for o in result.objects]
-        _encode_metadata(items)
         body = {"kind": "PartialObjectMetadataList", "apiVersion": api, "metadata": meta, "items": items}
     else:
         message = f"you requested PartialObjectMetadata, but the requested object is a list (*{_go_name(resource)}List)"
@@ -105,38 +100,18 @@ def write_list(
     return encode(200, orjson.dumps(body), media_type)
 
 
-def _encode_metadata(partials: list[Obj]) -> None:
-    """Replace the metadata in the new PartialObjectMetadata of a long list by JSON that earlier lists have made."""
-    if len(partials) >= PART_OBJECTS:
-        for partial in partials:
-            partial["metadata"] = metadata_json(partial["metadata"])
-
-
 def _write_items(
     server: ApiServer, resource: APIResource, objects: Sequence[Obj], meta: Obj, media_type: MediaTypeOptions
 ) -> HttpResponse:
+    """As in Kubernetes, items of built-in kinds have no kind and apiVersion."""
+    items = [object_json(server, resource, obj) for obj in objects]
+    if resource.type:
+        typed = orjson.dumps({"kind": resource.kind, "apiVersion": resource.api_version})[:-1] + b","
+        items = [b"{" + raw[len(typed) :] if raw.startswith(typed) else raw for raw in items]
     empty = orjson.dumps(
         {"kind": resource.list_name, "apiVersion": resource.api_version, "metadata": meta, "items": []}
     )
-    head, tail = empty[:-2], empty[-2:]
-    if not _is_in_parts(objects, media_type):
-        return encode(200, b"".join((head, items_json(server.store, resource, objects), tail)), media_type)
-    return HttpResponse(200, (head, *items_parts(server.store, resource, objects), tail))
-
-
-def _write_rows(
-    server: ApiServer, resource: APIResource, objects: Sequence[Obj], meta: Obj, media_type: MediaTypeOptions
-) -> HttpResponse:
-    columns, objects = _columns_and_objects(resource, objects)
-    now = server.loop.now()
-    frame = {**table(resource, (), now, version=media_type.version, columns=columns), "metadata": meta}
-    empty = orjson.dumps(frame)
-    parts = rows_parts(resource, printer_of(resource, columns), objects, now, frame["apiVersion"])
-    return HttpResponse(200, (empty[:-2], *parts, empty[-2:]))
-
-
-def _is_in_parts(objects: Sequence[Obj], media_type: MediaTypeOptions) -> bool:
-    return len(objects) >= PART_OBJECTS and media_type.media != YAML and not media_type.pretty
+    return encode(200, b"".join((empty[:-2], b",".join(items), empty[-2:])), media_type)
 
 
 def _shaped_one(

@@ -1,12 +1,8 @@
 """Parses resource paths of the API."""
 
-import re
 from dataclasses import dataclass
 
 from quorate.kube.api_resources import APIResource, RESTMapper
-
-_IN_NAMESPACE = re.compile(r"/api(?:s/([^/]+))?/([^/]+)/namespaces/([^/]+)/([^/]+)(?:/([^/]+))?")
-"""The usual path: group, version, namespace, plural and perhaps a name."""
 
 
 @dataclass(slots=True)
@@ -29,16 +25,6 @@ class Route:
 
 def parse_route(mapper: RESTMapper, path: str) -> Route | None:
     """Parse a path under /api or /apis. Returns None if it is not served, except for subresources of custom objects."""
-    usual = _IN_NAMESPACE.fullmatch(path)
-    if usual is not None:
-        group, version, namespace, plural, name = usual.groups("")
-        resource = mapper.by_gvr(group, version, plural)
-        if resource is not None and resource.namespaced:
-            return Route(resource, namespace, name, "")
-    return _parse_any_route(mapper, path)
-
-
-def _parse_any_route(mapper: RESTMapper, path: str) -> Route | None:
     parts = list(filter(None, path.split("/")))
     if len(parts) >= 3 and parts[0] == "api":
         group, version, rest = "", parts[1], parts[2:]

@@ -160,7 +160,7 @@ class App:
         if self.api.is_stream(response):
             self._stream(response, connection)
             return None
-        if "accept-encoding" in headers and compression.should_compress(response.content, headers["accept-encoding"]):
+        if "accept-encoding" in headers and compression.should_compress(response.body, headers["accept-encoding"]):
             return self._respond_compressed(response, connection)
         if self.persistence is not None and self.persistence.has_unsynced:
             self.persistence.when_synced().add_done_callback(partial(self._reply_when_synced, response, connection))
@@ -169,7 +169,7 @@ class App:
         return None
 
     def _reply(self, response: Any, connection: Connection) -> None:
-        connection.reply(response.code, response.content, response.content_type, response.headers + self._date())
+        connection.reply(response.code, response.body, response.content_type, response.headers + self._date())
 
     def _reply_when_synced(self, response: Any, connection: Connection, synced: asyncio.Future[None]) -> None:
         try:
@@ -186,7 +186,7 @@ class App:
 
     async def _respond_compressed(self, response: Any, connection: Connection) -> None:
         if await self._wait_until_synced(connection):
-            raw = await compression.compress(response.content)
+            raw = await compression.compress(response.body)
             connection.reply(
                 response.code, raw, response.content_type, response.headers + compression.HEADERS + self._date()
             )

@@ -120,11 +120,6 @@ class Store:
         self._encoded[key] = obj, raw
         return raw
 
-    def known_json(self, resource: str, namespace: str, name: str) -> bytes | None:
-        """Return the JSON of the newest version of an object if `json` has made it. That needs no look at the object."""
-        encoded = self._encoded.get((resource, namespace, name))
-        return None if encoded is None else encoded[1]
-
     def put(self, resource: str, obj: Obj) -> Obj:
         """Commit an object and return it with its resourceVersion."""
         meta = obj["metadata"]
