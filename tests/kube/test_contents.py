@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from quorate.kube import contents
-from quorate.kube.contents import ValidContents, skipping_unchanged
+from quorate.kube.contents import skipping_unchanged, skipping_valid
 from quorate.kube.decode import DecodeError, decode_type
 from quorate.kube.schema import type_named
 
@@ -11,21 +11,22 @@ POD_SPEC = type_named("io.k8s.api.core.v1.PodSpec")
 
 
 def test_a_valid_content_is_validated_once_and_an_invalid_one_every_time() -> None:
-    valid, calls = ValidContents(), []
+    calls = []
 
+    @skipping_valid
     def validate(value: dict[str, int]) -> list[str]:
         calls.append(value["n"])
         return ["negative"] if value["n"] < 0 else []
 
-    found = [valid.errors({"n": n}, validate, {"n": n}) for n in (1, -1, 1, -1, 1 << 70, 1 << 70)]
+    found = [validate({"n": n}) for n in (1, -1, 1, -1, 1 << 70, 1 << 70)]
     assert found == [[], ["negative"], [], ["negative"], [], []]
     assert calls == [1, -1, -1, 1 << 70, 1 << 70]  # JSON has no text for the last ones
 
 
 def test_a_cache_is_bounded() -> None:
-    valid = ValidContents()
+    valid = contents._Contents()
     for size in (*range(1000, 1500), contents.MAX_BYTES):
-        valid.errors("x" * size, list)
+        valid.add(b"x" * size, None)
         assert 0 < sum(map(len, valid.entries)) <= contents.MAX_BYTES
 
 

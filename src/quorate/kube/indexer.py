@@ -242,7 +242,7 @@ class Indexer:
             view.apply(resource, old, new)
 
     def _remove(self, table: _Table, entry: Entry) -> None:
-        resource, namespace, name, names = entry
+        _, namespace, name, names = entry
         obj = names.pop(name)
         table.order.pop(namespace, None)
         if not names:

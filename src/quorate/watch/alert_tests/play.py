@@ -1,38 +1,24 @@
 """Plays one drill in a copy of the deployed world, and keeps its series and its outages."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
-from dataclasses import field
+from dataclasses import dataclass, field
+from typing import Any
+
 from quorate.drills.deploy import Deployed
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.simulated_application import SimulatedApplication
-from quorate.drills.steps.errors import NotApplicableError
-from quorate.drills.steps.errors import StepError
+from quorate.drills.steps.errors import NotApplicableError, StepError
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
+from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.model.wording import short_duration
 from quorate.model.workload import claims_of
-from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK
-from quorate.rehearse.alerts.sampling import INSTANCE
-from quorate.rehearse.alerts.sampling import JOB
-from quorate.rehearse.alerts.sampling import Sampler
-from quorate.rehearse.alerts.sampling import Scrape
-from quorate.rehearse.alerts.sampling import Value
-from quorate.rehearse.alerts.sampling import WORLD_TIME
+from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK, INSTANCE, JOB, WORLD_TIME, Sampler, Scrape, Value
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.faults.injection.fault import FaultError
-from quorate.watch.alert_tests import built_in
-from quorate.watch.alert_tests import made_up
-from quorate.watch.alert_tests import steps
+from quorate.watch.alert_tests import built_in, made_up, steps
 from quorate.watch.alert_tests.drills import AlertDrill
-from quorate.watch.alert_tests.series import Piece
-from quorate.watch.alert_tests.series import Pieces
-from quorate.watch.alert_tests.series import SCRAPE
-from quorate.watch.alert_tests.series import Series
-from quorate.watch.alert_tests.series import metric_of
-from typing import Any
+from quorate.watch.alert_tests.series import SCRAPE, Piece, Pieces, Series, metric_of
 
 
 @dataclass(frozen=True, slots=True)
