@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator
 from concurrent.futures import Executor
 from pathlib import Path
 
+from click.testing import CliRunner
 from scenarios.catalogue import SCENARIOS
 from scenarios.record import recorded
-from typer.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 
 CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
 PROGRESS = ("rollout-in-progress", "grace-period-running")

@@ -15,9 +15,9 @@ from tempfile import TemporaryDirectory, mkdtemp
 from types import SimpleNamespace
 
 import yaml
+from click.testing import CliRunner
 from scenarios.three_days import COMMANDS, LENGTH, NAMESPACE, NODES, SETS, Incident, ThreeDays
 from tests.watch.monitored import Monitored
-from typer.testing import CliRunner
 
 from bench.alertmanager_replay import Message, replay
 from bench.prometheus_replay import Firing, evaluate
@@ -26,7 +26,7 @@ from quorate.change.changing import CopyWriter, begin_and_run
 from quorate.change.decision import Done
 from quorate.change.rollout_state import Plan
 from quorate.change.view import read_view
-from quorate.cli.app import app
+from quorate.cli.main import app
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promql import selectors

@@ -1,6 +1,7 @@
 """The program `quorate`, also as `python -m quorate`."""
 
 import signal
+from importlib import import_module
 
 
 def main() -> None:
@@ -9,6 +10,9 @@ def main() -> None:
     if handler is signal.default_int_handler:
         signal.signal(signal.SIGINT, signal.SIG_DFL)
 
+    # orjson crashes if a signal raises while it imports these itself.
+    for name in ("dataclasses", "datetime", "enum", "json", "uuid"):
+        import_module(name)
     from quorate.cli.main import main as run
 
     try:

@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import typer.main
 from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volumes
 
@@ -14,8 +13,7 @@ from quorate.audit.inventory.days import further_days
 from quorate.audit.inventory.entries import inventory_of
 from quorate.audit.inventory.report import InventoryReport, inventory_html, inventory_markdown, inventory_text
 from quorate.audit.report.commands import KubeconfigOptions
-from quorate.cli.app import app
-from quorate.cli.main import main
+from quorate.cli.main import app, main
 from quorate.kube.clock import DAY, HOUR
 from quorate.model.evidence import Evidence, collect
 
@@ -57,7 +55,7 @@ def test_the_commands_of_the_days_exist() -> None:
     assert [day.number for day in days] == [2, 3, 4, 5, 6, 7] and all(day.commands for day in days)
     for text in (command for day in days for command in day.commands):
         words = shlex.split(text.partition(" > ")[0])[1:]
-        command: Any = typer.main.get_command(app)
+        command: Any = app
         while hasattr(command, "commands"):
             command = command.commands[words.pop(0)]
         assert {w for w in words if w.startswith("-")} <= {option for p in command.params for option in p.opts}, text

@@ -11,7 +11,7 @@ import pytest
 from scenarios.record import FOLDER
 from tests.forks import forked_quorate
 
-from quorate.cli.completion import SCRIPTS
+from quorate.cli.completion import SHELLS
 from quorate.cli.main import main
 from quorate.testing import Cluster
 
@@ -128,12 +128,12 @@ def test_errors_complete_nothing(complete: Complete, tmp_path: Path, words: tupl
     assert complete("diagnose", *words, kubeconfig=tmp_path / "kubeconfig") == []
 
 
-@pytest.mark.parametrize("shell", SCRIPTS)
+@pytest.mark.parametrize("shell", SHELLS)
 def test_scripts(shell: str, capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as ended:
         main(["completion", shell])
     script = capsys.readouterr().out
-    assert ended.value.code == 0 and f"complete_{shell}" in script
+    assert ended.value.code == 0 and f"{shell}_complete" in script
     if shutil.which(shell) is not None:
         subprocess.run([shell, "-n", "-c", script], check=True, timeout=300)
 
@@ -141,4 +141,4 @@ def test_scripts(shell: str, capsys: pytest.CaptureFixture[str]) -> None:
 def test_an_unknown_shell(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as ended:
         main(["completion", "tcsh"])
-    assert (ended.value.code, capsys.readouterr().err) == (2, "quorate: no completion for tcsh (bash, zsh, fish)\n")
+    assert (ended.value.code, capsys.readouterr().err) == (2, "quorate: no such shell: tcsh (bash, zsh, fish)\n")

@@ -8,15 +8,13 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import click
 import pytest
-import typer.main
 import yaml
-from typer.testing import CliRunner
+from click.testing import CliRunner
 
 from quorate import __version__
-from quorate.cli.app import app
-from quorate.cli.main import main
-from quorate.cli.overview import OPTIONS
+from quorate.cli.main import app
 
 ROOT = Path(__file__).parents[2]
 
@@ -25,12 +23,14 @@ RUNNER = CliRunner()
 
 def every(command: Any, path: tuple[str, ...] = ()) -> list[tuple[tuple[str, ...], Any]]:
     found = [(path, command)]
-    for name, sub in getattr(command, "commands", {}).items():
-        found += every(sub, (*path, name))
+    if isinstance(command, click.Group) and path != ("fault", "inject"):
+        context = click.Context(command)
+        for name in command.list_commands(context):
+            found += every(command.get_command(context, name), (*path, name))
     return found
 
 
-COMMANDS = [(path, c) for path, c in every(typer.main.get_command(app)) if not c.hidden]
+COMMANDS = [(path, c) for path, c in every(app) if not c.hidden]
 LEAVES = [(path, c) for path, c in COMMANDS if not hasattr(c, "commands")]
 
 
@@ -100,17 +100,7 @@ def test_the_listed_commands_import_nothing_that_help_does_not_need() -> None:
     )
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert "rehearse" in done.stdout
-    heavy = {
-        "yaml",
-        "cryptography",
-        "urllib3",
-        "asyncio",
-        "pydantic",
-        "rich",
-        "typer",
-        "quorate.cli.up",
-        "quorate.kernel",
-    }
+    heavy = {"yaml", "cryptography", "urllib3", "asyncio", "pydantic", "rich", "quorate.cli.up", "quorate.kernel"}
     assert not heavy & set(done.stderr.split())
 
 
@@ -124,26 +114,6 @@ def test_a_diagnosis_of_a_dump_imports_neither_clients_nor_the_scheduler() -> No
     assert not {"pydantic", "urllib3", "ssl", "quorate.simulator.scheduler", "quorate.simulator.runtime.plan"} & set(
         done.stderr.split()
     )
-
-
-@pytest.mark.parametrize("columns", [20, 57, 66, 80, 95, 300])
-def test_the_overview_is_as_wide_as_typer_makes_it(
-    columns: int, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    """Only a lone --help is answered without typer."""
-    monkeypatch.setenv("COLUMNS", str(columns))
-    printed = []
-    for arguments in (["--help"], ["--help", "--help"]):
-        with pytest.raises(SystemExit, match="0"):
-            main(arguments)
-        printed.append(capsys.readouterr().out)
-    assert printed[0] == printed[1]
-
-
-def test_the_overview_lists_the_options_of_the_program() -> None:
-    command = typer.main.get_command(app)
-    options = command.get_params(command.make_context("quorate", ["version"]))
-    assert {", ".join(sorted(o.opts, key=len)): getattr(o, "help", "") for o in options} == OPTIONS
 
 
 def test_a_world_is_served_without_signals_of_unix() -> None:

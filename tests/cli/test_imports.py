@@ -15,7 +15,6 @@ NEVER = {
     "rich",
     "ssl",
     "subprocess",
-    "typer",
     "urllib3",
     "zoneinfo",
 }

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 import yaml
+from click.testing import CliRunner
 from tests.programs import program
-from typer.testing import CliRunner
 
-from quorate.cli.app import app
-from quorate.cli.errors import UsageError
+from quorate.cli.main import app
+from quorate.errors import QuorateError
 from quorate.monitoring.dashboards import NAMES, SCHEMAS, dashboard
 from quorate.testing.applying import apply
 from quorate.testing.cluster import in_memory_world
@@ -96,6 +96,6 @@ def test_queries_of_the_user_replace_two(schema: str) -> None:
 )
 def test_unusable_input_writes_nothing(words: list[str], message: str, tmp_path: Path) -> None:
     (tmp_path / "file").touch()
-    with pytest.raises(UsageError, match=message):
+    with pytest.raises(QuorateError, match=message):
         run(*words)
     assert [file.name for file in tmp_path.iterdir()] == ["file"]

@@ -8,8 +8,9 @@ import orjson
 import pytest
 from tests.watch.live_cluster import cluster, objects_of, stateful_set
 
-from quorate.cli.errors import UsageError
-from quorate.cli.watch_what_if import EVENTS, _targets, what_if
+from quorate.cli.main import main
+from quorate.cli.parsing import candidates
+from quorate.cli.watch import EVENTS, what_if_targets
 from quorate.simulator.runtime.plan import Obj
 from quorate.sources.cluster.client import StatusError
 from quorate.watch.questions import targets
@@ -24,7 +25,7 @@ def test_the_exit_code_tells_whether_something_goes_down(
     pod: str, code: int, verdicts: list[str], capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(SystemExit) as ended:
-        what_if("pod-deleted", pod, "prod", dump=DUMP, output="json")
+        main(["watch", "what-if", "pod-deleted", pod, "-n", "prod", "--dump", str(DUMP[0]), "-o", "json"])
     data = orjson.loads(capsys.readouterr().out)
     assert (ended.value.code, data["target"]) == (code, f"prod/{pod}")
     assert [effect["verdict"] for effect in data["effects"]] == verdicts
@@ -32,11 +33,14 @@ def test_the_exit_code_tells_whether_something_goes_down(
 
 @pytest.mark.parametrize(
     ("event", "namespace", "message"),
-    [("node-dead", None, "choose from node-dies, "), ("node-dies", "prd", "did you mean prod")],
+    [("node-dead", "", "choose from node-dies, "), ("node-dies", "prd", "did you mean prod")],
 )
-def test_unusable_input_is_one_line(event: str, namespace: str | None, message: str) -> None:
-    with pytest.raises(UsageError, match=message):
-        what_if(event, "node-1", namespace, dump=DUMP)
+def test_unusable_input_is_one_line(
+    event: str, namespace: str, message: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with pytest.raises(SystemExit, match="2"):
+        main(["watch", "what-if", event, "node-1", "-n", namespace, "--dump", str(DUMP[0])])
+    assert message in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(
@@ -44,8 +48,7 @@ def test_unusable_input_is_one_line(event: str, namespace: str | None, message: 
     [("node-dies", "node-1", "node-1"), ("zone-dies", "zone-a", "zone-a"), ("pod-deleted", "prod/db-1", "prod/db-1")],
 )
 def test_targets_are_completed_by_the_event(event: str, begun: str, found: str) -> None:
-    context: Any = SimpleNamespace(params={"event": event, "dump": DUMP})
-    assert _targets(context, begun) == [found]
+    assert candidates(what_if_targets, {"event": event, "dump": DUMP}, begun) == [found]
     assert EVENTS == targets.EVENTS
 
 

@@ -9,9 +9,9 @@ import json
 from pathlib import Path
 
 import pytest
-from typer.testing import CliRunner
+from click.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 
 CASES = sorted((Path(__file__).parent / "cases").glob("*.json"))
 

@@ -5,9 +5,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from typer.testing import CliRunner
+from click.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 
 CASES = Path(__file__).parent / "cases"
 

@@ -13,9 +13,9 @@ from urllib.parse import urlsplit
 
 import pytest
 import yaml
-from typer.testing import CliRunner
+from click.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 from quorate.monitoring.alerting import Rule, rule_groups, rules, to_yaml
 from quorate.testing.cluster import Cluster
 

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 import yaml
+from click.testing import CliRunner
 from tests.monitoring.rule_cases import CASES, JOB, Case
 from tests.programs import program
-from typer.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 from quorate.diagnose.alerts import Alert, playbook_for, target_of, targets_of_alerts
 from quorate.kube.clock import SECOND
 from quorate.monitoring.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml

@@ -8,10 +8,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from click.testing import CliRunner
 from prometheus_client.parser import text_string_to_metric_families
-from typer.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 from quorate.kube.clock import MILLISECOND
 from quorate.monitoring.exporter import Exporter
 from quorate.monitoring.metrics import CONTENT_TYPE

@@ -17,10 +17,10 @@ from typing import Any
 import orjson
 import pytest
 from aiosmtpd.smtp import SMTP, AuthResult
+from click.testing import CliRunner
 from tests.watch.notify.made_up import posted, webhook, workload
-from typer.testing import CliRunner
 
-from quorate.cli.watch import app
+from quorate.cli.main import app
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import TargetError
 from quorate.kube.clock import EPOCH, HOUR, MINUTE, SECOND
@@ -321,7 +321,7 @@ def test_the_command_tries_a_mail_server(
 ) -> None:
     mails = mail_server(stack, tmp_path, monkeypatch, scheme)
     monkeypatch.setenv("QUORATE_SMTP_URL", os.environ["QUORATE_SMTP_URL"].replace(old, new))
-    result = CliRunner().invoke(app, ["notify", "page=mailto:oncall@example.com"])
+    result = CliRunner().invoke(app, ["watch", "notify", "page=mailto:oncall@example.com"])
     assert expected in result.output and "s3cret" not in result.output
     words = [mail["Subject"].split()[0] for _, mail in mails]
     assert (result.exit_code, words) == ((0, ["PAGE", "RESOLVED"]) if expected == "sent" else (1, []))

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from tests.watch.live_cluster import stateful_set
 
-from quorate.cli import watch_input
 from quorate.cli.main import main
+from quorate.cli.watch import tested_of as summary_of_test
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.report.output import LossyOutput
@@ -213,7 +213,7 @@ def test_bad_options_are_refused_before_anything_is_read(
 @pytest.mark.parametrize("passed", [True, False])
 def test_the_result_of_a_test_tells_whether_it_failed(passed: bool, tmp_path: Path) -> None:
     (tmp_path / "tested.json").write_text(json.dumps({"summary": "1 alert", "passed": passed}))
-    assert watch_input.tested_of(tmp_path / "tested.json") == ("1 alert", not passed)
+    assert summary_of_test(tmp_path / "tested.json") == ("1 alert", not passed)
 
 
 def test_the_history_forgets_the_old_but_knows_how_things_stood(tmp_path: Path) -> None:

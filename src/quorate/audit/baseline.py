@@ -9,13 +9,14 @@ from dataclasses import replace
 
 from quorate.audit.finding import SEVERITIES, Finding, Severity, is_at_least
 from quorate.audit.result import AuditResult
+from quorate.errors import QuorateError
 
 Baseline = Mapping[str, Severity]
 """The key of a finding -> its severity."""
 API_VERSION, KIND = "quorate.dev/v1", "AuditBaseline"
 
 
-class BaselineError(ValueError):
+class BaselineError(QuorateError, ValueError):
     """A file is no baseline. The message has its name."""
 
 

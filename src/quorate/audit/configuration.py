@@ -9,6 +9,7 @@ from quorate.audit.changes import ObjectRef
 from quorate.audit.finding import SEVERITIES, Severity
 from quorate.checks import load, no_such_check
 from quorate.drills.drill_file import Path, line_of
+from quorate.errors import QuorateError
 from quorate.kube import go_yaml, yaml_documents
 from quorate.kube.suggestions import nearest
 
@@ -16,7 +17,7 @@ FILE_NAME = ".quorate.yaml"
 CONDITIONS = ("check", "kind", "namespace", "name", "labels")
 
 
-class ConfigurationError(ValueError):
+class ConfigurationError(QuorateError, ValueError):
     """The message has the file, the line, and what is allowed."""
 
 

@@ -12,6 +12,7 @@ import orjson
 
 from quorate.change.decision import Do, Done, Stop
 from quorate.change.view import SetView, record_ref
+from quorate.errors import QuorateError
 from quorate.model.fix import Create, Delete, Patch
 
 Obj = dict[str, Any]
@@ -21,7 +22,7 @@ LABEL = "quorate.dev/change"
 """On the ConfigMap: the kind of the change."""
 
 
-class DamagedRecordError(Exception):
+class DamagedRecordError(QuorateError):
     """The ConfigMap of a running change cannot be read. The message names it and says what to do."""
 
 

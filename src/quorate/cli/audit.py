@@ -1,15 +1,27 @@
-"""quorate audit: find the known mistakes of stateful workloads, and prove each by playing it."""
+"""quorate audit: find the known mistakes of stateful workloads, and prove each by simulating it."""
 
+from __future__ import annotations
+
+import io
+import shutil
 import sys
+from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Annotated
+from shlex import quote
+from typing import TYPE_CHECKING
 
-from quorate.cli import audit_accepted, audit_checks, audit_fix, audit_input, audit_policies, cluster_options
-from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
-from quorate.cli.output_format import check_format
-from quorate.cli.parameters import Option
+from quorate.cli.inputs import Source, monitoring_options, source_options, suggesting_this_command
+from quorate.cli.options import Typed, all_namespaces, output_option
+from quorate.cli.parsing import PATH, command, flag, option, refuse_if, repeatable
+from quorate.errors import UsageError
+from quorate.report.output import echo, print_data, progress
+
+if TYPE_CHECKING:
+    from quorate.audit.baseline import Baseline
+    from quorate.audit.configuration import Configuration
+    from quorate.audit.fixing.combination import Combination
+    from quorate.checks import Check
 
 EPILOG = """\
 "Played" means tried in a simulated cluster, without and with the fix; your cluster is only read. A finding is an error
@@ -34,143 +46,153 @@ Examples:
 Exit code: 0 nothing was found at or above --fail-on, 1 something was, 2 a check that could have found it could not tell,
 or the input cannot be used.
 """
-
-Changed = Annotated[
-    bool,
-    Option("--changed", help="The paths are changed files, as a pre-commit hook gets them: audit what they belong to."),
-]
-Output = Annotated[
-    str,
-    Option(
-        "--output",
-        "-o",
-        help="table, json, yaml, sarif, junit, markdown or html.",
-        autocompletion=one_of("table", "json", "yaml", "sarif", "junit", "markdown", "html"),
-    ),
-]
-Reports = Annotated[
-    list[Path] | None,
-    Option(
-        "--report",
-        help="Also write the report to this .html, .md, .sarif, .xml or .json file (repeatable).",
-        metavar="FILE",
-    ),
-]
-FailOn = Annotated[
-    str,
-    Option(
-        help="Exit with 1 from this severity on: error, warning or note; or never.",
-        metavar="SEVERITY",
-        autocompletion=one_of("error", "warning", "note", "never"),
-    ),
-]
-Verbose = Annotated[bool, Option("--verbose", "-v", help="Show the evidence, and every fix.")]
+config_option = option(
+    "--config",
+    type=PATH,
+    metavar="FILE",
+    help="What to ignore, and severities; by default .quorate.yaml, here or above.",
+)
 
 
+def _check_ids(_: Typed) -> list[str]:
+    from quorate.checks import load
+
+    return [check.id for check in load()]
+
+
+@command(EPILOG)
+@source_options
+@all_namespaces
+@option(
+    "--kubernetes-version",
+    default="",
+    metavar="X.Y",
+    help="The version of Kubernetes to judge by, e.g. 1.36; by default the cluster's.",
+)
+@monitoring_options
+@flag("--changed", help="The paths are changed files, as a pre-commit hook gets them: audit what they belong to.")
+@repeatable("--check", "only", metavar="ID", complete=_check_ids, help="Only this check (repeatable).")
+@repeatable("--skip", metavar="ID", complete=_check_ids, help="Not this check (repeatable).")
+@flag("--list", "list_checks", help="List the checks and exit.")
+@option("--explain", metavar="ID", complete=_check_ids, help="Say what a check finds and how it proves it, and exit.")
+@output_option("table", "json", "yaml", "sarif", "junit", "markdown", "html")
+@repeatable(
+    "--report",
+    "reports",
+    type=PATH,
+    metavar="FILE",
+    help="Also write the report to this .html, .md, .sarif, .xml or .json file (repeatable).",
+)
+@flag("-v", "--verbose", help="Show the evidence, and every fix.")
+@config_option
+@option("--baseline", type=PATH, metavar="FILE", help="Count only findings that this baseline does not have.")
+@option("--write-baseline", type=PATH, metavar="FILE", help="Accept the present findings: write them to this baseline.")
+@flag("--show-ignored", help="List what is ignored or in the baseline, too.")
+@flag("--fix", help="Write the fixes that were played into the files, and show the diff.")
+@flag("--dry-run", help="With --fix: show the diff, and write nothing.")
+@flag("--policies", help="Print ValidatingAdmissionPolicies that warn of these mistakes, and exit.")
+@flag("--enforce", help="With --policies: those for errors deny the request.")
+@option(
+    "--fail-on",
+    default="error",
+    metavar="SEVERITY",
+    complete=lambda _: ("error", "warning", "note", "never"),
+    help="Exit with 1 from this severity on: error, warning or note; or never.",
+)
 def audit(
-    paths: audit_input.Paths = None,
-    kustomize: audit_input.Kustomize = None,
-    chart: audit_input.ChartPath = None,
-    values: audit_input.Values = None,
-    set_values: audit_input.SetValues = None,
-    release: audit_input.Release = None,
-    namespace: audit_input.Namespace = None,
-    everywhere: audit_input.Everywhere = False,
-    dump: audit_input.Dump = None,
-    kubeconfig: cluster_options.Kubeconfig = None,
-    context: cluster_options.Context = None,
-    kubernetes_version: audit_input.KubernetesVersion = "",
-    prometheus: audit_input.Prometheus = None,
-    alertmanager: audit_input.Alertmanager = None,
-    changed: Changed = False,
-    only: audit_checks.Only = None,
-    skip: audit_checks.Skip = None,
-    list_checks: audit_checks.ListChecks = False,
-    explain: audit_checks.Explain = None,
-    output: Output = "table",
-    reports: Reports = None,
-    verbose: Verbose = False,
-    config: audit_accepted.ConfigFile = None,
-    baseline: audit_accepted.BaselineFile = None,
-    write_baseline: audit_accepted.WriteBaseline = None,
-    show_ignored: audit_accepted.ShowIgnored = False,
-    fix: audit_fix.Fix = False,
-    dry_run: audit_fix.DryRun = False,
-    policies: audit_policies.Policies = False,
-    enforce: audit_policies.Enforce = False,
-    fail_on: FailOn = "error",
-) -> None:
+    source: Source,
+    changed: bool,
+    only: Sequence[str],
+    skip: Sequence[str],
+    list_checks: bool,
+    explain: str | None,
+    output: str,
+    reports: Sequence[Path],
+    verbose: bool,
+    config: Path | None,
+    baseline: Path | None,
+    write_baseline: Path | None,
+    show_ignored: bool,
+    fix: bool,
+    dry_run: bool,
+    policies: bool,
+    enforce: bool,
+    fail_on: str,
+) -> int:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
     from quorate.audit.auditing import run_audit
+    from quorate.audit.baseline import baseline_of, baseline_text, with_baseline
     from quorate.audit.changed import audit_changed
     from quorate.audit.fixing.combination import Selection
+    from quorate.audit.fixing.writing import fix_files
     from quorate.audit.ignoring import configured
     from quorate.audit.report.owners import writers_of
     from quorate.audit.report.report import Report
     from quorate.cli import audit_output
     from quorate.cli.output_file import OutputFile
-    from quorate.cli.progress import shown_progress
     from quorate.cli.signals import exit_on_signals
 
-    check_format(output, audit_output.FORMATS)
-    threshold = audit_output.threshold(fail_on)
-    checks = audit_checks.chosen_checks(only or (), skip or ())
+    threshold, checks = audit_output.threshold(fail_on), _chosen_checks(only, skip)
     if explain is not None:
-        return audit_output.print_explanation(audit_checks.named_check(explain), output)
+        audit_output.print_explanation(_named_check(explain), output)
+        return 0
     if list_checks:
-        return audit_output.print_checks(checks, output)
-    source = audit_input.Source(
-        tuple(paths or ()),
-        tuple(kustomize or ()),
-        chart,
-        tuple(values or ()),
-        tuple(set_values or ()),
-        release,
-        namespace,
-        everywhere,
-        tuple(dump or ()),
-        kubeconfig,
-        context,
-        kubernetes_version,
-        prometheus=prometheus,
-        alertmanager=alertmanager,
-    )
+        audit_output.print_checks(checks, output)
+        return 0
     source.check()
-    audit_policies.check_options(policies, enforce, source, fix, output)
+    namespace = source.namespace or ""
+    refuse_if(enforce and not policies, "--enforce belongs to --policies")
     if policies:
-        return audit_policies.print_policies(checks, bool(only), enforce, namespace or "", output)
-    if changed and (not paths or kustomize or chart or write_baseline or prometheus or alertmanager):
-        raise UsageError("--changed takes the changed files: no other input, and no --write-baseline")
-    audit_fix.check_options(fix, dry_run, changed or write_baseline is not None)
-    audit_output.check_files(reports or (), [*source.paths, *source.dump, config, baseline, write_baseline])
-    configuration = audit_accepted.read_configuration(config)
-    known = audit_accepted.read_baseline(baseline, write_baseline)
-    with exit_on_signals(), shown_progress() as tell, audit_input.usage_errors(), ExitStack() as opened:
+        refuse_if(
+            not source.is_cluster or source.context or source.kubeconfig or fix,
+            "--policies reads and changes nothing: quorate audit --policies | kubectl apply -f -",
+        )
+        _print_policies(checks, bool(only), enforce, namespace, output)
+        return 0
+    has_other_input = source.kustomize or source.chart or source.prometheus or source.alertmanager
+    refuse_if(
+        changed and (not source.paths or has_other_input or write_baseline),
+        "--changed takes the changed files: no other input, and no --write-baseline",
+    )
+    refuse_if(dry_run and not fix, "--dry-run belongs to --fix; without that an audit changes nothing")
+    refuse_if(
+        fix and (changed or write_baseline),
+        "--fix goes with neither --changed nor --write-baseline: run it first, by itself",
+    )
+    audit_output.check_files(reports, [*source.paths, *source.dump, config, baseline, write_baseline])
+    configuration, known = read_configuration(config), _read_baseline(baseline, write_baseline)
+    with exit_on_signals(), progress() as tell, suggesting_this_command(), ExitStack() as opened:
         baseline_file = opened.enter_context(OutputFile(write_baseline, "baseline"))
-        report_files = {file: opened.enter_context(OutputFile(file, "report")) for file in reports or ()}
-        fixes = None
+        report_files = {file: opened.enter_context(OutputFile(file, "report")) for file in reports}
+        given = fixes = None
         if changed:
-            given = None
+            version = source.kubernetes_version.removeprefix("v")
             result = audit_changed(
-                source.paths,
-                checks,
-                configuration,
-                namespace=namespace or "",
-                version=kubernetes_version.removeprefix("v"),
-                on_progress=tell,
+                source.paths, checks, configuration, namespace=namespace, version=version, on_progress=tell
             )
         else:
             given = source.read(tell)
             result = configured(run_audit(given, checks, on_progress=tell), given, configuration)
-            audit_checks.check_some_ran(result)
+            if result.skipped and not result.checks:  # that would pass whatever the input holds
+                raise UsageError(f"no check is left to run: {' '.join(next(iter(result.skipped.items())))}")
             if fix:
                 selection = Selection(known, with_notes=bool(only) or threshold == "note", are_named=bool(only))
-                fixes = audit_fix.fix_files(
-                    given, result, checks, configuration, selection, namespace or "", dry_run, tell
+                fixes = fix_files(
+                    given,
+                    result,
+                    checks,
+                    configuration,
+                    selection,
+                    namespace=namespace,
+                    dry_run=dry_run,
+                    on_progress=tell,
                 )
                 given, result = (given, result) if dry_run else (fixes.after.given, fixes.after.result)
         namespaces = given.namespaces if given is not None else ()
-        result = audit_accepted.compared(result, known, namespaces, baseline_file)
+        if write_baseline is not None:
+            known = baseline_of(result, known, namespaces)
+            baseline_file.write([baseline_text(known).encode()])
+        result = with_baseline(result, known, namespaces)
         report = Report(
             result,
             threshold,
@@ -185,7 +207,95 @@ def audit(
             opened_file.write(audit_output.file_content(report, file))
     audit_output.print_report(report, output)
     if write_baseline is not None:
-        audit_accepted.print_written(write_baseline)
+        option_of_later = f"--baseline {quote(str(write_baseline))}"
+        echo(f"Wrote {write_baseline}. Commit it, and give later audits {option_of_later}", err=True)
     if fixes is not None:
-        audit_fix.print_fixes(fixes, dry_run, output)
-    sys.exit(result.exit_code(threshold))
+        _print_fixes(fixes, dry_run, output)
+    return result.exit_code(threshold)
+
+
+def _named_check(id: str) -> Check:
+    """Raises UsageError."""
+    from quorate.checks import check_named, no_such_check
+
+    try:
+        return check_named(id)
+    except KeyError:
+        raise UsageError(no_such_check(id)) from None
+
+
+def _chosen_checks(only: Sequence[str], skip: Sequence[str]) -> list[Check]:
+    """Each value is an id, or several with commas between them. Raises UsageError."""
+    from quorate.checks import load
+
+    wanted, unwanted = (
+        {_named_check(id.strip()).id for ids in given for id in ids.split(",")} for given in (only, skip)
+    )
+    chosen = [check for check in load() if (check.id in wanted or not wanted) and check.id not in unwanted]
+    refuse_if(not chosen, "--skip leaves no check to run")
+    return chosen
+
+
+def read_configuration(file: Path | None) -> Configuration:
+    """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigurationError."""
+    from quorate.audit.configuration import FILE_NAME, Configuration, parse_configuration
+    from quorate.system.repository import find_upwards
+
+    file = file or find_upwards(FILE_NAME)
+    return Configuration() if file is None else parse_configuration(_text(file), str(file))
+
+
+def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
+    """Return the baseline to compare with, or the one that is to be replaced; empty if there is none. Raises UsageError."""
+    from quorate.audit.baseline import BaselineError, parse_baseline
+
+    refuse_if(file is not None and to_write is not None, "give --baseline or --write-baseline, not both")
+    if file is not None and not file.exists():
+        raise UsageError(f"{file}: no such baseline; write it first, with --write-baseline {quote(str(file))}")
+    file = file or (to_write if to_write is not None and to_write.is_file() and to_write.stat().st_size else None)
+    try:
+        return {} if file is None else parse_baseline(_text(file), str(file))
+    except BaselineError as error:
+        raise UsageError(str(error) + ("; it is not overwritten" if to_write is not None else "")) from None
+
+
+def _text(file: Path) -> str:
+    from quorate.kube.yaml_documents import decode
+
+    try:
+        return decode(file.read_bytes())
+    except OSError as error:
+        raise UsageError(f"{file}: {error.strerror}") from None
+
+
+def _print_fixes(combination: Combination, dry_run: bool, output: str) -> None:
+    """Print the diff and what it means, below the report; on stderr if stdout is for a program."""
+    from quorate.audit.fixing.summary import diff, summary
+    from quorate.audit.report.terminal import printable
+
+    words = summary(combination, is_written=not dry_run, width=min(shutil.get_terminal_size().columns, 120))
+    stream = sys.stdout if output == "table" else sys.stderr
+    if isinstance(stream, io.TextIOWrapper):  # patch needs the bytes of a file's name, also if they are not UTF-8
+        stream.reconfigure(errors="surrogateescape")
+    for text in filter(None, (diff(combination).removesuffix("\n"), words)):
+        lines = (printable(line.removesuffix("\r")) if stream.isatty() else line for line in text.split("\n"))
+        print("", *lines, sep="\n", file=stream)
+
+
+def _print_policies(checks: Sequence[Check], are_named: bool, enforce: bool, namespace: str, output: str) -> None:
+    """Print them with their bindings. Raises UsageError if a check that the user has named has none."""
+    from quorate.audit.policies.admission import admission_objects, has_policy
+    from quorate.checks import load
+    from quorate.kube import go_yaml
+
+    refuse_if(output not in ("table", "yaml", "json"), f"--policies are printed as yaml or json, not as {output}")
+    objects = admission_objects(checks, enforce=enforce, namespace=namespace)
+    without = [check.id for check in checks if not has_policy(check, namespace)]
+    if not objects or (are_named and without):
+        others = ", ".join(check.id for check in load() if has_policy(check, namespace))
+        lacking = f" for {', '.join(without)}" if are_named else " left"
+        raise UsageError(f"no policy{lacking}{' in one namespace' if namespace else ''} (there are {others})")
+    if output == "json":
+        print_data({"apiVersion": "v1", "kind": "List", "items": objects}, output)
+    else:
+        sys.stdout.write("---\n".join(map(go_yaml.dump, objects)))

@@ -15,11 +15,10 @@ from quorate.audit.report.check_texts import check_data, check_list, explanation
 from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.report.report import Report
 from quorate.checks import Check
-from quorate.cli.audit_input import Source
-from quorate.cli.errors import UsageError
+from quorate.cli.inputs import Source
 from quorate.cli.output_format import as_unicode, print_data
+from quorate.errors import UsageError
 
-FORMATS = ("table", "json", "yaml", "sarif", "junit", "markdown", "html")
 SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
 """The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""
 

@@ -14,8 +14,6 @@ if TYPE_CHECKING:
     from quorate.change.run import Event
     from quorate.kube.clock import Instant
 
-FORMATS = ("text", "json", "yaml")
-
 
 class ChangePrinter:
     """Prints a change. With -o json or yaml, everything goes to stderr but the document at the end."""

@@ -3,14 +3,10 @@
 import sys
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Annotated
 
-import typer
-
-from quorate.cli.errors import UsageError
-from quorate.cli.help import Command, Group
-from quorate.cli.parameters import Argument
-from quorate.cli.world_option import Kubeconfig
+from quorate.cli.options import world_kubeconfig
+from quorate.cli.parsing import argument, group
+from quorate.report.output import echo
 
 EPILOG = """\
 Examples:
@@ -18,42 +14,33 @@ Examples:
   quorate clock show            print the world's time
 """
 
-app = typer.Typer(
-    cls=Group,
-    help="Read or advance the clock of a simulated cluster (a world).",
-    no_args_is_help=True,
-    rich_markup_mode=None,
-    epilog=EPILOG,
-)
+
+@group(EPILOG)
+def clock() -> None:
+    """Read or advance the clock of a simulated cluster (a world)."""
 
 
-def _print_time(kubeconfig: Path | None, advance: str | None) -> None:
-    from quorate.simulator.server.world_client import WorldClient, WorldError
+@clock.command(epilog="Example: quorate clock advance 10m")
+@argument("duration", help="How much, e.g. 90s, 10m, 1h30m.")
+@world_kubeconfig
+def advance(duration: str, kubeconfig: Path | None) -> None:
+    """Advance the world's clock at once. Everything that is due until then happens now."""
+    from quorate.simulator.server.world_client import WorldClient
 
-    world = WorldClient(kubeconfig)
-    try:
-        clock = world.clock() if advance is None else world.advance(advance)
-    except WorldError as error:
-        raise UsageError(str(error)) from None
-    print(clock["now"])
-    if advance is not None and sys.stderr.isatty() and datetime.fromisoformat(clock["now"]) > datetime.now(UTC):
-        print(
+    now = WorldClient(kubeconfig).advance(duration)["now"]
+    echo(now)
+    if sys.stderr.isatty() and datetime.fromisoformat(now) > datetime.now(UTC):
+        echo(
             "The cluster's clock is ahead of yours: kubectl get shows the right ages, but kubectl describe computes them with "
             "your clock, and shows <invalid>.",
-            file=sys.stderr,
+            err=True,
         )
 
 
-@app.command(cls=Command, epilog="Example: quorate clock advance 10m")
-def advance(
-    by: Annotated[str, Argument(help="How much, e.g. 90s, 10m, 1h30m.", metavar="DURATION")],
-    kubeconfig: Kubeconfig = None,
-) -> None:
-    """Advance the world's clock at once. Everything that is due until then happens now."""
-    _print_time(kubeconfig, by)
-
-
-@app.command(cls=Command, epilog="Example: quorate clock show")
-def show(kubeconfig: Kubeconfig = None) -> None:
+@clock.command(epilog="Example: quorate clock show")
+@world_kubeconfig
+def show(kubeconfig: Path | None) -> None:
     """Print the world's time."""
-    _print_time(kubeconfig, None)
+    from quorate.simulator.server.world_client import WorldClient
+
+    echo(WorldClient(kubeconfig).clock()["now"])

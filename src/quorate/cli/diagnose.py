@@ -1,21 +1,35 @@
 """quorate diagnose: find out what is wrong, since when, why, how certain that is, and what to do."""
 
-import sys
-from dataclasses import replace
-from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from __future__ import annotations
 
-from quorate.cli import cluster_options, diagnose_complete
-from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
-from quorate.cli.output_format import check_format
-from quorate.cli.parameters import Argument, Option
+import sys
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import click
+
+from quorate.cli.options import (
+    KubeOptions,
+    Typed,
+    all_namespaces,
+    check_consent,
+    dump_option,
+    kube_options,
+    output_option,
+    prometheus_option,
+    target_argument,
+)
+from quorate.cli.parsing import DURATION, PATH, Parsed, command, flag, gathered, option, pair, refuse_if, repeatable
+from quorate.cli.playbooks import playbook_names
+from quorate.errors import UsageError
+from quorate.report.output import echo, progress
 
 if TYPE_CHECKING:
     from quorate.diagnose.playbook import Playbook
-    from quorate.diagnose.request import DiagnosisRequest
+    from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
     from quorate.diagnose.target import AmbiguousTargetError, Target
-    from quorate.software.log_phrases import Phrase
 
 EPILOG = """\
 Examples:
@@ -31,243 +45,223 @@ Examples:
 Exit code: 0 healthy (or progressing), 1 a problem was found, 2 the diagnosis failed.
 With --fix: 0 healthy now, 1 there is still a problem, 2 the remedy could not be applied.
 """
-FORMATS = ("text", "json", "yaml", "markdown", "html")
 
 
-def _schema(wanted: bool) -> bool:
-    if wanted:
-        import typer
+@dataclass(frozen=True)
+class Options:
+    """The options that say how to diagnose. Times are in microseconds."""
 
-        from quorate.diagnose.report.data import schema
+    dump: Sequence[Path]
+    prometheus: str | None
+    requests: int
+    now: int | None
+    watch: bool
+    every: int
+    output: str
+    verbose: bool
+    fix: bool
+    yes: bool
+    dry_run: bool
+    remedy: str | None
+    values: Sequence[tuple[str, str]]
+    timeout: int
 
-        print(schema(), end="")
-        raise typer.Exit
-    return False
-
-
-def diagnose(
-    target: Annotated[
-        list[str] | None,
-        Argument(
-            help="What to diagnose, e.g. statefulset/kafka, svc/web or only kafka; by default everything.",
-            metavar="[KIND/]NAME",
-            autocompletion=diagnose_complete.target,
-        ),
-    ] = None,
-    namespace: Annotated[
-        str | None,
-        Option(
-            "--namespace",
-            "-n",
-            help="Its namespace; by default the context's.",
-            autocompletion=diagnose_complete.namespace,
-        ),
-    ] = None,
-    everywhere: Annotated[bool, Option("--all-namespaces", "-A", help="All namespaces.")] = False,
-    dump: Annotated[
-        list[Path] | None,
-        Option(help="Diagnose this folder, archive or file instead of a cluster (repeatable); - is standard input."),
-    ] = None,
-    alert: Annotated[
-        Path | None,
-        Option(
-            help=(
-                "Diagnose the workload of this alert (Alertmanager webhook or Prometheus alert, JSON); - is "
-                "standard input."
-            )
-        ),
-    ] = None,
-    prometheus: Annotated[
-        str | None,
-        Option(
-            help="Address of a Prometheus: its alerts and metrics count as evidence, too. For a login set PROMETHEUS_TOKEN, "
-            "PROMETHEUS_TOKEN_FILE, or PROMETHEUS_USER and PROMETHEUS_PASSWORD.",
-            metavar="URL",
-        ),
-    ] = None,
-    playbook: Annotated[
-        str | None, Option(help="Run this playbook.", autocompletion=diagnose_complete.playbook)
-    ] = None,
-    playbooks: Annotated[
-        Path | None, Option(help="A folder of your own playbooks and phrases of logs; they precede the built-in ones.")
-    ] = None,
-    kubeconfig: cluster_options.Kubeconfig = None,
-    context: cluster_options.Context = None,
-    requests: Annotated[
-        int, Option(help="Most requests to a live cluster; with more it reads more logs.", metavar="N", min=20)
-    ] = 25,
-    now: Annotated[str | None, Option(help="Time of the dump (RFC 3339), if its objects do not contain it.")] = None,
-    watch: Annotated[
-        bool,
-        Option(
-            "--watch", "-w", help="Wait for a problem, then repeat the diagnosis until everything is healthy again."
-        ),
-    ] = False,
-    every: Annotated[str, Option(help="Interval of --watch.")] = "5s",
-    output: Annotated[
-        str,
-        Option(
-            "--output",
-            "-o",
-            help="text, json, yaml, markdown or html.",
-            metavar="FORMAT",
-            autocompletion=one_of(*FORMATS),
-        ),
-    ] = "text",
-    verbose: Annotated[
-        bool, Option("--verbose", "-v", help="Show all evidence, the playbook, the timeline, and healthy objects too.")
-    ] = False,
-    fix: Annotated[bool, Option("--fix", help="Fix it: show the changes, ask, apply them, check again.")] = False,
-    yes: Annotated[bool, Option("--yes", "-y", help="With --fix: do not ask.")] = False,
-    dry_run: Annotated[bool, Option("--dry-run", help="With --fix: only show the changes.")] = False,
-    remedy: Annotated[
-        str | None,
-        Option(help="With --fix: use this remedy instead of the cause's.", autocompletion=diagnose_complete.remedy),
-    ] = None,
-    values: Annotated[
-        list[str] | None, Option("--set", help="With --fix: a parameter of the remedy.", metavar="KEY=VALUE")
-    ] = None,
-    timeout: Annotated[str, Option(help="With --fix: how long to wait until everything is healthy.")] = "5m",
-    schema: Annotated[
-        bool, Option("--schema", help="Print the JSON schema of -o json and exit.", callback=_schema, is_eager=True)
-    ] = False,
-) -> None:
-    """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""
-    from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump
-    from quorate.diagnose.playbook import PlaybookError
-    from quorate.diagnose.target import AmbiguousTargetError, TargetError
-    from quorate.software.log_phrases import SlowPatternError
-    from quorate.sources.alerts import InputError
-    from quorate.sources.cluster.api_connection import ClusterError
-    from quorate.sources.dump.files import DumpError
-
-    check_format(output, FORMATS)
-    if watch and (dump or output != "text"):
-        raise UsageError("--watch follows a cluster on the terminal: it cannot be combined with --dump or -o")
-    from quorate.cli.diagnose_fix_options import FixOptions, check
-
-    fix_options = FixOptions(fix, yes, dry_run, remedy, tuple(values or ()), timeout)
-    check(fix_options, watch=watch, dump=bool(dump), output=output)
-    dump_time, interval = _parse_now(now), _parse_interval(every)
-
-    def with_metrics(request: "DiagnosisRequest", default: str = "") -> "DiagnosisRequest":
-        if prometheus is None:
-            return request
-        from quorate.diagnose.prometheus_signs import read_signs
-        from quorate.kube.clock import wall_microseconds
-        from quorate.sources.prometheus import Prometheus
-
-        signs, failed = read_signs(
-            Prometheus(prometheus), request.within(default).namespace, dump_time or wall_microseconds()
+    def check(self) -> None:
+        """Raises UsageError."""
+        refuse_if(
+            self.watch and (self.dump or self.output != "text"),
+            "--watch follows a cluster on the terminal: it cannot be combined with --dump or -o",
         )
-        for message in failed:
-            print(f"quorate: {message}", file=sys.stderr)
-        return replace(request, signs=(*request.signs, *signs))
+        of_fix = {"--yes": self.yes, "--dry-run": self.dry_run, "--remedy": self.remedy, "--set": self.values}
+        for name, value in of_fix.items():
+            refuse_if(value and not self.fix, f"{name} requires --fix")
+        if self.fix:
+            refuse_if(self.dump, "--fix changes a cluster, not a dump: remove --dump")
+            refuse_if(self.watch, "--fix checks again by itself until everything is healthy: remove --watch")
+            refuse_if(self.output in ("markdown", "html"), f"--fix prints text, json, yaml, not {self.output}")
+            check_consent(yes=self.yes, dry_run=self.dry_run)
 
-    def run(request: "DiagnosisRequest") -> int:
-        from quorate.cli.diagnose_output import show
-        from quorate.cli.progress import shown_progress
 
-        one = any(t.kind != "Namespace" for t, _ in request.targets)
-        if dump:
-            with_signs = with_metrics(request)
-            with shown_progress() as tell:
-                result = diagnose_dump(dump, with_signs, dump_time, tell)
-        else:
-            from quorate.cli.diagnose_fix import fix_request, run_fix
-            from quorate.sources.cluster.connect import connect
-
-            to_fix = fix_request(fix_options, request) if fix else None
-            # Connect once: a --watch or --fix keeps to its cluster when the current context changes.
-            cluster = connect(kubeconfig, context)
-            cluster.max_requests = requests
-            if to_fix is not None:
-                return run_fix(to_fix, cluster, output)
-            if watch:
-                from quorate.cli.diagnose_watch import follow
-
-                return follow(
-                    lambda: diagnose_cluster(cluster, with_metrics(request, cluster.namespace)),
-                    interval,
-                    verbose=verbose,
-                    one=one,
-                )
-            with_signs = with_metrics(request, cluster.namespace)
-            with shown_progress() as tell:
-                result = diagnose_cluster(cluster, with_signs, tell)
-        return show(result, output, verbose=verbose, one=one, full=alert is not None or playbook is not None)
+def _time(text: str) -> int:
+    from quorate.kube.times import parse_time
 
     try:
-        request = _diagnosis_request(target or [], namespace, alert, playbook, playbooks)
-        request = replace(request, everywhere=everywhere or request.everywhere, healthy=verbose)
-        try:
-            code = run(request)
-        except AmbiguousTargetError as error:
-            code = run(replace(request, targets=((_choose_target(error), request.book),)))
-    except (TargetError, DumpError, ClusterError, InputError, PlaybookError, SlowPatternError) as error:
-        raise UsageError(str(error)) from None
-    sys.exit(code)
+        return parse_time(text)
+    except ValueError:
+        raise ValueError(f"not a time: {text!r} (write it like 2026-01-01T12:00:00Z)") from None
 
 
-def _choose_target(error: "AmbiguousTargetError") -> "Target":
+def _remedies(_: Typed) -> Iterable[str]:
+    from quorate.diagnose.remedies import load
+
+    return load()
+
+
+@command(EPILOG)
+@target_argument(
+    "[[KIND/]NAME]", "What to diagnose, e.g. statefulset/kafka, svc/web or only kafka; by default everything."
+)
+@kube_options()
+@all_namespaces
+@dump_option
+@option(
+    "--alert",
+    type=PATH,
+    metavar="FILE",
+    help="Diagnose the workload of this alert (Alertmanager webhook or Prometheus alert, JSON); - is standard input.",
+)
+@prometheus_option("whose alerts and metrics count as evidence, too")
+@option("--playbook", metavar="NAME", complete=playbook_names, help="Run this playbook.")
+@option(
+    "--playbooks",
+    type=PATH,
+    metavar="DIR",
+    help="A folder of your own playbooks and phrases of logs; they precede the built-in ones.",
+)
+@option(
+    "--requests",
+    type=click.IntRange(min=20),
+    default=25,
+    help="Most requests to a live cluster; with more it reads more logs.",
+)
+@option(
+    "--now",
+    type=Parsed("time", _time, quotes=False),
+    help="Time of the dump (RFC 3339), if its objects do not contain it.",
+)
+@flag("-w", "--watch", help="Wait for a problem, then repeat the diagnosis until everything is healthy again.")
+@option("--every", type=DURATION, default="5s", help="Interval of --watch.")
+@output_option("text", "json", "yaml", "markdown", "html")
+@flag("-v", "--verbose", help="Show all evidence, the playbook, the timeline, and healthy objects too.")
+@flag("--fix", help="Fix it: show the changes, ask, apply them, check again.")
+@flag("-y", "--yes", help="With --fix: do not ask.")
+@flag("--dry-run", help="With --fix: only show the changes.")
+@option("--remedy", complete=_remedies, help="With --fix: use this remedy instead of the cause's.")
+@repeatable(
+    "--set", "values", type=pair("KEY=VALUE", "to=3", may_be_empty=True), help="With --fix: a parameter of the remedy."
+)
+@option("--timeout", type=DURATION, default="5m", help="With --fix: how long to wait until everything is healthy.")
+@flag("--schema", help="Print the JSON schema of -o json and exit.")
+@gathered("options", Options)
+def diagnose(
+    target: Sequence[str],
+    kube: KubeOptions,
+    options: Options,
+    alert: Path | None,
+    playbook: str | None,
+    playbooks: Path | None,
+    schema: bool,
+) -> int:
+    """Find out what is wrong with a workload or another object, since when, why, how certain that is, and what to do."""
+    from quorate.diagnose.target import AmbiguousTargetError
+
+    if schema:
+        from quorate.diagnose.report import data
+
+        echo(data.schema(), end="", redact=False)
+        return 0
+    options.check()
+    request = _request(target, kube.namespace, alert, playbook, playbooks)
+    request = replace(request, everywhere=kube.everywhere or request.everywhere, healthy=options.verbose)
+    full = alert is not None or playbook is not None
+    try:
+        return _run(request, kube, options, full=full)
+    except AmbiguousTargetError as error:
+        return _run(replace(request, targets=((_choose_target(error), request.book),)), kube, options, full=full)
+
+
+def _run(request: DiagnosisRequest, kube: KubeOptions, options: Options, *, full: bool) -> int:
+    from quorate.cli.diagnose_output import show
+    from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump
+    from quorate.kube.clock import SECOND
+
+    def diagnosis(*on_progress: Any) -> DiagnosisResult:
+        if options.dump:
+            return diagnose_dump(options.dump, _with_metrics(request, options, ""), options.now, *on_progress)
+        return diagnose_cluster(kube.cluster, _with_metrics(request, options, kube.cluster.namespace), *on_progress)
+
+    one = any(target.kind != "Namespace" for target, _ in request.targets)
+    if not options.dump:
+        kube.cluster.max_requests = options.requests
+    if options.fix:
+        from quorate.cli.diagnose_fix import run_fix
+        from quorate.diagnose.fixing.targets import FixRequest
+
+        to_fix = FixRequest(
+            request,
+            options.remedy or "",
+            dict(options.values),
+            yes=options.yes,
+            dry_run=options.dry_run,
+            within=options.timeout,
+        )
+        return run_fix(to_fix, kube.cluster, options.output)
+    if options.watch:
+        from quorate.cli.diagnose_watch import follow
+
+        return follow(diagnosis, max(0.1, options.every / SECOND), verbose=options.verbose, one=one)
+    with progress() as tell:
+        result = diagnosis(tell)
+    return show(result, options.output, verbose=options.verbose, one=one, full=full)
+
+
+def _with_metrics(request: DiagnosisRequest, options: Options, default_namespace: str) -> DiagnosisRequest:
+    if options.prometheus is None:
+        return request
+    from quorate.diagnose.prometheus_signs import read_signs
+    from quorate.kube.clock import wall_microseconds
+    from quorate.sources.prometheus import Prometheus
+
+    namespace = request.within(default_namespace).namespace
+    signs, failures = read_signs(Prometheus(options.prometheus), namespace, options.now or wall_microseconds())
+    for message in failures:
+        echo(f"quorate: {message}", err=True)
+    return replace(request, signs=(*request.signs, *signs))
+
+
+def _choose_target(error: AmbiguousTargetError) -> Target:
     """Ask the user which object is meant. Raises the error again if there is no terminal, or no answer."""
     if not (sys.stdin.isatty() and sys.stderr.isatty()):
         raise error
     for number, choice in enumerate(error.choices, 1):
-        print(f"{number}. {choice.label}{f' in {choice.namespace}' if choice.namespace else ''}", file=sys.stderr)
-    print(
-        f"Several objects are named {error.name}. Which one? [1-{len(error.choices)}] ",
-        end="",
-        file=sys.stderr,
-        flush=True,
-    )
+        echo(f"{number}. {choice.label}{f' in {choice.namespace}' if choice.namespace else ''}", err=True)
+    echo(f"Several objects are named {error.name}. Which one? [1-{len(error.choices)}] ", end="", err=True)
     answer = sys.stdin.readline().strip()
     if answer not in map(str, range(1, len(error.choices) + 1)):
         raise error
     return error.choices[int(answer) - 1]
 
 
-def _diagnosis_request(
-    words: list[str], namespace: str | None, alert: Path | None, playbook: str | None, folder: Path | None
-) -> "DiagnosisRequest":
+def _request(
+    words: Sequence[str], namespace: str | None, alert: Path | None, playbook: str | None, folder: Path | None
+) -> DiagnosisRequest:
     from quorate.diagnose.alerts import alerts_in, targets_of_alerts
+    from quorate.diagnose.playbook_file import parse_folder
     from quorate.diagnose.request import DiagnosisRequest
     from quorate.diagnose.target import parse_target
     from quorate.diagnose.telemetry import signs_of_alerts
-    from quorate.sources.alerts import read_alert
+    from quorate.sources.alerts import read_alert, read_playbooks
 
-    books, phrases = _own_files(folder) if folder is not None else ((), ())
+    books, phrases = parse_folder(read_playbooks(folder)) if folder is not None else ((), ())
     book = _playbook(playbook, books) if playbook else None
     target = parse_target(words, namespace)
+    request = DiagnosisRequest(((target, book),) if target else (), namespace, book, books, phrases)
     if alert is None:
-        return DiagnosisRequest(((target, book),) if target else (), namespace, book, books, phrases)
+        return request
     alerts = alerts_in(read_alert(alert))
-    selection, signs = targets_of_alerts(alerts, books, book), tuple(signs_of_alerts(alerts))
+    selection = targets_of_alerts(alerts, books, book)
     for reason in selection.left_out:
-        print(f"quorate: left out: {reason}", file=sys.stderr)
+        echo(f"quorate: left out: {reason}", err=True)
+    request = replace(request, signs=tuple(signs_of_alerts(alerts)))
     if target is not None:
-        return DiagnosisRequest(
-            ((target, next((b for _, b in selection.targets), book)),), namespace, book, books, phrases, signs
-        )
-    return DiagnosisRequest(
-        selection.targets,
-        namespace or selection.namespace,
-        book,
-        books,
-        phrases,
-        signs,
-        everywhere=selection.everywhere and namespace is None,
+        return replace(request, targets=((target, next((b for _, b in selection.targets), book)),))
+    everywhere = selection.everywhere and namespace is None
+    return replace(
+        request, targets=selection.targets, namespace=namespace or selection.namespace, everywhere=everywhere
     )
 
 
-def _own_files(folder: Path) -> "tuple[tuple[Playbook, ...], tuple[Phrase, ...]]":
-    from quorate.diagnose.playbook_file import parse_folder
-    from quorate.sources.alerts import read_playbooks
-
-    return parse_folder(read_playbooks(folder))
-
-
-def _playbook(name: str, books: "tuple[Playbook, ...]") -> "Playbook":
+def _playbook(name: str, books: tuple[Playbook, ...]) -> Playbook:
     from quorate.diagnose.playbook import built_in, built_in_names
     from quorate.kube.suggestions import nearest
 
@@ -278,24 +272,3 @@ def _playbook(name: str, books: "tuple[Playbook, ...]") -> "Playbook":
         return built_in(name)
     known = [*own_books, *built_in_names()]
     raise UsageError(f"no such playbook: {name} ({', '.join(nearest(name, known) or known)})")
-
-
-def _parse_now(text: str | None) -> int | None:
-    from quorate.kube.times import parse_time
-
-    if text is None:
-        return None
-    try:
-        return parse_time(text)
-    except ValueError:
-        raise UsageError(f"--now: not a time: {text!r} (write it like 2026-01-01T12:00:00Z)") from None
-
-
-def _parse_interval(text: str) -> float:
-    from quorate.kube.clock import SECOND
-    from quorate.kube.times import parse_duration
-
-    try:
-        return max(0.1, parse_duration(text) / SECOND)
-    except ValueError as error:
-        raise UsageError(f"--every: {error}") from None

@@ -6,71 +6,31 @@ from rich.console import Console
 from rich.markup import escape
 from rich.text import Text
 
-from quorate.cli.diagnose_fix_options import FixOptions
-from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
 
 if TYPE_CHECKING:
     from quorate.diagnose.fixing.executor import StepResult
     from quorate.diagnose.fixing.result import FixResult
     from quorate.diagnose.fixing.targets import FixRequest
-    from quorate.diagnose.request import DiagnosisRequest
     from quorate.sources.cluster.client import ClusterClient
 
 
-def fix_request(options: FixOptions, diagnosis_request: "DiagnosisRequest") -> "FixRequest":
-    """Return the request for these options. Raises UsageError for an invalid value."""
-    from quorate.diagnose.fixing.targets import FixRequest
-
-    return FixRequest(
-        diagnosis_request,
-        options.remedy or "",
-        _values(options.values),
-        yes=options.yes,
-        dry_run=options.dry_run,
-        within=_duration(options.timeout),
-    )
-
-
 def run_fix(request: "FixRequest", cluster: "ClusterClient", output: str) -> int:
-    """Fix what is wrong and return the exit code. Raises TargetError, and UsageError if the cluster does not answer."""
+    """Fix what is wrong and return the exit code. Raises TargetError, and RequestError if the cluster does not answer."""
     from quorate.diagnose.fixing.targets import fix_each, live_target
-    from quorate.sources.cluster.cluster_writer import RequestError
 
     # With -o json or yaml, progress goes to stderr, so that stdout is one document.
     console = Console(highlight=False, stderr=output != "text", soft_wrap=True)
     where = f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
     printer = _FixPrinter(console, where, asks_user=not (request.yes or request.dry_run))
     results = []
-    try:
-        for result in fix_each(live_target(cluster), request, printer.agree, printer.done):
-            results.append(result)
-            if output == "text":
-                printer.end(result)
-    except RequestError as error:
-        raise UsageError(str(error)) from None
+    for result in fix_each(live_target(cluster), request, printer.agree, printer.done):
+        results.append(result)
+        if output == "text":
+            printer.end(result)
     if output != "text":
         _print(results, output)
     return max(result.exit_code for result in results)
-
-
-def _values(pairs: tuple[str, ...]) -> dict[str, str]:
-    out: dict[str, str] = {}
-    for pair in pairs:
-        key, sign, value = pair.partition("=")
-        if not sign or not key.strip():
-            raise UsageError(f"--set {pair}: write it as KEY=VALUE")
-        out[key.strip()] = value.strip()
-    return out
-
-
-def _duration(text: str) -> int:
-    from quorate.kube.times import parse_duration
-
-    try:
-        return parse_duration(text)
-    except ValueError as error:
-        raise UsageError(f"--timeout: {error}") from None
 
 
 def _print(results: "list[FixResult]", output: str) -> None:

@@ -1,9 +1,8 @@
 """quorate down: stop worlds that quorate up serves."""
 
-from typing import Annotated
-
-from quorate.cli.errors import UsageError
-from quorate.cli.parameters import Argument, Option
+from quorate.cli.options import Typed
+from quorate.cli.parsing import argument, command, flag, refuse_if
+from quorate.report.output import echo
 
 EPILOG = """\
 Examples:
@@ -13,31 +12,24 @@ Examples:
 """
 
 
-def _complete_world(incomplete: str) -> list[str]:
+def _worlds(_: Typed) -> list[str]:
     from quorate.simulator.server.running import running_worlds
 
-    return [world.name for world in running_worlds() if world.name.startswith(incomplete)]
+    return [world.name for world in running_worlds()]
 
 
-def down(
-    name: Annotated[
-        str | None, Argument(help="The world's name, as quorate up prints it.", autocompletion=_complete_world)
-    ] = None,
-    all: Annotated[bool, Option("--all", help="Stop all worlds of this user.")] = False,
-) -> None:
+@command(EPILOG)
+@argument("name", required=False, complete=_worlds, help="The world's name, as quorate up prints it.")
+@flag("--all", help="Stop all worlds of this user.")
+def down(name: str | None, all: bool) -> None:
     """Stop a simulated cluster that quorate up serves (a world), and wait until it has ended."""
-    from quorate.simulator.server.kubeconfig import KubeconfigError
-    from quorate.simulator.server.running import RunningWorldError, choose_world, running_worlds, stop
+    from quorate.simulator.server.running import choose_world, running_worlds, stop
 
-    if all and name is not None:
-        raise UsageError("give a name or --all, not both")
-    try:
-        worlds = running_worlds()
-        if not worlds and name is None:
-            print("No world is running.")
-            return
-        for world in worlds if all else [choose_world(worlds, name)]:
-            stop(world)
-            print(f"{world.name} ({world.kubeconfig}) stopped.", flush=True)
-    except (RunningWorldError, KubeconfigError) as error:
-        raise UsageError(str(error)) from None
+    refuse_if(all and name is not None, "give a name or --all, not both")
+    worlds = running_worlds()
+    if not worlds and name is None:
+        echo("No world is running.")
+        return
+    for world in worlds if all else [choose_world(worlds, name)]:
+        stop(world)
+        echo(f"{world.name} ({world.kubeconfig}) stopped.")

@@ -1,23 +1,10 @@
 """quorate drill: try on the live cluster what must work in an emergency."""
 
-import sys
-from typing import Annotated
+from collections.abc import Sequence
 
-import typer
+from quorate.cli.options import KubeOptions, change_options, check_consent, statefulset_name, target_argument
+from quorate.cli.parsing import DURATION, flag, group, option, refuse_if, repeatable
 
-from quorate.cli import cluster_options, diagnose_complete
-from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
-from quorate.cli.help import Command, Group
-from quorate.cli.parameters import Argument, Option
-
-app = typer.Typer(
-    cls=Group,
-    help="Try on a live cluster what must work in an emergency.",
-    no_args_is_help=True,
-    rich_markup_mode=None,
-    epilog="Example:\n  quorate drill restore statefulset/db -n prod   restore its newest backup beside it",
-)
 EPILOG = """\
 Examples:
   quorate drill restore statefulset/db -n prod --check-command 'kubectl exec $POD -n $NAMESPACE -- psql -U postgres -c "select 1"'
@@ -32,77 +19,49 @@ Exit code: 0 restorable (without a check: it starts), 1 failed or refused, 2 the
 """
 
 
-@app.callback()
+@group("Example:\n  quorate drill restore statefulset/db -n prod   restore its newest backup beside it")
 def drill() -> None:
     """Try on a live cluster what must work in an emergency."""
 
 
-@app.command(cls=Command, epilog=EPILOG)
+@drill.command(epilog=EPILOG)
+@target_argument("[statefulset/NAME]", "The StatefulSet.")
+@option(
+    "--check-command", default="", help="A shell command that proves that the data is there, with $POD and $NAMESPACE."
+)
+@repeatable("--secret", metavar="NAME", help="A Secret to copy (repeatable); others are replaced by empty ones.")
+@option("--deadline", type=DURATION, default="1h", help="How long each wait may take, and the check.")
+@option("--test-image", help="Image with sh, nc and httpd, to test the isolation.")
+@flag("--no-network-test", help="Restore without a test that this cluster enforces NetworkPolicies.")
+@flag("--keep", help="Leave the restored member running, until --abort.")
+@flag("--abort", help="Only remove what earlier drills have left.")
+@flag("--list", "past", help="Show the results of earlier drills.")
+@change_options
 def restore(
-    target: Annotated[
-        list[str] | None,
-        Argument(help="The StatefulSet.", metavar="statefulset/NAME", autocompletion=diagnose_complete.target),
-    ] = None,
-    check_command: Annotated[
-        str,
-        Option(help="A shell command that proves that the data is there, with $POD and $NAMESPACE.", metavar="COMMAND"),
-    ] = "",
-    secret: Annotated[
-        list[str] | None,
-        Option(help="A Secret to copy (repeatable); others are replaced by empty ones.", metavar="NAME"),
-    ] = None,
-    deadline: Annotated[str, Option(help="How long each wait may take, and the check.")] = "1h",
-    test_image: Annotated[
-        str, Option(help="Image with sh, nc and httpd, to test the isolation.", metavar="IMAGE")
-    ] = "",
-    no_network_test: Annotated[
-        bool, Option("--no-network-test", help="Restore without a test that this cluster enforces NetworkPolicies.")
-    ] = False,
-    keep: Annotated[bool, Option("--keep", help="Leave the restored member running, until --abort.")] = False,
-    abort: Annotated[bool, Option("--abort", help="Only remove what earlier drills have left.")] = False,
-    past: Annotated[bool, Option("--list", help="Show the results of earlier drills.")] = False,
-    namespace: Annotated[
-        str | None,
-        Option(
-            "--namespace",
-            "-n",
-            help="Its namespace; by default the context's.",
-            autocompletion=diagnose_complete.namespace,
-        ),
-    ] = None,
-    kubeconfig: cluster_options.Kubeconfig = None,
-    context: cluster_options.Context = None,
-    yes: Annotated[bool, Option("--yes", "-y", help="Do not ask.")] = False,
-    dry_run: Annotated[bool, Option("--dry-run", help="Only show the plan.")] = False,
-    output: Annotated[
-        str,
-        Option(
-            "--output",
-            "-o",
-            help="text, json or yaml.",
-            metavar="FORMAT",
-            autocompletion=one_of("text", "json", "yaml"),
-        ),
-    ] = "text",
-) -> None:
+    target: Sequence[str],
+    check_command: str,
+    secret: tuple[str, ...],
+    deadline: int,
+    test_image: str | None,
+    no_network_test: bool,
+    keep: bool,
+    abort: bool,
+    past: bool,
+    kube: KubeOptions,
+    yes: bool,
+    dry_run: bool,
+    output: str,
+) -> int:
     """Restore the newest backup of a StatefulSet beside it, check it, time it, and remove it again."""
     from quorate.change.isolation import TEST_IMAGE
-    from quorate.cli.live_change import check_options, name_of, seconds, usage_errors
     from quorate.cli.restore_drill import DrillOptions, RestoreDrill, show_results
-    from quorate.kube.clock import SECOND
-    from quorate.sources.cluster.connect import connect
 
-    check_options(output, yes=yes or abort or past, dry_run=dry_run)
-    if not target and not past:
-        raise UsageError("say which StatefulSet: quorate drill restore statefulset/NAME")
-    if no_network_test and test_image:
-        raise UsageError("--test-image and --no-network-test exclude each other")
-    name = name_of(target) if target else ""
-    image = "" if no_network_test else test_image or TEST_IMAGE
-    options = DrillOptions(check_command, tuple(secret or ()), seconds("--deadline", deadline) * SECOND, image, keep)
-    with usage_errors():
-        cluster = connect(kubeconfig, context)
-        if past:
-            sys.exit(show_results(cluster, namespace or cluster.namespace, name, output))
-        run = RestoreDrill(cluster, namespace or cluster.namespace, name, options, output)
-        sys.exit(run.clean_up() if abort else run.start(yes=yes, dry_run=dry_run))
+    check_consent(yes=yes or abort or past, dry_run=dry_run)
+    refuse_if(not target and not past, "say which StatefulSet: quorate drill restore statefulset/NAME")
+    refuse_if(no_network_test and test_image, "--test-image and --no-network-test exclude each other")
+    name = statefulset_name(target) if target else ""
+    if past:
+        return show_results(kube.cluster, kube.current_namespace, name, output)
+    options = DrillOptions(check_command, secret, deadline, "" if no_network_test else test_image or TEST_IMAGE, keep)
+    run = RestoreDrill(kube.cluster, kube.current_namespace, name, options, output)
+    return run.clean_up() if abort else run.start(yes=yes, dry_run=dry_run)

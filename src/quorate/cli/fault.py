@@ -1,20 +1,22 @@
 """quorate fault: inject faults into a running world, and clear them."""
 
-import inspect
-import json
-from collections.abc import Sequence
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from functools import partial
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Any
 
-import typer
+import click
 
-from quorate.cli import complete
-from quorate.cli.errors import UsageError
-from quorate.cli.help import Command, Group
-from quorate.cli.parameters import Argument, Option, for_typer
-from quorate.cli.world_option import Kubeconfig
+from quorate.cli.options import Typed, listed, names_of, text_output, world_kubeconfig, zones
+from quorate.cli.parsing import Decorator, Group, argument, combined, command, flag, group, option, refuse_if
+from quorate.report.output import echo, print_data
 from quorate.simulator.faults.injection.catalogue import Fault, fault_named, names
-from quorate.simulator.faults.injection.fault import FaultNotFoundError, Parameter
+from quorate.simulator.faults.injection.fault import Parameter
+
+if TYPE_CHECKING:
+    from quorate.simulator.server.world_client import WorldClient
 
 EPILOG = """\
 Examples:
@@ -51,122 +53,93 @@ Examples:
 UNTIL_CLEARED = "you clear it"
 COMPLETION_WAIT = 1.0
 """Seconds that shell completion waits for the world."""
-Output = Annotated[
-    str, Option("--output", "-o", help="text, json or yaml.", autocompletion=complete.one_of("text", "json", "yaml"))
-]
+RESOURCES = {
+    "node": "nodes",
+    "pod": "pods",
+    "namespace": "namespaces",
+    "storage_class": "storageclasses.storage.k8s.io",
+    "claim": "persistentvolumeclaims",
+}
+"""The resource whose names complete a fault's parameter."""
+WORKLOADS = ("statefulsets", "deployments", "daemonsets")
+WORDS = {
+    "component": ("kube-controller-manager", "kube-scheduler"),
+    "probe": ("readiness", "liveness"),
+    "operations": ("create", "update", "delete"),
+    "resource": ("pods", "persistentvolumeclaims", *WORKLOADS),
+}
+world_options = combined(text_output, world_kubeconfig)
 
-app = typer.Typer(
-    cls=Group,
-    help="Inject faults into a simulated cluster (a world).",
-    no_args_is_help=True,
-    rich_markup_mode=None,
-    epilog=EPILOG,
-)
 
-
-def _world(kubeconfig: Path | None) -> Any:
+def _world(kubeconfig: Path | None, **settings: Any) -> WorldClient:
     from quorate.simulator.server.world_client import WorldClient
 
-    return WorldClient(kubeconfig)
+    return WorldClient(kubeconfig, **settings)
 
 
-def _call(call: Any, *arguments: Any) -> Any:
-    from quorate.simulator.server.world_client import WorldError
-
-    try:
-        return call(*arguments)
-    except WorldError as error:
-        raise UsageError(str(error)) from None
+def _print(output: str, data: Any, text: str) -> None:
+    if output == "text":
+        echo(text)
+    else:
+        print_data(data, output)
 
 
-def _print_data(output: str, data: Any) -> bool:
-    """Print JSON or YAML. Return False if the output format is text."""
-    match output:
-        case "json":
-            print(json.dumps(data, indent=2))
-        case "yaml":
-            from quorate.kube import go_yaml
-
-            print(go_yaml.dump(data), end="")
-        case "text":
-            return False
-        case _:
-            raise UsageError(f"-o is text, json or yaml, not {output}")
-    return True
+def _table(*rows: tuple[str, ...]) -> str:
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    return "\n".join("   ".join(map(str.ljust, row, widths)).rstrip() for row in rows)
 
 
-def _columns(heads: tuple[str, ...], rows: Sequence[tuple[str, ...]]) -> None:
-    widths = [max(len(row[i]) for row in (heads, *rows)) for i in range(len(heads))]
-    for row in (heads, *rows):
-        print("   ".join(text.ljust(width) for text, width in zip(row, widths, strict=True)).rstrip())
-
-
-# -- list, show, clear
-
-
-@app.command("list", cls=Command, epilog=LIST)
-def list_(
-    known: Annotated[bool, Option("--known", help="List all faults that can be injected.")] = False,
-    output: Output = "text",
-    kubeconfig: Kubeconfig = None,
-) -> None:
-    """List the active faults."""
-    if known:
-        faults = [fault_named(name) for name in names()]
-        if not _print_data(output, {"items": [f.to_dict() for f in faults]}):
-            _columns(("FAULT", "WHAT HAPPENS"), [(f.name, f.about) for f in faults])
-        return
-    items = _call(_world(kubeconfig).faults)
-    if _print_data(output, {"items": items}):
-        return
-    if not items:
-        print("No active faults.")
-        return
-    rows = [(i["id"], _format_arguments(i), i["since"], i["until"] or UNTIL_CLEARED) for i in items]
-    _columns(("ID", "ARGUMENTS", "SINCE", "UNTIL"), rows)
-
-
-def _format_arguments(item: dict[str, Any]) -> str:
+def _arguments_of(item: dict[str, Any]) -> str:
     return " ".join(f"{name}={value}" for name, value in item["arguments"].items() if value != "") or "-"
 
 
-def _complete_id(incomplete: str) -> list[str]:
-    from quorate.simulator.server.world_client import WorldClient, WorldError
+def _active_ids(typed: Typed) -> list[str]:
+    from quorate.simulator.server.world_client import WorldError
 
     try:
-        active = WorldClient(wait=COMPLETION_WAIT).faults()
+        return [item["id"] for item in _world(typed.get("kubeconfig"), wait=COMPLETION_WAIT).faults()]
     except WorldError:
         return []
-    return [i["id"] for i in active if i["id"].startswith(incomplete)]
 
 
-def _complete_any(incomplete: str) -> list[str]:
-    return [n for n in names() if n.startswith(incomplete)] + _complete_id(incomplete)
+@group(EPILOG)
+def fault() -> None:
+    """Inject faults into a simulated cluster (a world)."""
 
 
-@app.command(cls=Command, epilog=SHOW)
-def show(
-    name: Annotated[str, Argument(help="A fault, or the id of an active one.", autocompletion=_complete_any)],
-    output: Output = "text",
-    kubeconfig: Kubeconfig = None,
-) -> None:
+@fault.command("list", epilog=LIST)
+@flag("--known", help="List all faults that can be injected.")
+@world_options
+def list_faults(known: bool, output: str, kubeconfig: Path | None) -> None:
+    """List the active faults."""
+    if known:
+        faults = [fault_named(name) for name in names()]
+        items = [f.to_dict() for f in faults]
+        text = _table(("FAULT", "WHAT HAPPENS"), *((f.name, f.about) for f in faults))
+    else:
+        items = _world(kubeconfig).faults()
+        rows = [(i["id"], _arguments_of(i), i["since"], i["until"] or UNTIL_CLEARED) for i in items]
+        text = _table(("ID", "ARGUMENTS", "SINCE", "UNTIL"), *rows) if rows else "No active faults."
+    _print(output, {"items": items}, text)
+
+
+@fault.command(epilog=SHOW)
+@argument("name", complete=lambda typed: (*names(), *_active_ids(typed)), help="A fault, or the id of an active one.")
+@world_options
+def show(name: str, output: str, kubeconfig: Path | None) -> None:
     """Describe a fault, or an active one."""
     if name in names():
-        fault = fault_named(name)
-        if not _print_data(output, fault.to_dict()):
-            print(_describe(fault))
+        _print(output, fault_named(name).to_dict(), _describe(fault_named(name)))
         return
-    active = _call(_world(kubeconfig).fault, name)
-    if _print_data(output, active):
-        return
-    print(f"{active['id']}: {fault_named(active['fault']).about}")
-    for title, value in (
-        ("since", active["since"]),
-        ("until", active["until"] or UNTIL_CLEARED),
-        ("with", _format_arguments(active)),
-    ):
-        print(f"  {title}  {value}")
-    print(f"\nClear it with: quorate fault clear {active['id']}")
+    active = _world(kubeconfig).fault(name)
+    lines = (
+        f"{active['id']}: {fault_named(active['fault']).about}",
+        f"  since  {active['since']}",
+        f"  until  {active['until'] or UNTIL_CLEARED}",
+        f"  with  {_arguments_of(active)}",
+        f"\nClear it with: quorate fault clear {active['id']}",
+    )
+    _print(output, active, "\n".join(lines))
 
 
 def _describe(fault: Fault) -> str:
@@ -185,116 +158,75 @@ def _format_option(parameter: Parameter) -> str:
     return f"{parameter.option} {parameter.name.upper()}"
 
 
-@app.command(cls=Command, epilog=CLEAR)
-def clear(
-    ids: Annotated[
-        list[str] | None,
-        Argument(help="Ids, as quorate fault list prints them.", metavar="ID", autocompletion=_complete_id),
-    ] = None,
-    all: Annotated[bool, Option("--all", help="Clear all active faults.")] = False,
-    output: Output = "text",
-    kubeconfig: Kubeconfig = None,
-) -> None:
+@fault.command(epilog=CLEAR)
+@argument("ids", nargs=-1, metavar="[ID]...", complete=_active_ids, help="Ids, as quorate fault list prints them.")
+@flag("--all", help="Clear all active faults.")
+@world_options
+def clear(ids: Sequence[str], all: bool, output: str, kubeconfig: Path | None) -> None:
     """End faults and revert their changes."""
-    if bool(ids) == all:
-        raise UsageError("give the ids of the faults to clear, or --all")
+    refuse_if(bool(ids) == all, "give the ids of the faults to clear, or --all")
     world = _world(kubeconfig)
-    done = _call(world.clear_all) if all else [_call(world.clear, id) for id in ids or ()]
-    if not _print_data(output, {"items": done}):
-        print("\n".join(f"{item['id']} cleared" for item in done) or "No active faults.")
-
-
-# -- inject: a command for each fault, made from its parameters
+    done = world.clear_all() if all else [world.clear(id) for id in ids]
+    _print(output, {"items": done}, "\n".join(f"{item['id']} cleared" for item in done) or "No active faults.")
 
 
 class Inject(Group):
-    """Has a command for each fault of the catalogue. Loads a fault only when needed."""
+    """Has a command for each fault of the catalogue, made from its parameters. Loads a fault only when needed."""
 
-    def list_commands(self, ctx: Any) -> list[str]:
+    def list_commands(self, ctx: click.Context) -> list[str]:
         return list(names())
 
-    def get_command(self, ctx: Any, cmd_name: str) -> Any:
-        return _command(fault_named(cmd_name)) if cmd_name in names() else None
-
-    def resolve_command(self, ctx: Any, args: list[str]) -> Any:
-        if args and args[0] not in names() and not args[0].startswith("-"):
-            try:
-                fault_named(args[0])
-            except FaultNotFoundError as error:
-                raise UsageError(str(error)) from None
-        return super().resolve_command(ctx, args)
-
-
-def _command(fault: Fault) -> Any:
-    app_ = typer.Typer(add_completion=False, rich_markup_mode=None)
-    story = f"{fault.about}.\n\n{fault.story}"
-    epilog = "Examples:\n" + "\n".join(f"  {example}" for example in fault.examples)
-    app_.command(fault.name, cls=Command, help=story, short_help=fault.about, epilog=epilog)(
-        for_typer(_inject_function(fault))
-    )
-    return typer.main.get_command(app_)
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
+        """Raises FaultNotFoundError."""
+        if cmd_name not in names() and (ctx.resilient_parsing or cmd_name.startswith("-")):
+            return None
+        chosen = fault_named(cmd_name)
+        parameters = [_declared(p, is_positional=at == 0 and p.subject) for at, p in enumerate(chosen.parameters)]
+        lasting = option("--for", "lasting", metavar="DURATION", help="End it after this much of the world's time.")
+        epilog = "\n  ".join(("Examples:", *chosen.examples))
+        declare = command(epilog, cmd_name, help=f"{chosen.about}.\n\n{chosen.story}", short_help=chosen.about)
+        return declare(combined(*parameters, lasting, world_options)(partial(_inject, cmd_name)))
 
 
-def _inject_function(fault: Fault) -> Any:
-    def inject(**given: Any) -> None:
-        output, kubeconfig, duration = given.pop("output"), given.pop("kubeconfig"), given.pop("lasting")
-        injected = _call(_world(kubeconfig).inject, fault.name, given, duration)
-        if not _print_data(output, injected):
-            end = (
-                f"until {injected['until']}"
-                if injected["until"]
-                else f"clear it with: quorate fault clear {injected['id']}"
-            )
-            print(f"{injected['id']} injected; {end}")
-
-    hints: dict[str, Any] = {}
-    parameters = []
-    for at, parameter in enumerate(fault.parameters):
-        hints[parameter.name] = _hint(parameter, positional=at == 0 and parameter.subject)
-        parameters.append(_keyword(parameter.name, hints[parameter.name], parameter.default))
-    lasting = Option("--for", help="End it after this much of the world's time.", metavar="DURATION")
-    for name, hint, default in (
-        ("lasting", Annotated[str | None, lasting], None),
-        ("output", Output, "text"),
-        ("kubeconfig", Kubeconfig, None),
-    ):
-        hints[name] = hint
-        parameters.append(_keyword(name, hint, default, required=False))
-    vars(inject)["__signature__"] = inspect.Signature(parameters)
-    inject.__annotations__ = hints
-    return inject
+@fault.group(cls=Inject, epilog=INJECT)
+def inject() -> None:
+    """Inject a fault; quorate fault inject FAULT --help lists its parameters."""
 
 
-def _keyword(name: str, hint: Any, default: Any, required: bool = True) -> inspect.Parameter:
-    empty = inspect.Parameter.empty if default is None and required else default
-    return inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=empty, annotation=hint)
+def _inject(name: str, /, lasting: str | None, output: str, kubeconfig: Path | None, **arguments: Any) -> None:
+    injected = _world(kubeconfig).inject(name, arguments, lasting)
+    end = f"until {injected['until']}" if injected["until"] else f"clear it with: quorate fault clear {injected['id']}"
+    _print(output, injected, f"{injected['id']} injected; {end}")
 
 
-def _hint(parameter: Parameter, positional: bool) -> Any:
-    metavar = {"text": parameter.name.upper(), "number": "N", "duration": "DURATION"}[parameter.kind]
-    type = int if parameter.kind == "number" else str
-    show_default = parameter.default not in (None, "")
-    completion = complete.parameter(parameter.name)
-    if positional:
-        return Annotated[
-            type, Argument(help=parameter.about, metavar=metavar, show_default=show_default, autocompletion=completion)
-        ]
-    return Annotated[
-        type,
-        Option(
-            parameter.option,
-            help=parameter.about,
-            metavar=metavar,
-            show_default=show_default,
-            autocompletion=completion,
-        ),
-    ]
+def _declared(parameter: Parameter, *, is_positional: bool) -> Decorator:
+    settings: dict[str, Any] = {
+        "help": parameter.about,
+        "metavar": {"text": parameter.name.upper(), "number": "N", "duration": "DURATION"}[parameter.kind],
+        "type": int if parameter.kind == "number" else str,
+        "complete": partial(_values_of, parameter.name),
+        **({"required": True} if parameter.default is None else {"default": parameter.default}),
+    }
+    if not is_positional:
+        return option(parameter.option, parameter.name, **settings)
+    if parameter.default is not None:
+        settings["metavar"] = f"[{settings['metavar']}]"
+    return argument(parameter.name, **settings)
 
 
-app.add_typer(
-    typer.Typer(cls=Inject, no_args_is_help=True, rich_markup_mode=None),
-    name="inject",
-    no_args_is_help=True,
-    help="Inject a fault; quorate fault inject FAULT --help lists its parameters.",
-    epilog=INJECT,
-)
+def _values_of(name: str, typed: Typed) -> Iterable[str]:
+    """Return the values that a fault's parameter can have in the running world, as far as they can be known."""
+    if name == "controller":
+        from quorate.kube.clock import SECOND
+        from quorate.simulator.controllers.registry import all_controllers
+
+        return [c.name for c in all_controllers(40 * SECOND) if " " not in c.name]
+    if name not in (*RESOURCES, "zone", "name"):
+        return WORDS.get(name, ())
+    from quorate.simulator.server.world_client import find_world
+
+    kubeconfig, context = find_world(typed.get("kubeconfig"))
+    typed = {**typed, "kubeconfig": kubeconfig, "context": context}
+    if name == "zone":
+        return zones(typed)
+    return names_of(listed(typed, RESOURCES.get(name) or f"{typed.get('resource') or WORKLOADS[0]}.apps"))

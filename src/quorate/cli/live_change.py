@@ -1,9 +1,7 @@
 """What commands that change a live StatefulSet share: try it in a copy of the cluster, show the plan, ask, do it, report."""
 
-import signal
-import sys
 from collections.abc import Callable, Collection, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -13,17 +11,13 @@ from quorate.change.decision import Done, Stop
 from quorate.change.guards import notes_on_nodes
 from quorate.change.leadership import Leaders, Leads
 from quorate.change.machine import Begin, Machine
-from quorate.change.record import DamagedRecordError, kind_of
+from quorate.change.record import kind_of
 from quorate.change.run import MANAGER, Judge
 from quorate.change.view import SetView, listed_if_allowed, ordinals, read_view
-from quorate.cli.change_output import FORMATS, ChangePrinter
-from quorate.cli.errors import UsageError
-from quorate.cli.output_format import check_format
-from quorate.cli.progress import shown_progress
-from quorate.diagnose.target import TargetError, parse_target
+from quorate.cli.change_output import ChangePrinter
+from quorate.cli.signals import interrupted_by_signals
 from quorate.kube.ages import human_duration
-from quorate.kube.clock import SECOND
-from quorate.kube.times import parse_duration
+from quorate.report.output import progress
 from quorate.simulator.cluster_copy import CopyError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient, ClusterError
@@ -38,58 +32,9 @@ GOOD = ("done", "planned", "unneeded", "paused", "under way")
 """The results with exit code 0."""
 
 
-def check_options(output: str, *, yes: bool, dry_run: bool) -> None:
-    """Raise UsageError if the common options cannot be used."""
-    check_format(output, FORMATS)
-    if yes and dry_run:
-        raise UsageError("--yes and --dry-run exclude each other")
-    if not (yes or dry_run or sys.stdin.isatty()):
-        raise UsageError("this asks before it changes anything, but there is no terminal: use --yes or --dry-run")
-
-
-def name_of(target: Sequence[str]) -> str:
-    """Return the name in "statefulset/db" or "db". Raises UsageError."""
-    try:
-        found = parse_target(target)
-    except TargetError as error:
-        raise UsageError(str(error)) from None
-    if found is None or found.kind not in ("", "StatefulSet"):
-        raise UsageError(f"this command changes StatefulSets, not {' '.join(target)}")
-    return found.name
-
-
-def seconds(option: str, text: str) -> int:
-    """Return the whole seconds of a duration such as "5m". Raises UsageError."""
-    try:
-        return parse_duration(text) // SECOND
-    except ValueError as error:
-        raise UsageError(f"{option}: {error}") from None
-
-
 def place_of(cluster: ClusterClient) -> str:
     """Return where the change would be made, for the question."""
     return f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
-
-
-@contextmanager
-def usage_errors() -> Iterator[None]:
-    """Turn errors of the cluster into UsageError."""
-    try:
-        yield
-    except (ClusterError, CopyError, DamagedRecordError, RequestError) as error:
-        raise UsageError(str(error)) from None
-
-
-@contextmanager
-def interrupted_by_signals() -> Iterator[None]:
-    """Let a closed terminal and SIGTERM interrupt as Ctrl-C does: `run` first completes what must not stay half done."""
-    numbers = [getattr(signal, name) for name in ("SIGTERM", "SIGHUP") if hasattr(signal, name)]
-    old = {n: signal.signal(n, signal.default_int_handler) for n in numbers if signal.getsignal(n) != signal.SIG_IGN}
-    try:
-        yield
-    finally:
-        for number, handler in old.items():
-            signal.signal(number, handler)
 
 
 def _identity(view: SetView) -> tuple[Any, ...]:
@@ -112,7 +57,7 @@ class LiveChange:
         self.silencer = silencer
         self.cluster, self.machine, self.printer = cluster, machine, ChangePrinter(output)
         self.writer = live_writer(cluster, MANAGER)
-        with shown_progress() as tell:
+        with progress() as tell:
             tell(f"reading {cluster.source}")
             self.view = read_view(self.writer, namespace or cluster.namespace, name)
         self.document: dict[str, Any] = {"change": machine.kind, "namespace": self.view.namespace, "name": name}
@@ -242,7 +187,7 @@ class LiveChange:
                 yield f"not in the plan: {', '.join(names)} restarted or went away meanwhile ({events})"
 
     def _rehearse(self, begin: Begin | None, new: Sequence[Obj], leaders: Leaders | None) -> Rehearsal:
-        with shown_progress() as tell:
+        with progress() as tell:
             tell("trying the change in a copy of the cluster")
             world = copy_of(self.cluster, self.view.namespace, new)
             return rehearse_change(world, self.view.namespace, self.view.name, begin, self.machine, leaders)

@@ -1,12 +1,10 @@
 """quorate metrics: a live cluster's metrics for Prometheus."""
 
 import sys
-from pathlib import Path
-from typing import Annotated
 
-from quorate.cli import cluster_options, diagnose_complete
-from quorate.cli.errors import UsageError
-from quorate.cli.parameters import Option
+from quorate.cli.options import KubeOptions, kube_options, listen_options
+from quorate.cli.parsing import command, flag
+from quorate.report.output import echo
 
 EPILOG = """\
 Examples:
@@ -19,39 +17,27 @@ It lists and watches, and never writes. Forbidden resources are reported and ski
 """
 
 
-def metrics(
-    kubeconfig: Annotated[
-        Path | None, Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.")
-    ] = None,
-    context: cluster_options.Context = None,
-    namespace: Annotated[
-        str,
-        Option(
-            "--namespace", "-n", help="Only this namespace; by default all.", autocompletion=diagnose_complete.namespace
-        ),
-    ] = "",
-    port: Annotated[int, Option(help="Port to listen on; 0 takes a free one.", min=0, max=65535)] = 0,
-    listen: Annotated[str, Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
-    once: Annotated[bool, Option("--once", help="Print the metrics once and exit.")] = False,
-) -> None:
+@command(EPILOG)
+@kube_options("Only this namespace; by default all.")
+@listen_options(port=0)
+@flag("--once", help="Print the metrics once and exit.")
+def metrics(kube: KubeOptions, port: int, listen: str, once: bool) -> None:
     """Serve a live cluster's metrics under kube-state-metrics' names, and Quorate's own."""
-    from quorate.watch.exporting import ClusterError, ExportOptions, ListenError, export, export_once
+    from quorate.watch.exporting import ExportOptions, export, export_once
 
-    options = ExportOptions(kubeconfig, context, namespace, listen, port)
+    options = ExportOptions(kube.kubeconfig, kube.context, kube.namespace or "", listen, port)
     try:
         if once:
             sys.stdout.buffer.write(export_once(options, _log))
-            return
-        export(options, _ready, _log)
-    except (ClusterError, ListenError) as error:
-        raise UsageError(str(error)) from None
+        else:
+            export(options, _ready, _log)
     except KeyboardInterrupt:
-        print("Stopped.", file=sys.stderr)
+        _log("Stopped.")
 
 
 def _ready(source: str, url: str) -> None:
-    print(f"Serving metrics of {source} at {url}. Ctrl-C stops it.", flush=True)
+    echo(f"Serving metrics of {source} at {url}. Ctrl-C stops it.")
 
 
 def _log(line: str) -> None:
-    print(line, file=sys.stderr, flush=True)
+    echo(line, err=True)

@@ -7,7 +7,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import IO
 
-from quorate.cli.errors import UsageError
+from quorate.errors import UsageError
 
 
 class OutputFile:

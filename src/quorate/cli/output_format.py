@@ -1,16 +1,7 @@
-"""The option -o: checking its value, and printing a result as JSON or YAML."""
+"""Printing a result as JSON or YAML."""
 
 import re
-from collections.abc import Sequence
 from typing import Any
-
-from quorate.cli.errors import UsageError
-
-
-def check_format(output: str, formats: Sequence[str]) -> None:
-    """Raise UsageError if the format is not one of these."""
-    if output not in formats:
-        raise UsageError(f"no such output format: {output} ({', '.join(formats)})")
 
 
 def print_data(data: Any, output: str) -> None:

@@ -1,15 +1,13 @@
 """quorate playbooks: list and print playbooks, list the checks that they can use, and verify the user's own."""
 
-import json
-import sys
+from collections.abc import Iterable
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Any
 
-from quorate.cli import diagnose_complete
-from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
-from quorate.cli.output_format import check_format
-from quorate.cli.parameters import Argument, Option
+from quorate.cli.options import Typed, text_output
+from quorate.cli.parsing import PATH, argument, command, flag, option
+from quorate.errors import UsageError
+from quorate.report.output import echo, print_data
 
 EPILOG = """\
 Examples:
@@ -19,64 +17,59 @@ Examples:
   quorate playbooks --verify ./playbooks          verify your own, e.g. in CI
   quorate diagnose sts/kafka --playbooks ./playbooks --playbook my-kafka
 """
-FORMATS = ("text", "json", "yaml")
 
 
-def playbooks(
-    name: Annotated[
-        str | None, Argument(help="Print this one's YAML.", metavar="NAME", autocompletion=diagnose_complete.playbook)
-    ] = None,
-    checks: Annotated[bool, Option("--checks", help="List the checks that a playbook can use.")] = False,
-    verify: Annotated[Path | None, Option(help="Verify the playbooks and phrases of this folder.")] = None,
-    output: Annotated[
-        str, Option("--output", "-o", help="text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS))
-    ] = "text",
-) -> None:
+def playbook_names(_: Typed) -> Iterable[str]:
+    from quorate.diagnose.playbook import built_in_names
+
+    return built_in_names()
+
+
+@command(EPILOG)
+@argument("name", required=False, complete=playbook_names, help="Print this one's YAML.")
+@flag("--checks", help="List the checks that a playbook can use.")
+@option("--verify", type=PATH, metavar="DIR", help="Verify the playbooks and phrases of this folder.")
+@text_output
+def playbooks(name: str | None, checks: bool, verify: Path | None, output: str) -> int:
     """List the playbooks of quorate diagnose, or the checks that they can use."""
-    check_format(output, FORMATS)
+    from quorate.diagnose.checks import describe, names
+    from quorate.diagnose.playbook import built_in, built_in_names
+
     if verify is not None:
-        _verify(verify)
-    elif checks:
-        _checks(output)
+        return _verify(verify)
+    if checks:
+        _print([{"name": check, "about": describe(check)} for check in names()], output, ("name", "about"))
     elif name is not None:
         _print_playbook(name)
     else:
-        _list(output)
+        rows = [
+            {key: getattr(book, key) for key in ("name", "title", "source", "kinds", "alerts", "symptoms")}
+            | {"steps": len(book.steps), "rules": len(book.rules)}
+            for book in map(built_in, built_in_names())
+        ]
+        _print(rows, output, ("name", "title", "source"))
+    return 0
 
 
-def _verify(folder: Path) -> None:
+def _verify(folder: Path) -> int:
+    from quorate.diagnose import playbook_file
     from quorate.diagnose.playbook import PlaybookError
-    from quorate.diagnose.playbook_file import parse
-    from quorate.software.log_phrases import has_phrases
-    from quorate.software.log_phrases import parse as parse_phrases
-    from quorate.sources.alerts import InputError, read_playbooks
+    from quorate.software import log_phrases
+    from quorate.sources.alerts import read_playbooks
 
-    errors = []
-    try:
-        files = read_playbooks(folder)
-    except InputError as error:
-        raise UsageError(str(error)) from None
-    for path, text in files:
+    exit_code = 0
+    for path, text in read_playbooks(folder):
         try:
-            if has_phrases(text):
-                phrases = parse_phrases(text, path)
-                print(f"{path}: {len(phrases)} phrases of {phrases[0].software if phrases else 'nobody'}")
-                continue
-            book = parse(text, path)
-            print(f"{path}: {book.name}: {len(book.steps)} steps, {len(book.rules)} rules")
+            if log_phrases.has_phrases(text):
+                phrases = log_phrases.parse(text, path)
+                echo(f"{path}: {len(phrases)} phrases of {phrases[0].software if phrases else 'nobody'}")
+            else:
+                book = playbook_file.parse(text, path)
+                echo(f"{path}: {book.name}: {len(book.steps)} steps, {len(book.rules)} rules")
         except PlaybookError as error:
-            errors.append(str(error))
-    for line in errors:
-        print(f"quorate: {line}", file=sys.stderr)
-    if errors:
-        sys.exit(2)
-
-
-def _checks(output: str) -> None:
-    from quorate.diagnose.checks import describe, names
-
-    rows = [{"name": name, "about": describe(name)} for name in names()]
-    _print(rows, output, ("name", "about"))
+            echo(f"quorate: {error}", err=True)
+            exit_code = 2
+    return exit_code
 
 
 def _print_playbook(name: str) -> None:
@@ -89,38 +82,13 @@ def _print_playbook(name: str) -> None:
         suggestions = nearest(name, built_in_names())
         hint = f"did you mean {', '.join(suggestions)}?" if suggestions else "quorate playbooks lists them"
         raise UsageError(f"no such playbook: {name} ({hint})")
-    print(resources.files(FOLDER).joinpath(f"{name}.yaml").read_text(encoding="utf-8"), end="")
-
-
-def _list(output: str) -> None:
-    from quorate.diagnose.playbook import built_in, built_in_names
-
-    rows = []
-    for name in built_in_names():
-        book = built_in(name)
-        rows.append(
-            {
-                "name": name,
-                "title": book.title,
-                "source": book.source,
-                "kinds": list(book.kinds),
-                "alerts": list(book.alerts),
-                "symptoms": list(book.symptoms),
-                "steps": len(book.steps),
-                "rules": len(book.rules),
-            }
-        )
-    _print(rows, output, ("name", "title", "source"))
+    echo(resources.files(FOLDER).joinpath(f"{name}.yaml").read_text(encoding="utf-8"), end="", redact=False)
 
 
 def _print(rows: list[dict[str, Any]], output: str, columns: tuple[str, ...]) -> None:
-    if output == "json":
-        print(json.dumps(rows, indent=2))
-    elif output == "yaml":
-        from quorate.kube import go_yaml
-
-        print(go_yaml.dump(rows), end="")
-    else:
-        widths = [max(len(str(row[c])) for row in rows) for c in columns]
-        for row in rows:
-            print("  ".join(f"{row[c]!s:<{w}}" for c, w in zip(columns, widths, strict=True)).rstrip())
+    if output != "text":
+        print_data(rows, output)
+        return
+    widths = [max(len(row[c]) for row in rows) for c in columns]
+    for row in rows:
+        echo("  ".join(row[c].ljust(w) for c, w in zip(columns, widths, strict=True)).rstrip())

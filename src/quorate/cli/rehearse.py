@@ -1,17 +1,38 @@
 """quorate rehearse: run drills against manifests."""
 
-import sys
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Annotated
+from shlex import quote
+from typing import TYPE_CHECKING
 
-from quorate.cli import rehearse_cluster, rehearse_fixes, rehearse_input, rehearse_software
-from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
-from quorate.cli.output_format import check_format
-from quorate.cli.parameters import Option
-from quorate.cli.rehearse_alerts import with_alerts_value
+from quorate.cli.inputs import RehearsalInput, rehearsal_input
+from quorate.cli.options import Typed, output_option
+from quorate.cli.parsing import (
+    PATH,
+    POSITIVE,
+    Parsed,
+    combined,
+    command,
+    flag,
+    is_positive_quantity,
+    option,
+    pair,
+    refuse_if,
+    repeatable,
+)
+from quorate.errors import UsageError
+from quorate.report.output import echo, print_data, progress
 from quorate.system.memory import loading_modules
+
+if TYPE_CHECKING:
+    from quorate.drills.drill import Drill
+    from quorate.model.manifests import Manifest
+    from quorate.rehearse.drill_sources import KnownDrills
+    from quorate.rehearse.engine import Report
 
 EPILOG = """\
 Columns:
@@ -39,170 +60,251 @@ Examples:
 
 Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 the drills could not run.
 """
+FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
+"""The verdicts that make the exit code 1, by the value of --fail-on."""
+ALL = "all"
 
 
-REWRITE = with_alerts_value
-
-
-def complete_drill(incomplete: str) -> list[str]:
+def drill_names(_: Typed) -> list[str]:
     from quorate.drills.drill import drills
 
-    return [name for name in (*(d.name for d in drills()), "all") if name.startswith(incomplete)]
+    return [*(drill.name for drill in drills()), ALL]
 
 
+def _software_ids(_: Typed) -> list[str]:
+    from quorate.software.entry import catalogue
+
+    return sorted(catalogue())
+
+
+def _failing_verdicts(text: str) -> tuple[str, ...]:
+    if text not in FAIL_ON:
+        raise ValueError(f"choose {', '.join(FAIL_ON)}")
+    return FAIL_ON[text]
+
+
+def _quantity(text: str) -> str:
+    if text and not is_positive_quantity(text):
+        raise ValueError("expected a quantity, e.g. --cpu 4 or --memory 16Gi")
+    return text
+
+
+def _replicas(text: str) -> tuple[str, int]:
+    name, _, number = text.rpartition("=")
+    if not number.isdecimal() or not int(number):
+        raise ValueError("expected a number of members, e.g. --replicas 5 or --replicas kafka=5")
+    return name, int(number)
+
+
+QUANTITY = Parsed("quantity", _quantity)
+REPLICAS = Parsed("[NAME=]N", _replicas)
+SETTING = pair("NAME=VALUE", "takeover=10s")
+judging_options = combined(
+    repeatable(
+        "--drills",
+        "own_drills",
+        type=PATH,
+        metavar="DIR",
+        help="Add the drills and chaos experiments in this folder (repeatable).",
+    ),
+    option("--quorum", type=POSITIVE, help="Members that must serve; by default as the software requires."),
+    option(
+        "--as",
+        "software",
+        default="",
+        metavar="SOFTWARE",
+        complete=_software_ids,
+        help="Judge by the rules of this software; by default as recognised.",
+    ),
+    option(
+        "--fail-on",
+        "failing",
+        type=Parsed("verdict", _failing_verdicts),
+        default="fail",
+        complete=lambda _: FAIL_ON,
+        help="Exit with 1 from this verdict on: fail or degraded; or never.",
+    ),
+)
+
+
+@command(EPILOG)
+@rehearsal_input
+@repeatable(
+    "--drill",
+    metavar="NAME",
+    complete=drill_names,
+    help="Only this drill (repeatable); all: also those that do not run by default.",
+)
+@flag("--drill-schema", "print_schema", help="Print the JSON schema of drills for editors and exit.")
+@flag("--list", "list_drills", help="List the drills and exit.")
+@judging_options
+@repeatable("--set", "settings", type=SETTING, help="A setting of the software, such as takeover=10s (repeatable).")
+@option("--seed", default=0, help="Seed of the random numbers; the same seed gives the same result.")
+@option("--nodes", type=POSITIVE, help="Nodes of the cluster; by default as many as needed.")
+@option("--zones", type=POSITIVE, default=3, help="Zones of the cluster.")
+@option("--cpu", type=QUANTITY, default="", help="CPUs of each node; by default at least 4, and as many as needed.")
+@option(
+    "--memory", type=QUANTITY, default="", help="Memory of each node; by default at least 16Gi, and as much as needed."
+)
+@repeatable("--replicas", type=REPLICAS, help="Replicas of the StatefulSet, in place of the manifest's (repeatable).")
+@output_option("table", "json", "yaml", "markdown", "junit", "sarif")
+@option("--trace", type=PATH, metavar="FILE", help="Write every event with its time to this file (JSON lines).")
+@option(
+    "--report", "page", type=PATH, metavar="FILE", help="Write a page with a picture of each drill to this file (HTML)."
+)
+@repeatable(
+    "--alerts",
+    is_flag=False,
+    flag_value="",
+    metavar="[PATH]",
+    help="Say which alerts of these Prometheus rules would fire; without a value, those of quorate rules. Repeatable.",
+)
+@flag("--no-fixes", help="Do not look for fixes.")
+@option(
+    "--write-fixes",
+    type=PATH,
+    metavar="DIR",
+    help="Write the manifests with all fixes as a kustomization to this new folder.",
+)
 def rehearse(
-    paths: rehearse_input.Paths = None,
-    kustomize: rehearse_input.Kustomize = None,
-    chart: rehearse_input.ChartPath = None,
-    values: rehearse_input.Values = None,
-    set_values: rehearse_input.SetValues = None,
-    release: rehearse_input.Release = None,
-    from_cluster: rehearse_input.FromCluster = False,
-    namespace: rehearse_input.Namespace = None,
-    kubeconfig: rehearse_input.Kubeconfig = None,
-    context: rehearse_input.Context = None,
-    drill: Annotated[
-        list[str] | None,
-        Option(
-            help="Only this drill (repeatable); all: also those that do not run by default.",
-            metavar="NAME",
-            autocompletion=complete_drill,
-        ),
-    ] = None,
-    own_drills: Annotated[
-        list[Path] | None,
-        Option("--drills", help="Add the drills and chaos experiments in this folder (repeatable).", metavar="DIR"),
-    ] = None,
-    drill_schema: Annotated[
-        bool, Option("--drill-schema", help="Print the JSON schema of drills for editors and exit.")
-    ] = False,
-    list_drills: Annotated[bool, Option("--list", help="List the drills and exit.")] = False,
-    quorum: rehearse_software.Quorum = None,
-    software: rehearse_software.SoftwareId = "",
-    setting: rehearse_software.SettingPairs = None,
-    seed: Annotated[
-        int, Option(help="Seed of the random numbers; the same seed gives the same result.", metavar="N")
-    ] = 0,
-    nodes: rehearse_cluster.Nodes = None,
-    zones: rehearse_cluster.Zones = 3,
-    cpu: rehearse_cluster.Cpu = "",
-    memory: rehearse_cluster.Memory = "",
-    replicas: rehearse_cluster.Replicas = None,
-    output: Annotated[
-        str,
-        Option(
-            "--output",
-            "-o",
-            help="table, json, yaml, markdown, junit or sarif.",
-            metavar="FORMAT",
-            autocompletion=one_of("table", "json", "yaml", "markdown", "junit", "sarif"),
-        ),
-    ] = "table",
-    trace: Annotated[
-        Path | None, Option(help="Write every event with its time to this file (JSON lines).", metavar="FILE")
-    ] = None,
-    page: Annotated[
-        Path | None,
-        Option("--report", help="Write a page with a picture of each drill to this file (HTML).", metavar="FILE"),
-    ] = None,
-    alerts: Annotated[
-        list[str] | None,
-        Option(
-            help="Say which alerts of these Prometheus rules would fire; without a value, those of quorate rules. Repeatable.",
-            metavar="[PATH]",
-        ),
-    ] = None,
-    no_fixes: Annotated[bool, Option("--no-fixes", help="Do not look for fixes.")] = False,
-    write_fixes: rehearse_fixes.WriteFixes = None,
-    fail_on: Annotated[
-        str,
-        Option(
-            help="Exit with 1 from this verdict on: fail or degraded; or never.",
-            metavar="VERDICT",
-            autocompletion=one_of("fail", "degraded", "never"),
-        ),
-    ] = "fail",
-) -> None:
+    given: RehearsalInput,
+    drill: Sequence[str],
+    print_schema: bool,
+    list_drills: bool,
+    own_drills: Sequence[Path],
+    quorum: int | None,
+    software: str,
+    failing: Sequence[str],
+    settings: Sequence[tuple[str, str]],
+    seed: int,
+    nodes: int | None,
+    zones: int,
+    cpu: str,
+    memory: str,
+    replicas: Sequence[tuple[str, int]],
+    output: str,
+    trace: Path | None,
+    page: Path | None,
+    alerts: Sequence[str],
+    no_fixes: bool,
+    write_fixes: Path | None,
+) -> int:
     """Run drills against manifests in a simulated cluster and report quorum, data loss and availability."""
     with loading_modules():
-        from quorate.rehearse.drill_sources import DrillsError, known_drills
+        from quorate.rehearse.drill_sources import known_drills
         from quorate.rehearse.rehearsing import rehearse_manifests
     from quorate.cli.output_file import OutputFile
-    from quorate.cli.progress import shown_progress
-    from quorate.cli.rehearse_alerts import alert_judge, taken_as_rules
-    from quorate.cli.rehearse_drills import chosen_drills, print_schema
-    from quorate.cli.rehearse_output import (
-        FORMATS,
-        failing_verdicts,
-        page_content,
-        print_drills,
-        print_report,
-        trace_lines,
-    )
+    from quorate.cli.rehearse_output import page_content, print_drills, print_report, trace_lines
     from quorate.cli.signals import exit_on_signals
-    from quorate.drills.ports import RehearsalError
+    from quorate.drills.cluster_options import ClusterOptions
     from quorate.drills.trial import Recording
-    from quorate.sources.cluster.api_connection import ClusterError
-    from quorate.sources.manifests.reader import ManifestError
+    from quorate.model.workload import Judgement
 
-    check_format(output, FORMATS)
-    failing = failing_verdicts(fail_on)
-    if drill_schema:
-        print_schema()
-        return
-    given = rehearse_input.Input(
-        paths or [],
-        kustomize or [],
-        chart,
-        tuple(values or ()),
-        tuple(set_values or ()),
-        release,
-        from_cluster,
-        namespace,
-        kubeconfig,
-        context,
-    )
+    if print_schema:
+        from quorate.drills.drill_file import drill_schema
+
+        print_data(drill_schema(), "json")
+        return 0
     if not list_drills:
-        given.check(taken_as_rules(alerts))
-    rehearse_fixes.check_folder(write_fixes, given, no_fixes)
-    if page is not None and page == trace:
-        raise UsageError(f"--report and --trace are the same file: {page}")
-    for option, file in (("--report", page), ("--trace", trace)):
-        given.check_output(option, file)
-    try:
-        known = known_drills(own_drills or (), rehearse_input.read_input(given))
-        if list_drills:
-            print_drills(known.drills, output)
-            return
-        selected = chosen_drills(known, drill)
-        judgement = rehearse_software.judgement(quorum, software, setting)
-        cluster = rehearse_cluster.cluster_options(nodes, zones, cpu, memory, replicas)
-        judge_alerts = alert_judge(alerts)
-        with (
-            exit_on_signals(),
-            shown_progress() as tell,
-            OutputFile(trace, "trace") as trace_file,
-            OutputFile(page, "report") as page_file,
-        ):
-            tell("reading")
-            report = rehearse_manifests(
-                known.manifests,
-                selected,
-                seed=seed,
-                judgement=judgement,
-                cluster=cluster,
-                prove=not no_fixes,
-                recording=Recording(trace is not None, page is not None, judge_alerts.scrape if judge_alerts else None),
-                on_progress=tell,
-            )
-            if judge_alerts is not None:
-                tell("evaluating alerts")
-                report = judge_alerts(report)
-            report = replace(report, warnings=(*known.warnings, *report.warnings))
-            trace_file.write(trace_lines(report))
-            page_file.write(page_content(report) if page is not None else ())
-    except (ClusterError, DrillsError, ManifestError, RehearsalError) as error:
-        raise UsageError(str(error)) from None
+        taken = alerts[-1] if alerts else ""
+        given.check(
+            taken
+            and f"{taken} is the value of --alerts; for the default rules write: quorate rehearse {taken} --alerts"
+        )
+    _check_outputs(given, page, trace, write_fixes, no_fixes)
+    known = known_drills(own_drills, given.read())
+    if list_drills:
+        print_drills(known.drills, output)
+        return 0
+    selected, judge_alerts = chosen_drills(known, drill), None
+    if alerts:
+        from quorate.rehearse.alerting import AlertJudge
+
+        judge_alerts = AlertJudge([path for path in alerts if path])
+    with (
+        exit_on_signals(),
+        progress() as tell,
+        OutputFile(trace, "trace") as trace_file,
+        OutputFile(page, "report") as page_file,
+    ):
+        tell("reading")
+        report = rehearse_manifests(
+            known.manifests,
+            selected,
+            seed=seed,
+            judgement=Judgement(quorum, software, dict(settings)),
+            cluster=ClusterOptions(nodes, zones, cpu, memory, dict(replicas)),
+            prove=not no_fixes,
+            recording=Recording(trace is not None, page is not None, judge_alerts.scrape if judge_alerts else None),
+            on_progress=tell,
+        )
+        if judge_alerts is not None:
+            tell("evaluating alerts")
+            report = judge_alerts(report)
+        report = replace(report, warnings=(*known.warnings, *report.warnings))
+        trace_file.write(trace_lines(report))
+        page_file.write(page_content(report) if page is not None else ())
     print_report(report, output, selected, failing)
-    rehearse_fixes.write_fixes(write_fixes, report, known.manifests, given)
-    sys.exit(1 if any(outcome.verdict in failing for outcome in report.outcomes) else 0)
+    _write_fixes(write_fixes, report, known.manifests, given)
+    return int(any(outcome.verdict in failing for outcome in report.outcomes))
+
+
+def chosen_drills(known: KnownDrills, names: Sequence[str]) -> tuple[Drill, ...]:
+    """Return the drills with these names, by default those that run by default. Raises UsageError."""
+    if not names:
+        return tuple(d for d in known.drills if d.default)
+    by_name = {d.name: d for d in known.drills}
+    unknown = next((n for n in names if n not in by_name and n != ALL), None)
+    if unknown is not None:
+        left_out = next((warning for warning in known.warnings if f": experiment {unknown}: " in warning), "")
+        if left_out:
+            raise UsageError(left_out)
+        raise UsageError(f"no such drill: {unknown} (there are {', '.join(by_name)}; all for all of them)")
+    return known.drills if ALL in names else tuple(by_name[name] for name in dict.fromkeys(names))
+
+
+def _check_outputs(
+    given: RehearsalInput, page: Path | None, trace: Path | None, fixes: Path | None, no_fixes: bool
+) -> None:
+    """Raise UsageError if an output cannot be made, or would replace a file of the user: manifests, values, rules or drills."""
+    if fixes is not None:
+        refuse_if(no_fixes, "--write-fixes needs the fixes: leave out --no-fixes")
+        refuse_if(
+            given.from_cluster, "--write-fixes needs the manifests from which the objects were made, not --from-cluster"
+        )
+        refuse_if(
+            fixes.exists() and (not fixes.is_dir() or any(fixes.iterdir())),
+            f"--write-fixes {fixes}: it exists already, and nothing is overwritten",
+        )
+    refuse_if(page is not None and page == trace, f"--report and --trace are the same file: {page}")
+    inputs = {Path(path).resolve() for path in given.paths}
+    for name, file in (("--report", page), ("--trace", trace)):
+        if file is not None and file.is_file() and (file.suffix in (".yaml", ".yml") or file.resolve() in inputs):
+            raise UsageError(f"{name} {file}: it exists already and is no earlier output, so it is not overwritten")
+
+
+def _write_fixes(folder: Path | None, report: Report, manifests: Sequence[Manifest], given: RehearsalInput) -> None:
+    """Write the kustomization, and print what to do with it to stderr. Raises UsageError."""
+    from quorate.rehearse.rehearsing import given_objects
+    from quorate.rehearse.report.kustomization import kustomization, values_files
+
+    if folder is None:
+        return
+    if report.fix_evaluation is None or not report.fix_evaluation.fixes:
+        echo(f"no fix improves a verdict, so {folder} is not written", err=True)
+        return
+    is_overlay = len(given.kustomize) == 1 and not given.paths and not given.chart
+    base = os.path.relpath(given.kustomize[0], folder) if is_overlay else ""
+    values = values_files(report.fix_evaluation.fixes)
+    changes = report.fix_evaluation.changes
+    files = {**(kustomization(changes, given_objects(manifests), base) if changes else {}), **values}
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, text in files.items():
+            (folder / name).write_text(text, "utf-8")
+    except OSError as error:
+        raise UsageError(f"cannot write the fixes to {folder}: {error.strerror}") from None
+    for name in values:
+        echo(f"The fixes as values of a chart: {quote(str(folder / name))}", err=True)
+    if changes:
+        echo(f"The manifests with all fixes: kubectl diff -k {quote(str(folder))}", err=True)

@@ -7,30 +7,17 @@ from pathlib import Path
 
 import orjson
 
-from quorate.cli.errors import UsageError
 from quorate.cli.output_format import print_data
 from quorate.drills.drill import Drill
 from quorate.rehearse.engine import Report
 from quorate.rehearse.report.data import report_data
 from quorate.report.styled_text import stdout_console
 
-FORMATS = ("table", "json", "yaml", "markdown", "junit", "sarif")
-FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
-"""The verdicts that make the exit code 1, by the value of --fail-on."""
 DEFAULT_WIDTH = 160
 """Columns of a report without a terminal: in a file, a pipe, a CI log."""
 
 
-def failing_verdicts(fail_on: str) -> tuple[str, ...]:
-    """Return the verdicts for which the command fails. Raises UsageError."""
-    if fail_on not in FAIL_ON:
-        raise UsageError(f"--fail-on {fail_on}: choose {', '.join(FAIL_ON)}")
-    return FAIL_ON[fail_on]
-
-
 def print_drills(known: Sequence[Drill], output: str) -> None:
-    from quorate.cli.rehearse_drills import drill_data, drill_list
-
     if output in ("json", "yaml"):
         print_data(drill_data(known), output)
     else:
@@ -86,3 +73,14 @@ def _print_warnings(warnings: Sequence[str]) -> None:
     console = Console(stderr=True, highlight=False)
     for warning in warnings:
         console.print(f"[yellow]warning:[/] {escape(warning)}", soft_wrap=True)
+
+
+def drill_list(known: Sequence[Drill]) -> str:
+    """Return a line for each drill. A star marks those that run by default."""
+    width = max(len(d.name) for d in known)
+    lines = [f"{'*' if d.default else ' '} {d.name:<{width}}  {d.about}" for d in known]
+    return "\n".join([*lines, "", "* runs by default; the others with --drill NAME or --drill all"])
+
+
+def drill_data(known: Sequence[Drill]) -> list[dict[str, object]]:
+    return [{"name": d.name, "about": d.about, "planned": d.planned, "default": d.default} for d in known]

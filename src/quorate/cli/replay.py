@@ -1,11 +1,15 @@
 """quorate replay: step through the drills of a rehearsal in the terminal."""
 
+from __future__ import annotations
+
 import time
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING
 
-from quorate.cli.errors import UsageError
-from quorate.cli.parameters import Argument, Option
+from quorate.cli.parsing import PATH, argument, command, flag, option
+from quorate.cli.rehearse import drill_names
+from quorate.errors import UsageError
+from quorate.report.output import echo
 
 if TYPE_CHECKING:
     from quorate.rehearse.recording import RecordedDrill
@@ -29,21 +33,11 @@ FRAME_SECONDS = 0.1
 """Time between two pictures while it plays, and until a new size of the terminal is noticed."""
 
 
-def _complete_drill(incomplete: str) -> list[str]:
-    from quorate.cli.rehearse import complete_drill as complete
-
-    return complete(incomplete)
-
-
-def replay(
-    trace: Annotated[Path, Argument(help="The file that `quorate rehearse --trace` has written.", metavar="TRACE")],
-    drill: Annotated[
-        str | None, Option(help="Only this drill.", metavar="NAME", autocompletion=_complete_drill)
-    ] = None,
-    text: Annotated[
-        bool, Option("--text", help="Print what happened, as without a terminal.", show_default=False)
-    ] = False,
-) -> None:
+@command(EPILOG)
+@argument("trace", type=PATH, help="The file that `quorate rehearse --trace` has written.")
+@option("--drill", metavar="NAME", complete=drill_names, help="Only this drill.")
+@flag("--text", help="Print what happened, as without a terminal.")
+def replay(trace: Path, drill: str | None, text: bool) -> None:
     """Step through the drills of a rehearsal: what each member did, the states of its pod, and the log."""
     from quorate.rehearse.report.replay_screen import story_lines
     from quorate.system.keyboard import has_keyboard
@@ -54,12 +48,12 @@ def replay(
         raise UsageError(f"{trace} has no drill {drill} (there are {', '.join(names)})")
     selected = tuple(d for d in drills if drill in (None, d.drill))
     if text or not has_keyboard():
-        print("\n\n".join("\n".join(story_lines(d)) for d in selected))
+        echo("\n\n".join("\n".join(story_lines(d)) for d in selected))
     else:
         _show(selected)
 
 
-def _read(trace: Path) -> "list[RecordedDrill]":
+def _read(trace: Path) -> list[RecordedDrill]:
     """Raises UsageError."""
     import orjson
 
@@ -75,7 +69,7 @@ def _read(trace: Path) -> "list[RecordedDrill]":
         raise UsageError(f"{trace}: {error}") from None
 
 
-def _show(drills: "tuple[RecordedDrill, ...]") -> None:
+def _show(drills: tuple[RecordedDrill, ...]) -> None:
     """Show the drills until the user quits."""
     from rich.console import Console
 

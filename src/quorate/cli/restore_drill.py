@@ -16,9 +16,9 @@ from quorate.change.run import MANAGER, Show
 from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, read_view
 from quorate.cli.change_output import ChangePrinter
-from quorate.cli.live_change import interrupted_by_signals, place_of
+from quorate.cli.live_change import place_of
 from quorate.cli.output_format import print_data
-from quorate.cli.progress import shown_progress
+from quorate.cli.signals import interrupted_by_signals
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
@@ -26,6 +26,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.fix import ObjectRef
 from quorate.monitoring.restore_drills import HISTORY
+from quorate.report.output import progress
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient
@@ -62,7 +63,7 @@ class RestoreDrill:
 
     def start(self, *, yes: bool, dry_run: bool) -> int:
         """Returns the exit code."""
-        with shown_progress() as tell:
+        with progress() as tell:
             tell(f"reading {self.cluster.source}")
             view = read_view(self.writer, self.namespace, self.name)
             if view.obj is None:

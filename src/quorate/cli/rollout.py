@@ -1,19 +1,30 @@
 """quorate rollout: a new pod template for a StatefulSet, member by member, each judged before the next."""
 
-import sys
+from __future__ import annotations
+
+from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Any
 
-from quorate.cli import cluster_options, diagnose_complete
-from quorate.cli.alertmanager_option import AlertmanagerOption, ClusterLabelOption, silencer_for
-from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
-from quorate.cli.parameters import Argument, Option
+from quorate.cli.options import (
+    KubeOptions,
+    change_options,
+    check_consent,
+    prometheus_option,
+    silence_options,
+    silencer_for,
+    statefulset_name,
+    target_argument,
+)
+from quorate.cli.parsing import DURATION, PATH, POSITIVE, command, flag, option, refuse_if, repeatable
+from quorate.errors import UsageError
 
 if TYPE_CHECKING:
     from quorate.change.leadership import Leaders, Leads
+    from quorate.change.run import Judge
     from quorate.change.view import SetView
+    from quorate.cli.live_change import LiveChange
     from quorate.sources.cluster.cluster_writer import ClusterWriter
 
 EPILOG = """\
@@ -36,82 +47,63 @@ Exit code: 0 done (or planned, paused, needless, under way), 1 refused, stopped 
 VERBS = ("status", "pause", "resume", "promote", "abort")
 
 
+@command(EPILOG)
+@target_argument(
+    "[VERB] statefulset/NAME",
+    "The StatefulSet. For one that is under way, first status, pause, resume, promote or abort.",
+    required=True,
+)
+@repeatable("--image", metavar="[CONTAINER=]IMAGE", help="New image of a container (repeatable).")
+@option(
+    "-f",
+    "--file",
+    type=PATH,
+    metavar="FILE",
+    help="A manifest with the new pod template; its other fields are ignored.",
+)
+@flag("--canary", help="Stop after the first member, until you promote.")
+@option("--batch", type=POSITIVE, help="Members between two judgements, after the first; 1 at first.")
+@option("--dwell", type=DURATION, help="How long a new member has to stay ready; 30s at first.")
+@option("--deadline", type=DURATION, help="How long a new member may take to get ready; 10m at first.")
+@repeatable(
+    "--check", metavar="PROMQL", help="A condition that Prometheus has to confirm for each new member (repeatable)."
+)
+@prometheus_option("for --check")
+@option(
+    "--check-command",
+    default="",
+    help="A shell command that has to succeed for each new member, with $POD and $NAMESPACE.",
+)
+@option("--leader", metavar="POD", help="The member that leads, and goes last; none: the ordinals give the order.")
+@option(
+    "--leader-command", default="", help="A shell command that succeeds if $POD leads; it is asked before each step."
+)
+@flag("--ignore-budgets", help="Restart members although a PodDisruptionBudget forbids it.")
+@flag("--committed", help="Argo CD, Flux or another tool applies the template: wait for its sync.")
+@silence_options
+@change_options
 def rollout(
-    target: Annotated[
-        list[str],
-        Argument(
-            help=f"The StatefulSet. For one that is under way, first {', '.join(VERBS[:-1])} or {VERBS[-1]}.",
-            metavar="[VERB] statefulset/NAME",
-            autocompletion=diagnose_complete.target,
-        ),
-    ],
-    image: Annotated[
-        list[str] | None, Option(help="New image of a container (repeatable).", metavar="[CONTAINER=]IMAGE")
-    ] = None,
-    file: Annotated[
-        Path | None, Option("--file", "-f", help="A manifest with the new pod template; its other fields are ignored.")
-    ] = None,
-    canary: Annotated[bool, Option("--canary", help="Stop after the first member, until you promote.")] = False,
-    batch: Annotated[
-        int | None, Option(help="Members between two judgements, after the first; 1 at first.", metavar="N", min=1)
-    ] = None,
-    dwell: Annotated[
-        str | None, Option(help="How long a new member has to stay ready; 30s at first.", metavar="DURATION")
-    ] = None,
-    deadline: Annotated[
-        str | None, Option(help="How long a new member may take to get ready; 10m at first.", metavar="DURATION")
-    ] = None,
-    check: Annotated[
-        list[str] | None,
-        Option(help="A condition that Prometheus has to confirm for each new member (repeatable).", metavar="PROMQL"),
-    ] = None,
-    prometheus: Annotated[str | None, Option(help="Address of that Prometheus.", metavar="URL")] = None,
-    check_command: Annotated[
-        str,
-        Option(
-            help="A shell command that has to succeed for each new member, with $POD and $NAMESPACE.", metavar="COMMAND"
-        ),
-    ] = "",
-    leader: Annotated[
-        str | None,
-        Option(help="The member that leads, and goes last; none: the ordinals give the order.", metavar="POD"),
-    ] = None,
-    leader_command: Annotated[
-        str,
-        Option(help="A shell command that succeeds if $POD leads; it is asked before each step.", metavar="COMMAND"),
-    ] = "",
-    ignore_budgets: Annotated[
-        bool, Option("--ignore-budgets", help="Restart members although a PodDisruptionBudget forbids it.")
-    ] = False,
-    committed: Annotated[
-        bool, Option("--committed", help="Argo CD, Flux or another tool applies the template: wait for its sync.")
-    ] = False,
-    alertmanager: AlertmanagerOption = "",
-    cluster_label: ClusterLabelOption = None,
-    namespace: Annotated[
-        str | None,
-        Option(
-            "--namespace",
-            "-n",
-            help="Its namespace; by default the context's.",
-            autocompletion=diagnose_complete.namespace,
-        ),
-    ] = None,
-    kubeconfig: cluster_options.Kubeconfig = None,
-    context: cluster_options.Context = None,
-    yes: Annotated[bool, Option("--yes", "-y", help="Do not ask.")] = False,
-    dry_run: Annotated[bool, Option("--dry-run", help="Only show the plan.")] = False,
-    output: Annotated[
-        str,
-        Option(
-            "--output",
-            "-o",
-            help="text, json or yaml.",
-            metavar="FORMAT",
-            autocompletion=one_of("text", "json", "yaml"),
-        ),
-    ] = "text",
-) -> None:
+    target: Sequence[str],
+    image: Sequence[str],
+    file: Path | None,
+    canary: bool,
+    batch: int | None,
+    dwell: int | None,
+    deadline: int | None,
+    check: Sequence[str],
+    prometheus: str | None,
+    check_command: str,
+    leader: str | None,
+    leader_command: str,
+    ignore_budgets: bool,
+    committed: bool,
+    alertmanager: str | None,
+    cluster_label: str | None,
+    kube: KubeOptions,
+    yes: bool,
+    dry_run: bool,
+    output: str,
+) -> int:
     """Give a StatefulSet a new image or pod template: one member first, then the others, and back if you say so."""
     from quorate.change import guards
     from quorate.change import rollout as machine
@@ -119,74 +111,68 @@ def rollout(
     from quorate.change.leadership import notes_on_leader
     from quorate.change.rollout_state import Plan, partition_of
     from quorate.change.user_checks import UserChecks
-    from quorate.cli.live_change import LiveChange, check_options, name_of, seconds, usage_errors
-    from quorate.sources.cluster.connect import connect
+    from quorate.cli.live_change import LiveChange
+    from quorate.kube.clock import SECOND
     from quorate.sources.prometheus import Prometheus
 
     verb = target[0] if len(target) > 1 and target[0] in VERBS else ""
-    if len(target) > 1 and target[0] in ("undo", "rollback"):
-        raise UsageError(
-            f"there is no {target[0]}: quorate rollout abort takes back a rollout that is under way; after its end, roll out "
-            "the old image or manifest"
-        )
-    check_options(output, yes=yes or verb in ("status", "pause"), dry_run=dry_run)
-    if verb and (image or file):
-        raise UsageError(f"rollout {verb} takes no new template")
-    if not verb and not image and not file:
-        raise UsageError("say what to roll out: --image CONTAINER=IMAGE or -f FILE")
-    if check and not prometheus:
-        raise UsageError("--check asks Prometheus: add --prometheus URL")
-    if leader and leader_command:
-        raise UsageError("--leader and --leader-command exclude each other")
-    times = {"dwell": dwell, "deadline": deadline}
-    fields: dict[str, Any] = {name: seconds(f"--{name}", text) for name, text in times.items() if text is not None}
-    if batch is not None:
-        fields["batch"] = batch
-    if leader is not None:
-        fields["leader"] = leader.removeprefix("pod/")
-    if ignore_budgets:
-        fields["budgets"] = False
-    name = name_of(target[1:] if verb else target)
+    refuse_if(
+        len(target) > 1 and target[0] in ("undo", "rollback"),
+        f"there is no {target[0]}: quorate rollout abort takes back a rollout that is under way; after its end, roll out "
+        "the old image or manifest",
+    )
+    check_consent(yes=yes or verb in ("status", "pause"), dry_run=dry_run)
+    refuse_if(verb and (image or file), f"rollout {verb} takes no new template")
+    refuse_if(not (verb or image or file), "say what to roll out: --image CONTAINER=IMAGE or -f FILE")
+    refuse_if(check and not prometheus, "--check asks Prometheus: add --prometheus URL")
+    refuse_if(leader and leader_command, "--leader and --leader-command exclude each other")
+    of_plan = {
+        "dwell": dwell and dwell // SECOND,
+        "deadline": deadline and deadline // SECOND,
+        "batch": batch,
+        "leader": leader and leader.removeprefix("pod/"),
+        "budgets": False if ignore_budgets else None,
+    }
+    fields: dict[str, Any] = {key: value for key, value in of_plan.items() if value is not None}
+    name = statefulset_name(target[1:] if verb else target)
     silencer = silencer_for(alertmanager, cluster_label, "quorate rollout") if alertmanager else None
-    with usage_errors():
-        change = LiveChange(connect(kubeconfig, context), namespace, name, machine.MACHINE, output, silencer)
-        view = change.view
-        server = Prometheus(prometheus) if prometheus else None
-        judge = UserChecks(change.cluster, view.namespace, check or (), server, check_command)
-        if verb:
-            sys.exit(_act(change, verb, judge, leader_command, fields, yes=yes, dry_run=dry_run))
-        if view.record is not None:
-            sys.exit(change.refuse_second())
-        try:
-            obj = guards.check_set(view)
-            guards.check_strategy(view, obj)
-            template = _template(change.writer, view, image or [], file)
-            new = {**obj, "spec": {**obj["spec"], "template": template}}
-            if not committed:
-                # A commit before the set is held back would update all members without a judgement.
-                how = "add --committed, and change these fields there when this asks for it, not before"
-                guards.check_committed(view, obj, new["spec"], how)
-        except RefusedError as error:
-            sys.exit(change.end("refused", str(error)))
-        if template == obj["spec"]["template"]:
-            sys.exit(change.end("unneeded", f"{view.ref.label} has this template already: there is nothing to change"))
-        leaders, leads = _leadership(change, leader_command, fields, must_tell=True)
-        plan = Plan(stop_at=1 if canary else -1, committed=committed, **fields)
-        begin = partial(machine.begin, template=template, plan=plan)
-        notes = (
-            *notes_on_leader(view, leaders, plan.leader, partition_of(obj)),
-            *guards.notes_on_restarts(view, obj),
-            *guards.notes_on_versions(obj, template),
-            *guards.notes_on_owner(obj),
-        )
-        sys.exit(
-            change.start(begin, notes, yes=yes, dry_run=dry_run, judge=judge, new=[new], leaders=leaders, leads=leads)
-        )
+    change = LiveChange(kube.cluster, kube.namespace, name, machine.MACHINE, output, silencer)
+    view = change.view
+    judge = UserChecks(
+        kube.cluster, view.namespace, check, Prometheus(prometheus) if prometheus else None, check_command
+    )
+    if verb:
+        return _act(change, verb, judge, leader_command, fields, yes=yes, dry_run=dry_run)
+    if view.record is not None:
+        return change.refuse_second()
+    try:
+        obj = guards.check_set(view)
+        guards.check_strategy(view, obj)
+        template = _template(change.writer, view, image, file)
+        new = {**obj, "spec": {**obj["spec"], "template": template}}
+        if not committed:
+            # A commit before the set is held back would update all members without a judgement.
+            how = "add --committed, and change these fields there when this asks for it, not before"
+            guards.check_committed(view, obj, new["spec"], how)
+    except RefusedError as error:
+        return change.end("refused", str(error))
+    if template == obj["spec"]["template"]:
+        return change.end("unneeded", f"{view.ref.label} has this template already: there is nothing to change")
+    leaders, leads = _leadership(change, leader_command, fields, must_tell=True)
+    plan = Plan(stop_at=1 if canary else -1, committed=committed, **fields)
+    notes = (
+        *notes_on_leader(view, leaders, plan.leader, partition_of(obj)),
+        *guards.notes_on_restarts(view, obj),
+        *guards.notes_on_versions(obj, template),
+        *guards.notes_on_owner(obj),
+    )
+    begin = partial(machine.begin, template=template, plan=plan)
+    return change.start(begin, notes, yes=yes, dry_run=dry_run, judge=judge, new=[new], leaders=leaders, leads=leads)
 
 
 def _leadership(
-    change: Any, command: str, fields: dict[str, Any], *, must_tell: bool
-) -> "tuple[Leaders, Leads | None]":
+    change: LiveChange, command: str, fields: dict[str, Any], *, must_tell: bool
+) -> tuple[Leaders, Leads | None]:
     """Return who leads now, and how to ask the user's command again. Raises UsageError.
 
     The command's answer is added to `fields`, for whoever goes on without it.
@@ -206,7 +192,7 @@ def _leadership(
         return read_leaders(change.writer, view, fields.get("leader", stored)), None
     objection = UserChecks(change.cluster, view.namespace, (), None, command)
 
-    def leads(seen: "SetView", _: str = "") -> "Leaders":
+    def leads(seen: SetView, _: str = "") -> Leaders:
         return leaders_among(seen, lambda pod: not objection(pod), "by your command")
 
     leaders = leads(view)
@@ -219,7 +205,14 @@ def _leadership(
 
 
 def _act(
-    change: Any, verb: str, judge: Any, leader_command: str, fields: dict[str, Any], *, yes: bool, dry_run: bool
+    change: LiveChange,
+    verb: str,
+    judge: Judge,
+    leader_command: str,
+    fields: dict[str, Any],
+    *,
+    yes: bool,
+    dry_run: bool,
 ) -> int:
     """Carry out `status`, `pause`, ... on the rollout that is under way. `fields`: new values for its Plan."""
     from quorate.change import rollout as machine
@@ -229,33 +222,31 @@ def _act(
 
     view = change.view
     if view.record is None:
-        return int(change.end("unneeded", f"no rollout of {view.ref.label} is under way"))
+        return change.end("unneeded", f"no rollout of {view.ref.label} is under way")
     if kind_of(view.record) != "rollout":
-        return int(change.refuse_second())
+        return change.refuse_second()
     if verb == "status":
         return _status(change)
     is_aborted = change_of(view).aborting
     if verb == "pause" and is_aborted:
         reason = f"the rollout of {view.ref.label} is aborted, and its way back has no pause: interrupt the command that runs it"
-        return int(change.end("refused", reason))
+        return change.end("refused", reason)
     if verb == "pause":
         send_first(change.writer, view, machine.pause)
         if failure := hold(change.writer, view, machine.MACHINE):
-            return int(change.end("stopped", failure))
-        return int(change.end("paused", f"{view.ref.label} is held: {machine.describe(view)}"))
+            return change.end("stopped", failure)
+        return change.end("paused", f"{view.ref.label} is held: {machine.describe(view)}")
     leaders, leads = _leadership(change, leader_command, fields, must_tell=verb != "abort" and not is_aborted)
     begin = partial(machine.abort if verb == "abort" else machine.promote, **fields)
     notes = machine.notes_on_abort(view) if verb == "abort" or is_aborted else ()
     if is_aborted and verb != "abort":
         notes = ("the rollout was aborted: this goes on with its way back", *notes)
-    return int(
-        change.start(
-            begin, notes, yes=yes, dry_run=dry_run, judge=judge, must_work=verb != "abort", leaders=leaders, leads=leads
-        )
+    return change.start(
+        begin, notes, yes=yes, dry_run=dry_run, judge=judge, must_work=verb != "abort", leaders=leaders, leads=leads
     )
 
 
-def _status(change: Any) -> int:
+def _status(change: LiveChange) -> int:
     """Say how far the rollout is, what is wrong with members that are not ready, and how to go on or back."""
     from quorate.change import rollout as machine
     from quorate.change.decision import Stop, WhoLeads
@@ -280,10 +271,10 @@ def _status(change: Any) -> int:
         causes = causes_of(change.cluster, ObjectRef("Pod", view.namespace, name))
         state = "stopped" if causes else state
         lines.append(f"{name} is not ready" + (f": {causes}" if causes else " yet"))
-    return int(change.end(state, "\n".join((*lines, change.next_commands))))
+    return change.end(state, "\n".join((*lines, change.next_commands)))
 
 
-def _template(writer: "ClusterWriter", view: "SetView", images: list[str], file: Path | None) -> Any:
+def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file: Path | None) -> Any:
     """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
     from quorate.change.decision import RefusedError
     from quorate.model.fix import Patch
@@ -313,12 +304,9 @@ def _template(writer: "ClusterWriter", view: "SetView", images: list[str], file:
 
 
 def _from_file(file: Path, name: str) -> Any:
-    from quorate.sources.manifests.reader import ManifestError, read_manifests
+    from quorate.sources.manifests.reader import read_manifests
 
-    try:
-        sets = [m.obj for m in read_manifests([str(file)]) if m.obj.get("kind") == "StatefulSet"]
-    except ManifestError as error:
-        raise UsageError(str(error)) from None
+    sets = [m.obj for m in read_manifests([str(file)]) if m.obj.get("kind") == "StatefulSet"]
     found = next((s for s in sets if s["metadata"].get("name") == name), None)
     if found is None:
         other = f", but {sets[0]['metadata'].get('name')}" if sets else ""

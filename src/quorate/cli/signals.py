@@ -30,3 +30,15 @@ def _exit(number: int, frame: FrameType | None) -> None:
     if hasattr(signal, "alarm"):
         signal.alarm(MAX_EXIT_SECONDS)
     sys.exit(128 + number)
+
+
+@contextmanager
+def interrupted_by_signals() -> Iterator[None]:
+    """Let a closed terminal and SIGTERM interrupt as Ctrl-C does: `run` first completes what must not stay half done."""
+    numbers = [getattr(signal, name) for name in ("SIGTERM", "SIGHUP") if hasattr(signal, name)]
+    old = {n: signal.signal(n, signal.default_int_handler) for n in numbers if signal.getsignal(n) != signal.SIG_IGN}
+    try:
+        yield
+    finally:
+        for number, handler in old.items():
+            signal.signal(number, handler)

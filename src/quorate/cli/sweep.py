@@ -1,16 +1,29 @@
 """quorate sweep: rehearse the same manifests with many seeds, and with several values of some parameters."""
 
-import sys
+from __future__ import annotations
+
+import shlex
+from collections.abc import Sequence
+from contextlib import ExitStack
+from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING
 
-import typer
+import click
 
-from quorate.cli import rehearse_input, rehearse_software
-from quorate.cli.complete import one_of
-from quorate.cli.help import Command
-from quorate.cli.parameters import Option
-from quorate.cli.rehearse import complete_drill
+from quorate import __version__
+from quorate.cli.inputs import RehearsalInput, rehearsal_input
+from quorate.cli.options import output_option
+from quorate.cli.parsing import ARGUMENTS, PATH, POSITIVE, command, gathered, option, refuse_if, repeatable
+from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, chosen_drills, drill_names, judging_options
+from quorate.errors import UsageError
+from quorate.report.output import echo
+
+if TYPE_CHECKING:
+    from quorate.rehearse.sweep.grid import Case, Combination
+    from quorate.rehearse.sweep.results import CaseResult
+    from quorate.rehearse.sweep.summary import SweepReport
+    from quorate.rehearse.sweep.sweeping import Variant
 
 EPILOG = """\
 Columns:
@@ -28,127 +41,172 @@ Examples:
 
 Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 some drills could not run.
 """
-ARGUMENTS = "quorate.sweep.arguments"
+PLOTS = (".html", ".svg")
 
 
-class CommandWithArguments(Command):
-    """Keeps the arguments as they were typed, for the command that goes on."""
+@dataclass(frozen=True)
+class Options:
+    """The options that say what is rehearsed, and where."""
 
-    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        ctx.meta[ARGUMENTS] = tuple(args)
-        return super().parse_args(ctx, args)
+    drill: tuple[str, ...]
+    own_drills: Sequence[Path]
+    seeds: str
+    replicas: Sequence[str]
+    settings: Sequence[str]
+    nodes: str | None
+    zones: str | None
+    cpu: str | None
+    memory: str | None
+    quorum: int | None
+    software: str
+    jobs: int | None
+    scheduler: str | None
+    journal: Path | None
+
+    def parameters(self) -> list[tuple[str, str]]:
+        """Return (option, its values as they were given)."""
+        cluster = {"--nodes": self.nodes, "--zones": self.zones, "--cpu": self.cpu, "--memory": self.memory}
+        repeated = [("--replicas", text) for text in self.replicas] + [("--set", text) for text in self.settings]
+        return repeated + [(name, text) for name, text in cluster.items() if text is not None]
+
+    def arguments(self) -> list[str]:
+        """Return the words that `quorate rehearse` needs for any combination."""
+        words = [word for folder in self.own_drills for word in ("--drills", str(folder))]
+        words += [] if self.quorum is None else ["--quorum", str(self.quorum)]
+        return words + (["--as", self.software] if self.software else [])
+
+    def variant(self, combination: Combination) -> Variant:
+        """Raises UsageError."""
+        from quorate.drills.cluster_options import ZONES, ClusterOptions
+        from quorate.model.workload import Judgement
+        from quorate.rehearse.sweep.sweeping import Variant
+
+        one = {choice.option: choice.value for choice in combination if not choice.name}
+        replicas, settings = (
+            dict(kind.value_of(name, choice.argument) for choice in combination if choice.option == name)
+            for name, kind in (("--replicas", REPLICAS), ("--set", SETTING))
+        )
+        nodes, zones = (_number(name, one[name]) if name in one else None for name in ("--nodes", "--zones"))
+        cpu, memory = (QUANTITY.value_of(name, one.get(name, "")) for name in ("--cpu", "--memory"))
+        cluster = ClusterOptions(nodes, zones or ZONES, cpu, memory, replicas)
+        return Variant(cluster, Judgement(self.quorum, self.software, settings))
 
 
-COMMAND_CLASS = CommandWithArguments
+def _number(name: str, text: str) -> int:
+    refuse_if(not text.isdecimal() or not int(text), f"{name} {text}: expected numbers, e.g. {name} 1,3")
+    return int(text)
 
 
-def sweep(
-    ctx: typer.Context,
-    paths: rehearse_input.Paths = None,
-    kustomize: rehearse_input.Kustomize = None,
-    chart: rehearse_input.ChartPath = None,
-    values: rehearse_input.Values = None,
-    set_values: rehearse_input.SetValues = None,
-    release: rehearse_input.Release = None,
-    from_cluster: rehearse_input.FromCluster = False,
-    namespace: rehearse_input.Namespace = None,
-    kubeconfig: rehearse_input.Kubeconfig = None,
-    context: rehearse_input.Context = None,
-    drill: Annotated[
-        list[str] | None,
-        Option(
-            help="The drill (repeatable); by default chaos, a day of accidents.",
-            metavar="NAME",
-            autocompletion=complete_drill,
-        ),
-    ] = None,
-    own_drills: Annotated[
-        list[Path] | None,
-        Option("--drills", help="Add the drills and chaos experiments in this folder (repeatable).", metavar="DIR"),
-    ] = None,
-    seeds: Annotated[str, Option(help="How many seeds, or the first and the last: 100-199.", metavar="N|N-N")] = "1000",
-    replicas: Annotated[
-        list[str] | None,
-        Option(help="Numbers of replicas to try, such as 3,5 or kafka=3,5 (repeatable).", metavar="[NAME=]N,..."),
-    ] = None,
-    setting: Annotated[
-        list[str] | None,
-        Option(
-            "--set",
-            help="Values to try for a setting of the software, such as takeover=10s,30s (repeatable).",
-            metavar="NAME=VALUE,...",
-        ),
-    ] = None,
-    nodes: Annotated[str | None, Option(help="Numbers of nodes to try.", metavar="N,...")] = None,
-    zones: Annotated[str | None, Option(help="Numbers of zones to try.", metavar="N,...")] = None,
-    cpu: Annotated[str | None, Option(help="CPUs of each node to try.", metavar="QUANTITY,...")] = None,
-    memory: Annotated[str | None, Option(help="Memory of each node to try.", metavar="QUANTITY,...")] = None,
-    quorum: rehearse_software.Quorum = None,
-    software: rehearse_software.SoftwareId = "",
-    jobs: Annotated[int | None, Option(help="Processes; by default one for each core.", metavar="N", min=1)] = None,
-    scheduler: Annotated[
-        str | None, Option(help="Play on the Dask cluster of this scheduler.", metavar="ADDRESS")
-    ] = None,
-    journal: Annotated[
-        Path | None,
-        Option(help="Keep each result in this file. The same command goes on where it ended.", metavar="FILE"),
-    ] = None,
-    output: Annotated[
-        str,
-        Option(
-            "--output",
-            "-o",
-            help="table, json, yaml, markdown, or csv with a line for each seed.",
-            metavar="FORMAT",
-            autocompletion=one_of("table", "json", "yaml", "markdown", "csv"),
-        ),
-    ] = "table",
-    plot: Annotated[
-        Path | None, Option(help="Draw how long the outages are, to this file (.html or .svg).", metavar="FILE")
-    ] = None,
-    fail_on: Annotated[
-        str,
-        Option(
-            help="Exit with 1 from this verdict on: fail or degraded; or never.",
-            metavar="VERDICT",
-            autocompletion=one_of("fail", "degraded", "never"),
-        ),
-    ] = "fail",
-) -> None:
+@command(EPILOG)
+@rehearsal_input
+@repeatable(
+    "--drill",
+    metavar="NAME",
+    complete=drill_names,
+    help="The drill (repeatable); by default chaos, a day of accidents.",
+)
+@option("--seeds", default="1000", metavar="N|N-N", help="How many seeds, or the first and the last: 100-199.")
+@repeatable(
+    "--replicas", metavar="[NAME=]N,...", help="Numbers of replicas to try, such as 3,5 or kafka=3,5 (repeatable)."
+)
+@repeatable(
+    "--set",
+    "settings",
+    metavar="NAME=VALUE,...",
+    help="Values to try for a setting of the software, such as takeover=10s,30s (repeatable).",
+)
+@option("--nodes", metavar="N,...", help="Numbers of nodes to try.")
+@option("--zones", metavar="N,...", help="Numbers of zones to try.")
+@option("--cpu", metavar="QUANTITY,...", help="CPUs of each node to try.")
+@option("--memory", metavar="QUANTITY,...", help="Memory of each node to try.")
+@judging_options
+@option("--jobs", type=POSITIVE, help="Processes; by default one for each core.")
+@option("--scheduler", metavar="ADDRESS", help="Play on the Dask cluster of this scheduler.")
+@option(
+    "--journal",
+    type=PATH,
+    metavar="FILE",
+    help="Keep each result in this file. The same command goes on where it ended.",
+)
+@output_option(
+    "table", "json", "yaml", "markdown", "csv", help="table, json, yaml, markdown, or csv with a line for each seed."
+)
+@option("--plot", type=PATH, metavar="FILE", help="Draw how long the outages are, to this file (.html or .svg).")
+@gathered("options", Options)
+def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], output: str, plot: Path | None) -> int:
     """Rehearse manifests with many seeds and several parameters, and report how long outages are and which seeds are the worst."""
-    from quorate.cli.rehearse_output import failing_verdicts
-    from quorate.cli.sweep_output import check_output
-    from quorate.cli.sweep_run import SweepOptions, run_sweep
+    from quorate.cli.output_file import OutputFile
+    from quorate.cli.sweep_output import plot_content, print_report
+    from quorate.rehearse.sweep.replay_command import STDIN_FILE, ReplayCommand
 
-    check_output(output, plot)
-    failing = failing_verdicts(fail_on)
-    given = rehearse_input.Input(
-        paths or [],
-        kustomize or [],
-        chart,
-        tuple(values or ()),
-        tuple(set_values or ()),
-        release,
-        from_cluster,
-        namespace,
-        kubeconfig,
-        context,
+    refuse_if(
+        plot is not None and plot.suffix not in PLOTS, f"--plot {plot}: the name must end with {' or '.join(PLOTS)}"
     )
     given.check()
-    cluster = {"--nodes": nodes, "--zones": zones, "--cpu": cpu, "--memory": memory}
-    parameters = [("--replicas", text) for text in replicas or ()] + [("--set", text) for text in setting or ()]
-    parameters += [(option, text) for option, text in cluster.items() if text is not None]
-    options = SweepOptions(
-        given,
-        tuple(drill or ("chaos",)),
-        tuple(own_drills or ()),
-        seeds,
-        tuple(parameters),
-        quorum,
-        software,
-        jobs,
-        scheduler,
-        journal,
-        ctx.meta[ARGUMENTS],
-    )
-    sys.exit(run_sweep(options, output, plot, failing))
+    options = replace(options, drill=options.drill or ("chaos",))
+    with OutputFile(plot, "plot") as plot_file:
+        report, stopped = _run(given, options)
+        if not report.rows and not stopped:
+            raise UsageError(report.errors[0].message)
+        replay = ReplayCommand([*given.arguments(), *options.arguments()], options.drill, "-" in given.paths)
+        if report.rows or report.errors:
+            print_report(report, replay, output)
+            plot_file.write(plot_content(report, replay, plot) if plot is not None else ())
+    if stopped and options.journal is None:
+        echo("quorate: interrupted. With --journal FILE a sweep can go on where it ended.", err=True)
+    elif stopped:
+        again = shlex.join(("quorate", "sweep", *click.get_current_context().meta[ARGUMENTS]))
+        echo(f"quorate: interrupted. To go on:\n{again}{f' < {STDIN_FILE}' if '-' in given.paths else ''}", err=True)
+    return stopped or (1 if report.verdicts & set(failing) else 2 if report.errors else 0)
+
+
+def _run(given: RehearsalInput, options: Options) -> tuple[SweepReport, int]:
+    """Rehearse what the journal does not have yet. Return the report, and the exit code if the sweep ended early, else 0."""
+    from quorate.cli.sweep_output import SweepProgress
+    from quorate.rehearse.drill_sources import known_drills
+    from quorate.rehearse.sweep import grid
+    from quorate.rehearse.sweep.dask_cluster import DaskCluster
+    from quorate.rehearse.sweep.journal import Journal, JournalError
+    from quorate.rehearse.sweep.results import from_data, input_hash, to_data
+    from quorate.rehearse.sweep.summary import summarise
+    from quorate.rehearse.sweep.sweeping import sweep as rehearse_all
+    from quorate.system.parallel import ParallelMap, WorkerError
+
+    seeds = grid.seeds(options.seeds)
+    combinations = grid.combinations([grid.choices(name, text) for name, text in options.parameters()])
+    variants = {combination: options.variant(combination) for combination in combinations}
+    known = known_drills(options.own_drills, given.read())
+    drills = chosen_drills(known, options.drill)
+    shared = input_hash([m.obj for m in known.manifests], drills, options.quorum, options.software)
+    results: dict[Case, CaseResult] = {}
+    stopped = 0
+    with ExitStack() as stack:
+        journal = None
+        if options.journal is not None:
+            journal = stack.enter_context(Journal(options.journal, {"quorate": __version__, "input": shared}))
+            try:
+                results.update(map(from_data, journal.read()))
+            except (AttributeError, KeyError, TypeError, ValueError):
+                raise JournalError(
+                    f"{options.journal} is damaged: delete it to begin again, or name another file"
+                ) from None
+        try:
+            with (
+                SweepProgress(len(seeds) * len(combinations)) as progress,
+                ParallelMap(options.jobs) if options.scheduler is None else DaskCluster(options.scheduler) as workers,
+            ):
+                progress.add(sum(grid.Case(c, seed) in results for c in combinations for seed in seeds))
+                for case, result in rehearse_all(
+                    known.manifests, drills, variants, seeds, workers.as_completed, results
+                ):
+                    results[case] = result
+                    if journal is not None:
+                        journal.append(to_data(case, result))
+                    progress.add(1)
+        except SystemExit as stop:  # a signal
+            stopped = int(stop.code or 0)
+        except WorkerError as error:
+            echo(f"quorate: {error}", err=True)
+            stopped = 2
+    report = summarise(combinations, seeds, results)
+    return replace(report, warnings=(*known.warnings, *report.warnings)), stopped

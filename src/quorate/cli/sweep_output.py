@@ -7,21 +7,10 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any
 
-from quorate.cli.errors import UsageError
-from quorate.cli.output_format import check_format, print_data
+from quorate.cli.output_format import print_data
 from quorate.cli.signals import exit_on_signals
 from quorate.rehearse.sweep.replay_command import ReplayCommand
 from quorate.rehearse.sweep.summary import SweepReport
-
-FORMATS = ("table", "json", "yaml", "markdown", "csv")
-PLOTS = (".html", ".svg")
-
-
-def check_output(output: str, plot: Path | None) -> None:
-    """Raises UsageError if a format does not exist."""
-    check_format(output, FORMATS)
-    if plot is not None and plot.suffix not in PLOTS:
-        raise UsageError(f"--plot {plot}: the name must end with {' or '.join(PLOTS)}")
 
 
 def print_report(report: SweepReport, replay: ReplayCommand, output: str) -> None:

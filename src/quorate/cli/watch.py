@@ -1,20 +1,45 @@
-"""quorate watch: a live page for one cluster; objectives, rules, routes and dashboards for Prometheus."""
+"""quorate watch: a live page for one cluster, and the commands that ask that cluster or silence its alerts."""
 
-from importlib import import_module
+from __future__ import annotations
+
+import os
+import re
+import secrets
+import shutil
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import closing
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING
 
-import typer
+import click
 
-from quorate.cli import cluster_options, diagnose_complete, slo_options
-from quorate.cli.complete import one_of
-from quorate.cli.errors import UsageError
-from quorate.cli.help import Command, Group
-from quorate.cli.output_format import check_format
-from quorate.cli.parameters import Option
+from quorate.cli import watch_monitoring
+from quorate.cli.inputs import Source
+from quorate.cli.options import (
+    KubeOptions,
+    Typed,
+    cluster_options,
+    dump_option,
+    kube_options,
+    listed,
+    listen_options,
+    names_of,
+    output_option,
+    prometheus_option,
+    silence_options,
+    silencer_for,
+    target_argument,
+    text_output,
+    zones,
+)
+from quorate.cli.parsing import DURATION, PATH, Parsed, argument, flag, gathered, group, option, refuse_if, repeatable
+from quorate.errors import UsageError
+from quorate.report.output import LossyOutput, echo, print_data, progress
 
-SUBCOMMANDS = ("test", "init", "rules", "routes", "silence", "dashboards", "indicators", "notify", "what-if")
-"""Each is the function `name` of the module `watch_name`."""
+if TYPE_CHECKING:
+    from quorate.watch.serving import ServingOptions
+    from quorate.watch.silences import SetKey
+    from quorate.watch.watching import Watcher, WatchOptions
 
 EPILOG = """\
 Examples:
@@ -28,114 +53,440 @@ It lists and watches, and never writes to the cluster. docs/watch.md has more.
 
 Exit code of --once: 0 nothing is wrong, 1 something is, 2 it cannot tell.
 """
-PORT = 9747
-FORMATS = ("text", "json", "yaml")
+SILENCE = """\
+Examples:
+  quorate watch silence --node node-2 --alertmanager http://localhost:9093 \\
+    -- kubectl drain node-2 --ignore-daemonsets                     the sets with a member on that node
+  quorate watch silence statefulset/db -n prod -- ./upgrade.sh      one set; the address is in $ALERTMANAGER_URL
 
-app = typer.Typer(cls=Group, rich_markup_mode=None, epilog=EPILOG)
+A lost quorum, claim or node and a volume that does not attach are never silenced. If the command fails, the silences end at once;
+if this process is killed, within 10 minutes. If Alertmanager does not respond, the command runs all the same.
+
+Exit code: that of the command; 2 if it was not started.
+"""
+INDICATORS = """\
+Examples:
+  quorate watch indicators                                     what the Kubernetes API tells now
+  quorate watch indicators -n prod -o json                     one namespace, with all values
+  quorate watch indicators --prometheus http://localhost:9090  with their history
+  quorate watch indicators --prometheus http://localhost:9090 --query M3=pg_replication_lag_seconds
+
+It only reads. Exit code: 0 no target is missed, 1 one is, 2 nothing could be read. docs/indicators.md has more.
+"""
+NOTIFY = """\
+Examples:
+  quorate watch notify env:SLACK_URL                       a test ticket, and its end
+  quorate watch notify page=mailto:oncall@example.com      a test page, through $QUORATE_SMTP_URL
+
+Exit code: 0 sent, 1 a destination did not take it, 2 one is written wrongly. docs/notify.md has more.
+"""
+WHAT_IF = """\
+Examples:
+  quorate watch what-if node-dies node-2             the cluster is only read
+  quorate watch what-if node-drained node-2          would a budget block it?
+  quorate watch what-if zone-dies zone-b -n prod     only tell about this namespace
+  quorate watch what-if pod-deleted prod/db-0 --story
+  quorate watch what-if node-dies node-2 --dump ./dump -o json
+
+Exit code: 0 everything serves, 1 a workload goes down or blocks the drain, 2 the question cannot be answered.
+"""
+TOKEN_VARIABLE = "QUORATE_WATCH_TOKEN"
+MIN_TOKEN_LENGTH = 16
+DIAGNOSES_OF_ONCE = 60.0
+"""Seconds for which --once waits for diagnoses."""
+EVENTS = ("node-dies", "node-drained", "zone-dies", "pod-deleted")
 
 
-@app.callback(invoke_without_command=True)
+def _kept_for(text: str) -> int:
+    from quorate.kube.clock import HOUR
+
+    if not HOUR <= (duration := DURATION.parse(text)) <= 90 * 24 * HOUR:
+        raise ValueError(f"between 1h and 90d, not {text}")
+    return duration
+
+
+@group(EPILOG, invoke_without_command=True, commands=watch_monitoring.COMMANDS)
+@kube_options("Only this namespace; by default all.")
+@flag("-A", "--all-namespaces", "everywhere", hidden=True)
+@watch_monitoring.slo_option
+@watch_monitoring.period_option
+@repeatable(
+    "--notify",
+    metavar="DESTINATION",
+    help="Send each incident with its diagnosis here: a webhook's URL, slack:URL, mailto:ADDRESS, env:NAME, "
+    "file:PATH or -. With page= or ticket= before it, only these. Repeatable.",
+)
+@option(
+    "--cluster-label",
+    default="",
+    metavar="VALUE",
+    help="The label `cluster` of this cluster's alerts in Alertmanager, if several clusters share it.",
+)
+@option("--alertmanager", metavar="URL", help="Silence sets in this Alertmanager while they are drained or changed.")
+@option("--tested", type=PATH, metavar="FILE", help="Show this result of quorate watch test -o json on the page.")
+@listen_options(port=9747)
+@option(
+    "--token-file",
+    type=PATH,
+    metavar="FILE",
+    help="The page's token; by default $QUORATE_WATCH_TOKEN, or a random one.",
+)
+@option("--page-url", default="", help="The page's address in notifications, if a proxy serves it.")
+@option(
+    "--data-dir",
+    type=PATH,
+    metavar="DIR",
+    help="Folder for the history; by default one for this cluster in ~/.local/state/quorate.",
+)
+@option(
+    "--keep", type=Parsed("duration", _kept_for, quotes=False), default="24h", help="How far back the timeline reaches."
+)
+@flag("--once", help="Print the state and exit.")
+@output_option("text", "json", "yaml", help="With --once: text, json or yaml.")
 def watch(
-    command: typer.Context,
-    namespace: Annotated[
-        str,
-        Option(
-            "--namespace", "-n", help="Only this namespace; by default all.", autocompletion=diagnose_complete.namespace
-        ),
-    ] = "",
-    all_namespaces: Annotated[bool, Option("--all-namespaces", "-A", hidden=True)] = False,
-    kubeconfig: Annotated[
-        Path | None,
-        Option(help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.", metavar="FILE"),
-    ] = None,
-    context: cluster_options.Context = None,
-    slo: slo_options.Slo = None,
-    period: slo_options.Period = "30d",
-    notify: Annotated[
-        list[str] | None,
-        Option(
-            help="Send each incident with its diagnosis here: a webhook's URL, slack:URL, mailto:ADDRESS, env:NAME, "
-            "file:PATH or -. With page= or ticket= before it, only these. Repeatable.",
-            metavar="DESTINATION",
-        ),
-    ] = None,
-    cluster_label: Annotated[
-        str,
-        Option(
-            help="The label `cluster` of this cluster's alerts in Alertmanager, if several clusters share it.",
-            metavar="VALUE",
-        ),
-    ] = "",
-    alertmanager: Annotated[
-        str, Option(help="Silence sets in this Alertmanager while they are drained or changed.", metavar="URL")
-    ] = "",
-    tested: Annotated[
-        Path | None, Option(help="Show this result of quorate watch test -o json on the page.", metavar="FILE")
-    ] = None,
-    port: Annotated[int, Option(help="Port of the page; 0 takes a free one.", min=0, max=65535, metavar="PORT")] = PORT,
-    listen: Annotated[str, Option(help="Address to listen on.", metavar="ADDRESS")] = "127.0.0.1",
-    token_file: Annotated[
-        Path | None, Option(help="The page's token; by default $QUORATE_WATCH_TOKEN, or a random one.", metavar="FILE")
-    ] = None,
-    page_url: Annotated[
-        str, Option(help="The page's address in notifications, if a proxy serves it.", metavar="URL")
-    ] = "",
-    data_dir: Annotated[
-        Path | None,
-        Option(
-            help="Folder for the history; by default one for this cluster in ~/.local/state/quorate.", metavar="DIR"
-        ),
-    ] = None,
-    keep: Annotated[str, Option(help="How far back the timeline reaches.", metavar="DURATION")] = "24h",
-    once: Annotated[bool, Option("--once", help="Print the state and exit.")] = False,
-    output: Annotated[
-        str,
-        Option(
-            "--output", "-o", help="With --once: text, json or yaml.", metavar="FORMAT", autocompletion=one_of(*FORMATS)
-        ),
-    ] = "text",
-) -> None:
+    kube: KubeOptions,
+    slo: Sequence[Path],
+    period: int,
+    notify: Sequence[str],
+    cluster_label: str,
+    alertmanager: str | None,
+    tested: Path | None,
+    port: int,
+    listen: str,
+    token_file: Path | None,
+    page_url: str,
+    data_dir: Path | None,
+    keep: int,
+    once: bool,
+    output: str,
+) -> int:
     """Serve a live page of a cluster's stateful workloads: what is wrong, since when, and the remedy."""
-    if (name := command.invoked_subcommand) is not None:
-        if _has_options(command):
-            raise UsageError(f"write the options after the command: quorate watch {name} OPTIONS")
-        return
-    check_format(output, FORMATS)
-    if output != "text" and not once:
-        raise UsageError("-o is for --once: give that, too")
-    if once and (notify or alertmanager):
-        raise UsageError("--once only prints: leave out --notify and --alertmanager")
-    if cluster_label and not (notify or alertmanager):
-        raise UsageError("--cluster-label is for --notify and --alertmanager: give one of them, too")
-    if namespace and all_namespaces:
-        raise UsageError("give either -n or -A")
-
-    from quorate.cli import watch_input, watch_run
+    ctx = click.get_current_context()
+    if ctx.invoked_subcommand is not None:
+        has_options = any(ctx.get_parameter_source(name) is click.ParameterSource.COMMANDLINE for name in ctx.params)
+        refuse_if(has_options, f"write the options after the command: quorate watch {ctx.invoked_subcommand} OPTIONS")
+        return 0
+    from quorate.monitoring.objectives import read_objectives
+    from quorate.monitoring.routing.receivers import is_url
+    from quorate.sources.alertmanager import Alertmanager
+    from quorate.watch.notify.destinations import parse_destination
+    from quorate.watch.serving import ServingOptions
     from quorate.watch.watching import WatchOptions
 
-    objectives = slo_options.objectives_of(slo, period)
+    refuse_if(output != "text" and not once, "-o is for --once: give that, too")
+    refuse_if(once and (notify or alertmanager), "--once only prints: leave out --notify and --alertmanager")
+    refuse_if(
+        cluster_label and not (notify or alertmanager),
+        "--cluster-label is for --notify and --alertmanager: give one of them, too",
+    )
+    refuse_if(page_url and not is_url(page_url), "--page-url: write the address as https://HOST[:PORT][/PATH]")
+    kube.check_namespace()
+    objectives = read_objectives(slo, period)
     options = WatchOptions(
-        namespace,
-        objectives,
-        slo_options.period_of(period),
-        data_dir,
-        watch_input.kept_for(keep),
-        *watch_input.tested_of(tested),
-        writes=not once,
+        kube.namespace or "", objectives, period, data_dir, keep, *tested_of(tested), writes=not once
     )
     if once:
-        raise typer.Exit(watch_run.print_once(kubeconfig, context, options, output))
-    token, is_new = watch_input.token_of(token_file)
-    serving = watch_run.serving_options(token, listen, port, page_url, notify or [], alertmanager, cluster_label)
-    watch_run.serve(kubeconfig, context, options, serving, shows_token=is_new)
+        return _print_once(kube, options, output)
+    token, is_new = token_of(token_file)
+    with watch_monitoring.about("--notify"):
+        destinations = [parse_destination(text) for text in notify]
+    silences = Alertmanager(alertmanager) if alertmanager else None
+    serving = ServingOptions(token, listen, port, page_url, destinations, silences, cluster_label)
+    _serve(kube, options, serving, shows_token=is_new)
+    return 0
 
 
-def _has_options(command: typer.Context) -> bool:
-    """Whether an option of `watch` itself differs from its default."""
-    defaults = {parameter.name: parameter.default for parameter in command.command.params}
-    return any(value not in (defaults[name], None, (), []) for name, value in command.params.items())
+def _print_once(kube: KubeOptions, options: WatchOptions, output: str) -> int:
+    from quorate.cli.watch_output import print_state
+    from quorate.watch import report
+
+    log = LossyOutput(err=True)
+    with _watching(kube, options, log) as watcher:
+        with progress() as show:
+            show("diagnosing")
+            workloads = report.worst_first(watcher.first_step(DIAGNOSES_OF_ONCE).changed)
+        if problem := watcher.problem() or watcher.absence():
+            raise UsageError(problem)
+        _warn(watcher, log)
+        print_state(watcher.name, workloads, watcher.now, output)
+    return int(any(workload.state in report.WRONG for workload in workloads))
 
 
-for _name in SUBCOMMANDS:
-    _module = import_module(f"quorate.cli.watch_{_name.replace('-', '_')}")
-    app.command(_name, cls=Command, epilog=_module.EPILOG)(getattr(_module, _name.replace("-", "_")))
+def _serve(kube: KubeOptions, options: WatchOptions, serving: ServingOptions, *, shows_token: bool) -> None:
+    """Serve until a signal ends it. A token of the user's is not printed: the output may go to a log."""
+    from quorate.cli.signals import exit_on_signals
+    from quorate.cli.watch_output import entry_line
+    from quorate.watch import report
+    from quorate.watch.serving import WatchService
+
+    log, say = LossyOutput(err=True), LossyOutput(outlives=bool(serving.destinations))
+    try:
+        with (
+            exit_on_signals(),
+            _watching(kube, options, log) as watcher,
+            closing(WatchService(watcher, serving, log)) as service,
+        ):
+            url = service.page.login_url if shows_token else f"{service.page.url}/  (it asks for your token once)"
+            say(f"Watching {watcher.name}. Ctrl-C stops it. The page:\n\n  {url}\n", redact=False)
+            _warn(watcher, log)
+            say(report.summary(report.worst_first(watcher.overview.workloads())))
+            service.run(lambda entry: say(entry_line(entry)))
+    except SystemExit:
+        log("Stopped.")
+
+
+def _watching(kube: KubeOptions, options: WatchOptions, log: Callable[[str], None]) -> closing[Watcher]:
+    from quorate.watch.watching import Watcher
+
+    cluster = kube.cluster
+    with progress() as show:
+        show(f"reading {cluster.source}")
+        return closing(Watcher(cluster, options, log))
+
+
+def _warn(watcher: Watcher, log: Callable[[str], None]) -> None:
+    for line in watcher.overview.update(0, 0).cluster.warnings:
+        log(f"warning: {line}")
+
+
+def token_of(file: Path | None) -> tuple[str, bool]:
+    """Return the token, and whether it is a new one. Raises UsageError."""
+    if file is None and not os.environ.get(TOKEN_VARIABLE):
+        return secrets.token_urlsafe(24), True
+    text = os.environ[TOKEN_VARIABLE] if file is None else _read("--token-file", file).decode(errors="replace")
+    token = text.strip()
+    if len(token) < MIN_TOKEN_LENGTH or not (token.isascii() and token.isprintable()) or " " in token:
+        where = TOKEN_VARIABLE if file is None else f"--token-file {file}"
+        raise UsageError(
+            f"{where}: a token is one word of at least {MIN_TOKEN_LENGTH} characters; make one with: openssl rand -hex 16"
+        )
+    return token, False
+
+
+def tested_of(file: Path | None) -> tuple[str, bool]:
+    """Return the summary of a result of `quorate watch test`, and whether it has failed. Raises UsageError."""
+    import orjson
+
+    if file is None:
+        return "", False
+    try:
+        result = orjson.loads(_read("--tested", file))
+        summary, passed = result["summary"], result["passed"]
+    except (ValueError, KeyError, TypeError):
+        summary = passed = None
+    if not (isinstance(summary, str) and isinstance(passed, bool)):
+        raise UsageError(f"--tested {file}: this is not what quorate watch test -o json prints")
+    return summary, not passed
+
+
+def _read(option: str, file: Path) -> bytes:
+    try:
+        return file.read_bytes()
+    except OSError as error:
+        raise UsageError(f"{option} {file}: {error.strerror}") from None
+
+
+@watch.command(epilog=SILENCE)
+@target_argument("[statefulset/NAME]... -- COMMAND", "The StatefulSets, if any; after -- the command.", required=True)
+@repeatable("--node", help="Silence the sets that have a member on this node. Repeatable.")
+@silence_options
+@option(
+    "--tail",
+    type=DURATION,
+    default="10m",
+    help="How long the silences outlast a command that succeeds: evicted members still have to start.",
+)
+@option("--at-most", type=DURATION, default="1h", help="When the silences end although the command still runs.")
+@kube_options("Namespace of the sets; by default the context's, for --node all.")
+def silence(
+    target: Sequence[str],
+    node: Sequence[str],
+    alertmanager: str | None,
+    cluster_label: str | None,
+    tail: int,
+    at_most: int,
+    kube: KubeOptions,
+) -> int:
+    """Silence the alerts of StatefulSets while a command runs, such as a drain."""
+    import asyncio
+
+    from quorate.cli.signals import interrupted_by_signals
+    from quorate.kube.ages import human_duration
+    from quorate.system.command import run_command
+    from quorate.watch.silencing import silenced
+
+    names, command = _split(list(target))
+    nodes = [name.removeprefix("node/") for name in node]
+    refuse_if(not names and not nodes, "say what to silence: statefulset/NAME or --node NODE")
+    refuse_if(not command, "name the command after --, e.g. -- kubectl drain node-2")
+    refuse_if(not alertmanager, "add --alertmanager URL, or set ALERTMANAGER_URL")
+    refuse_if(shutil.which(command[0]) is None, f"no such command: {command[0]}")
+    # The drains of two nodes may disturb the same set: each has a silence of its own.
+    author = " ".join(["quorate watch silence", *(f"--node {name}" for name in nodes)])
+    silencer, sets = silencer_for(alertmanager or "", cluster_label, author), _sets(kube, names, nodes)
+    # Only the program is named: its arguments may be secrets.
+    comment = f"Planned work{' on ' if nodes else ''}{', '.join(nodes)}: {Path(command[0]).name} runs."
+    with interrupted_by_signals(), silenced(silencer, dict.fromkeys(sets, comment), at_most) as ending:
+        if not sets:
+            echo(f"quorate: no StatefulSet has a member on {', '.join(nodes)}: nothing is silenced", err=True)
+        elif not silencer.failure:
+            echo(f"quorate: silenced {', '.join(map('/'.join, sets))}", err=True)
+        try:
+            code = asyncio.run(run_command(command, {}))
+        except OSError as error:
+            raise UsageError(f"cannot run {command[0]}: {error.strerror}") from None
+        ending.tail = 0 if code else tail
+    if ending.tail and sets and not silencer.failure:
+        echo(f"quorate: the silence ends in {human_duration(tail)}", err=True)
+    return code
+
+
+def _split(words: list[str]) -> tuple[list[str], list[str]]:
+    """Return the names of the StatefulSets at the start, and the command after them."""
+    names = []
+    for word in words:
+        kind, _, name = word.partition("/")
+        if kind.lower().removesuffix(".apps") not in ("sts", "statefulset", "statefulsets") or not name:
+            break
+        names.append(name)
+    return names, words[len(names) :]
+
+
+def _sets(kube: KubeOptions, names: list[str], nodes: list[str]) -> list[SetKey]:
+    """Raises UsageError for a set or a node that does not exist, and RequestError."""
+    from quorate.change.view import statefulset_ref
+    from quorate.model.fix import ObjectRef
+    from quorate.sources.cluster.api_writer import live_writer
+    from quorate.watch.silences import sets_on
+
+    reader, where = live_writer(kube.cluster), kube.current_namespace
+    for name in names:
+        if reader.read(statefulset_ref(where, name)) is None:
+            raise UsageError(f"there is no statefulset/{name} in {where}: see kubectl get statefulsets -A")
+    for name in nodes:
+        if reader.read(ObjectRef("Node", "", name)) is None:
+            raise UsageError(f"there is no node {name}: see kubectl get nodes")
+    on_nodes = sets_on(nodes, reader.list("pods", kube.namespace or "")) if nodes else set()
+    return sorted({*((where, name) for name in names), *on_nodes})
+
+
+def _own_query(text: str) -> tuple[str, str]:
+    from quorate.monitoring import indicators as known
+
+    id, _, expr = text.partition("=")
+    if id.upper() not in {indicator.id for indicator in known.INDICATORS} or not expr.strip():
+        raise ValueError("write one of M1 to M15 and its PromQL, e.g. M3=pg_replication_lag_seconds")
+    return id.upper(), expr
+
+
+@watch.command(epilog=INDICATORS)
+@kube_options("Only this namespace; by default all.")
+@prometheus_option("to ask instead of the cluster")
+@repeatable(
+    "--query",
+    type=Parsed("ID=EXPR", _own_query),
+    help="Your own PromQL for an indicator; times in seconds. Repeatable.",
+)
+@output_option("table", "json", "yaml")
+def indicators(kube: KubeOptions, prometheus: str | None, query: Sequence[tuple[str, str]], output: str) -> int:
+    """Measure the indicators M1 to M15 against their targets."""
+    from quorate.cli.audit_output import terminal_width
+    from quorate.watch.indicators.measuring import measure_cluster, measure_prometheus
+    from quorate.watch.indicators.report import measurements_data, measurements_text
+
+    kube.check_namespace()
+    namespace, ids = kube.namespace or "", [id for id, _ in query]
+    for id in ids:
+        refuse_if(ids.count(id) > 1, f"--query {id} is given twice: join the expressions with `or`")
+    if prometheus is None:
+        refuse_if(query, "--query is PromQL: say where to run it, with --prometheus URL")
+        source, found = kube.cluster.source, measure_cluster(kube.cluster, namespace)
+    else:
+        refuse_if(
+            kube.kubeconfig or kube.context,
+            "--context and --kubeconfig are for a cluster; with --prometheus only Prometheus is asked",
+        )
+        refuse_if(
+            re.match(r"[^/]*(//)?[^/]*@", prometheus),
+            "--prometheus: give the login in PROMETHEUS_USER and PROMETHEUS_PASSWORD, not in the address",
+        )
+        source, found = prometheus, measure_prometheus(prometheus, namespace, dict(query))
+    source += f", namespace {namespace}" if namespace else ""
+    if output == "table":
+        echo(measurements_text(found, source, terminal_width()), end="")
+    else:
+        print_data(measurements_data(found, source), output)
+    return int(any(measurement.missed for measurement in found))
+
+
+@watch.command("notify", epilog=NOTIFY)
+@argument(
+    "destinations",
+    nargs=-1,
+    required=True,
+    metavar="DESTINATION...",
+    help="As for --notify: a URL, slack:URL, mailto:ADDRESS, env:NAME, file:PATH or -.",
+)
+def send_test_message(destinations: Sequence[str]) -> int:
+    """Send a test message to destinations of --notify. It needs no cluster."""
+    from quorate.watch.notify.delivering import send_trial
+    from quorate.watch.notify.destinations import parse_destination
+    from quorate.watch.notify.notifications import DeliveryError, PartlyDeliveredError
+
+    try:
+        parsed = [parse_destination(text) for text in destinations]
+    except ValueError as error:
+        raise UsageError(str(error)) from None
+    has_failed = False
+    for destination in parsed:
+        try:
+            send_trial(destination)
+            echo(f"{destination.label}: sent")
+        except (DeliveryError, PartlyDeliveredError) as error:
+            echo(f"{destination.label}: {error}", err=True)
+            has_failed = True
+    return int(has_failed)
+
+
+def what_if_targets(typed: Typed) -> Iterable[str]:
+    if typed.get("event") == "zone-dies":
+        return zones(typed)
+    if typed.get("event") != "pod-deleted":
+        return names_of(listed(typed, "nodes"))
+    pods = listed(typed, "pods")
+    if typed.get("namespace"):
+        return names_of(pods)
+    return sorted(f"{pod['metadata'].get('namespace', 'default')}/{pod['metadata']['name']}" for pod in pods)
+
+
+@watch.command("what-if", epilog=WHAT_IF)
+@argument("event", complete=lambda _: EVENTS, help="node-dies, node-drained, zone-dies or pod-deleted.")
+@argument("target", complete=what_if_targets, help="The node, the zone, or NAMESPACE/POD.")
+@cluster_options("Tell only about this namespace; by default about all.")
+@flag("--story", help="List every affected workload, with what happens when.")
+@dump_option
+@text_output
+@gathered("source", Source)
+def what_if(event: str, target: str, source: Source, story: bool, output: str) -> int:
+    """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
+    from quorate.cli import audit_output
+    from quorate.watch.questions.asking import of_one_namespace
+    from quorate.watch.questions.child import ask
+    from quorate.watch.questions.reading import read_cluster, read_dump
+    from quorate.watch.questions.targets import event_named
+    from quorate.watch.questions.text import answer_data, answer_text
+    from quorate.watch.what_if import Question
+
+    source.check()
+    question, namespace = Question(event_named(event), target), source.namespace or ""
+    with progress() as tell:
+        tell("reading")
+        read = read_dump(source.dump) if source.dump else read_cluster(source.cluster, namespace)
+        tell("playing")
+        answer = ask(question, read.objects, read.now, namespace)
+    answer = of_one_namespace(answer, read.only) if read.only else answer
+    if output == "text":
+        echo(answer_text(answer, min(audit_output.terminal_width() or 120, 120), story), end="")
+    else:
+        print_data(answer_data(answer), output)
+    return int(any(effect.verdict != "degraded" for effect in answer.effects))

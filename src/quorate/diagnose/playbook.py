@@ -9,13 +9,14 @@ from functools import lru_cache
 from itertools import chain
 from pathlib import Path
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import Duration
 from quorate.kube.compiled import CompiledFolder
 
 FOLDER = "quorate.diagnose.playbooks"
 
 
-class PlaybookError(ValueError):
+class PlaybookError(QuorateError, ValueError):
     """A playbook is not valid. The message has its file, the line and the error."""
 
 

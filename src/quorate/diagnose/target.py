@@ -15,6 +15,7 @@ from quorate.diagnose.kind_names import (
 )
 from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
+from quorate.errors import QuorateError
 from quorate.kube import api_resources
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
@@ -23,7 +24,7 @@ from quorate.model.evidence import Evidence
 Obj = dict[str, Any]
 
 
-class TargetError(Exception):
+class TargetError(QuorateError):
     """The target cannot be found or diagnosed. The message is one line, with a suggestion if there is one."""
 
 

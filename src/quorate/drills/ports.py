@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.ports import Reader, Writer
 from quorate.simulator.loop import SimulationLoop
@@ -66,5 +67,5 @@ class Mapper(Protocol):
         ...
 
 
-class RehearsalError(Exception):
+class RehearsalError(QuorateError):
     """The manifests cannot be rehearsed. The message says where, why and what to do, in one line."""

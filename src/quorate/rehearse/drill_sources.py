@@ -8,6 +8,7 @@ from pathlib import Path
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill, drills, in_order
 from quorate.drills.drill_file import DrillFileError, parse_drill
+from quorate.errors import QuorateError
 from quorate.kube import yaml_documents
 from quorate.kube.go_yaml import YamlError
 from quorate.model.manifests import Manifest
@@ -17,7 +18,7 @@ from quorate.simulator.runtime.plan import Obj
 from quorate.system.text_files import TextFileError, read_texts
 
 
-class DrillsError(Exception):
+class DrillsError(QuorateError):
     """Drills cannot be read. The message gives the file, the line and the problem."""
 
 

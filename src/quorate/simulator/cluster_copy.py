@@ -7,6 +7,7 @@ from typing import Any
 
 import orjson
 
+from quorate.errors import QuorateError
 from quorate.kube import api_resources
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import Instant
@@ -42,7 +43,7 @@ NEEDED = ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes", "stora
 """Without one of these a change cannot be tried. Secrets are never read: those that pods refer to are assumed to exist."""
 
 
-class CopyError(Exception):
+class CopyError(QuorateError):
     """The cluster cannot be copied. The message says what could not be read, and which right is missing."""
 
 

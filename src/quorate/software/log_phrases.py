@@ -20,6 +20,7 @@ from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from quorate.errors import QuorateError
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.software.literals import Alternatives, alternatives_of, literals_of, may_match
@@ -151,7 +152,7 @@ MAX_LENGTH, MAX_SECONDS = 1000, 1.0
 """Limits of a user's patterns: characters, and the time that one may take for a line."""
 
 
-class SlowPatternError(Exception):
+class SlowPatternError(QuorateError):
     """A user's pattern takes too long. The message names it."""
 
 

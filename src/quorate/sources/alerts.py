@@ -4,8 +4,10 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from quorate.errors import QuorateError
 
-class InputError(Exception):
+
+class InputError(QuorateError):
     """A file cannot be read. The message names it and gives the reason, in one line."""
 
 

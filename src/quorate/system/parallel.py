@@ -9,6 +9,8 @@ from dataclasses import dataclass
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from quorate.errors import QuorateError
+
 if TYPE_CHECKING:
     from multiprocessing.connection import Connection
     from multiprocessing.process import BaseProcess
@@ -17,7 +19,7 @@ T = TypeVar("T")
 R = TypeVar("R")
 
 
-class WorkerError(Exception):
+class WorkerError(QuorateError):
     """A worker process ended before its task was done, e.g. because the system ran out of memory."""
 
 

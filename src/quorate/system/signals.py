@@ -1,6 +1,5 @@
 """Handles signals in the event loop, on every system: asyncio's add_signal_handler exists only on Unix."""
 
-import asyncio
 import signal
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
@@ -12,6 +11,8 @@ def handle_signals(names: Collection[str], callback: Callable[[signal.Signals], 
 
     SIGHUP stays ignored if it is: nohup does that.
     """
+    import asyncio  # takes longer than most commands that need only the other functions here
+
     loop = asyncio.get_running_loop()
     old = {number: signal.getsignal(number) for number in signal.Signals if number.name in names}
     handled = [n for n, handler in old.items() if n.name != "SIGHUP" or handler != signal.SIG_IGN]

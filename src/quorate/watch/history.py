@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import Instant
 from quorate.system.file_lock import try_lock
 
@@ -30,7 +31,7 @@ OutageRow = tuple[Instant, Instant, bool]
 """(start, end, whether it was planned)."""
 
 
-class HistoryError(Exception):
+class HistoryError(QuorateError):
     """The history cannot be opened, read or written. The message has one line."""
 
 

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Literal
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import Duration
 
 Event = Literal["node-dies", "node-drained", "zone-dies", "pod-deleted"]
@@ -55,5 +56,5 @@ class Answer:
     assumed: tuple[str, ...] = ()
 
 
-class QuestionError(Exception):
+class QuestionError(QuorateError):
     """The question cannot be answered. The message says why, in one line."""

@@ -11,11 +11,11 @@ from urllib.parse import quote
 
 import pytest
 import yaml
+from click.testing import CliRunner
 from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, needs_alertmanager
 from tests.e2e.prometheus import until, webhooks
-from typer.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_duration
 from quorate.monitoring.routing.routes import NEVER_SILENCED

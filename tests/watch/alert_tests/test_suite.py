@@ -9,10 +9,10 @@ from typing import Any
 from xml.etree.ElementTree import fromstring
 
 import pytest
+from click.testing import CliRunner
 from tests.programs import program
-from typer.testing import CliRunner
 
-from quorate.cli.app import app
+from quorate.cli.main import app
 from quorate.sources.manifests.reader import read_manifests
 from quorate.watch.alert_tests import formats
 from quorate.watch.alert_tests.report import report_data

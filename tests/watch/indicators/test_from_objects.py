@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from click.testing import CliRunner
 from tests.e2e import troubles
-from typer.testing import CliRunner
 
 from quorate.audit.reading import read_cluster
-from quorate.cli.app import app
+from quorate.cli.main import app
 from quorate.kube.attachments import VOLUME_ATTACHMENTS
 from quorate.model.evidence import UnreadResource
 from quorate.model.measurements import VolumeStats

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Literal
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import HOUR, Duration
 
 DAY = 24 * HOUR
@@ -15,7 +16,7 @@ Pairs = tuple[tuple[str, str], ...]
 BURN_ALERT = "QuorateErrorBudgetBurn"
 
 
-class ObjectiveError(Exception):
+class ObjectiveError(QuorateError):
     """An objective cannot be used. The message says where, why and what to do, in one line."""
 
 

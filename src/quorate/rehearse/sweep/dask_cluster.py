@@ -6,6 +6,7 @@ from types import TracebackType
 from typing import Any, TypeVar
 
 from quorate import __version__
+from quorate.errors import QuorateError
 from quorate.system.parallel import WorkerError
 
 T = TypeVar("T")
@@ -16,7 +17,7 @@ QUEUED = 2
 """Tasks sent for each thread of the workers: the one that runs, and the next."""
 
 
-class DaskError(Exception):
+class DaskError(QuorateError):
     """The cluster cannot be used. The message says why and what to do, in one line."""
 
 

@@ -4,10 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import product
 
+from quorate.errors import QuorateError
+
 SETTING = "--set"
 
 
-class GridError(ValueError):
+class GridError(QuorateError, ValueError):
     """The seeds or the values cannot be understood. The message says what is expected."""
 
 

@@ -7,10 +7,11 @@ from typing import IO, Any
 
 import orjson
 
+from quorate.errors import QuorateError
 from quorate.system.file_lock import try_lock
 
 
-class JournalError(Exception):
+class JournalError(QuorateError):
     """The journal cannot be used. The message says why and what to do, in one line."""
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+from quorate.errors import QuorateError
 from quorate.kube import go_yaml
 from quorate.system.atomic_file import replace_file
 
@@ -15,7 +16,7 @@ CERTIFICATE = "-certificate"
 """Suffix of the context that uses a client certificate instead of the token."""
 
 
-class KubeconfigError(Exception):
+class KubeconfigError(QuorateError):
     """The file cannot be written or read. The message names it and gives the reason."""
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from urllib.parse import quote
 from zlib import crc32
 
+from quorate.errors import QuorateError
 from quorate.system.atomic_file import move_into_place
 
 APPLICATION_ID = 0x51554F52
@@ -32,7 +33,7 @@ INSERT = "INSERT INTO versions VALUES (?,?,?,?,?,?,?)"
 Row = tuple[int, str, str, str, bool, bytes, int]
 
 
-class DataError(Exception):
+class DataError(QuorateError):
     """The data folder cannot be used. The message names it, with the reason and what to do."""
 
 

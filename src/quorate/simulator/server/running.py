@@ -16,6 +16,7 @@ from dataclasses import asdict, dataclass
 from itertools import count
 from pathlib import Path
 
+from quorate.errors import QuorateError
 from quorate.simulator.server.kubeconfig import KubeconfigError
 from quorate.simulator.server.kubeconfig_merge import current_world, foreign_names, remove_world
 from quorate.system.file_lock import try_lock
@@ -28,7 +29,7 @@ LOCK_TIMEOUT = 10.0
 """Seconds to wait for other processes that read or change the folder."""
 
 
-class RunningWorldError(Exception):
+class RunningWorldError(QuorateError):
     """No world has this name, or it does not stop. The message says what to do."""
 
 

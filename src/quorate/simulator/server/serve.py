@@ -10,6 +10,7 @@ from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from dataclasses import dataclass
 from typing import Any, Protocol
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import WallClock
 from quorate.simulator.apiserver.access.user import MASTERS
 from quorate.simulator.loop import SimulationLoop
@@ -30,7 +31,7 @@ SHUTDOWN_GRACE = 1.0
 """Seconds for running requests to finish when the server stops."""
 
 
-class ListenError(Exception):
+class ListenError(QuorateError):
     """The port is in use or not permitted. The message says which port and what to do."""
 
 

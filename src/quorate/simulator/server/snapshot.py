@@ -19,6 +19,7 @@ from typing import Any
 import orjson
 
 from quorate import __version__
+from quorate.errors import QuorateError
 from quorate.system.atomic_file import replace_file
 
 MARK = b"quorate-snapshot "
@@ -28,7 +29,7 @@ LEVEL = 3
 """gzip level. Higher levels take longer and save little."""
 
 
-class SnapshotError(Exception):
+class SnapshotError(QuorateError):
     """The file cannot be written or read as a snapshot. The message names it and gives the reason."""
 
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import MILLISECOND, Duration, WallClock, wall_microseconds
 from quorate.kube.pod import is_ready
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
@@ -39,11 +40,11 @@ INTERRUPTED = 128 + signal.SIGTERM
 """Exit code if the world ended before its command began."""
 
 
-class ServiceRangeError(Exception):
+class ServiceRangeError(QuorateError):
     """A saved world has another range of cluster IPs than the requested one."""
 
 
-class NodesNotReadyError(Exception):
+class NodesNotReadyError(QuorateError):
     """--wait has waited long enough. The message names the nodes."""
 
 

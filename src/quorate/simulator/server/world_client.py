@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+from quorate.errors import QuorateError
 from quorate.simulator.server.kubeconfig import KubeconfigError, read_endpoint
 from quorate.simulator.server.kubeconfig_merge import current_world
 from quorate.simulator.server.running import RunningWorldError, choose_world, kubeconfig_variable, running_worlds
@@ -18,7 +19,7 @@ MAX_WAIT = 600.0
 Json = dict[str, Any]
 
 
-class WorldError(Exception):
+class WorldError(QuorateError):
     """The world does not respond, or rejects the request. The message gives the reason."""
 
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlencode
 
 from quorate import __version__
+from quorate.errors import QuorateError
 from quorate.kube.clock import SECOND, Instant, wall_microseconds
 from quorate.sources.cluster.credentials import Credentials
 from quorate.sources.cluster.proxy import proxy_from_environment
@@ -25,7 +26,7 @@ KEPT_CONNECTIONS = 32
 USER_AGENT = f"quorate/{__version__}"
 
 
-class ClusterError(Exception):
+class ClusterError(QuorateError):
     """The cluster cannot be reached or used. The message says which, why, and what to do, in one line."""
 
 

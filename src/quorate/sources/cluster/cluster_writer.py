@@ -2,13 +2,14 @@
 
 from typing import Any, Protocol
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import Duration, Instant
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 
 Obj = dict[str, Any]
 
 
-class RequestError(Exception):
+class RequestError(QuorateError):
     """A request failed. `code` is the HTTP status; 0 without a response."""
 
     def __init__(self, message: str, code: int = 0) -> None:

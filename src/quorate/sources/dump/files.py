@@ -19,6 +19,7 @@ from functools import partial
 from pathlib import Path
 from typing import IO, Any
 
+from quorate.errors import QuorateError
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import LogKey
 from quorate.model.unseen import UNNAMED_CONTAINER, is_unnamed
@@ -51,7 +52,7 @@ DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
 DAMAGED = (tarfile.TarError, zipfile.BadZipFile, EOFError, gzip.BadGzipFile, lzma.LZMAError, zlib.error)
 
 
-class DumpError(Exception):
+class DumpError(QuorateError):
     """The dump cannot be read. The message gives the file, the place and the problem, in one line."""
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.audit.changes import ObjectRef
+from quorate.errors import QuorateError
 from quorate.kube import yaml_documents
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.go_yaml import YamlError
@@ -29,7 +30,7 @@ TEMPLATE = lazy_regex(r"^# Source: (\S+/templates/\S+)$", re.MULTILINE)
 HEAD = frozenset(("apiVersion", "kind", "metadata"))
 
 
-class ManifestError(Exception):
+class ManifestError(QuorateError):
     """A file cannot be read as Kubernetes manifests. The message gives the file, the line and the problem."""
 
 

@@ -6,6 +6,7 @@ from difflib import get_close_matches
 from importlib import resources
 from typing import Any
 
+from quorate.errors import QuorateError
 from quorate.kube import go_yaml
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_duration
@@ -16,7 +17,7 @@ DRILL, WITHIN = "quorate_drill", "quorate_within"
 """Annotations of a rule. Prometheus 2 refuses names with dots or slashes."""
 
 
-class AlertTestError(Exception):
+class AlertTestError(QuorateError):
     """The rules cannot be tested as they were given. The message says where and why, in one line."""
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, Literal
 
+from quorate.errors import QuorateError
 from quorate.kube.clock import Instant
 from quorate.kube.times import duration_text, parse_duration, time_text
 
@@ -12,7 +13,7 @@ class FaultError(ValueError):
     """The fault cannot be injected with these arguments. The message says why and what is possible."""
 
 
-class FaultNotFoundError(FaultError):
+class FaultNotFoundError(QuorateError, FaultError):
     """No fault has this name, or no active fault has this id."""
 
 

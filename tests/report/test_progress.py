@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from quorate.cli.progress import shown_progress
+from quorate.report.output import progress
 
 
 class Terminal(io.StringIO):
@@ -17,7 +17,7 @@ class Terminal(io.StringIO):
 def test_progress(monkeypatch: pytest.MonkeyPatch, stream: io.StringIO) -> None:
     monkeypatch.setattr(sys, "stderr", stream)
     monkeypatch.setenv("TERM", "xterm")
-    with shown_progress() as tell:
+    with progress() as tell:
         tell("reading the dump")
         tell("diagnosing 1 of 2")
     assert ("diagnosing 1 of 2" in stream.getvalue()) == stream.isatty()

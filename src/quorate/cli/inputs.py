@@ -1,0 +1,222 @@
+"""The options that say what a command reads: manifests, a cluster or a dump."""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from pathlib import Path
+from shlex import join
+from typing import TYPE_CHECKING
+
+import click
+
+from quorate.cli.options import KubeOptions, cluster_options, dump_option, prometheus_option
+from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable
+from quorate.errors import UsageError
+
+if TYPE_CHECKING:
+    from quorate.model.evidence import Evidence
+    from quorate.model.manifests import Manifest
+
+
+@dataclass(frozen=True)
+class ManifestOptions(KubeOptions):
+    paths: tuple[str, ...] = ()
+    kustomize: tuple[str, ...] = ()
+    chart: str | None = None
+    values: tuple[str, ...] = ()
+    set_values: tuple[str, ...] = ()
+    release: str | None = None
+
+    @property
+    def has_manifests(self) -> bool:
+        return bool(self.paths or self.kustomize or self.chart)
+
+    def check_chart(self) -> None:
+        """Raises UsageError."""
+        refuse_if(
+            self.values and not self.has_manifests,
+            f"-f is for the values of a chart. Give manifests without it: {_command_path()} {join(self.values)}",
+        )
+        example = f", e.g. --chart ./my-chart -f {self.values[0]}" if self.values else ""
+        refuse_if(
+            not self.chart and (self.values or self.set_values or self.release),
+            f"--values, --set-values and --release belong to --chart{example}",
+        )
+
+    def read_manifests(self) -> list[Manifest]:
+        """Raises ManifestError."""
+        from quorate.model.manifests import Chart
+        from quorate.sources.manifests.reader import read_manifests
+
+        chart = None
+        if self.chart:
+            stdin = sys.stdin.buffer.read() if "-" in self.values else None  # helm needs it several times
+            chart = Chart(self.chart, self.values, self.set_values, self.release or "", self.namespace or "", stdin)
+        return read_manifests(list(self.paths), list(self.kustomize), chart)
+
+
+@dataclass(frozen=True)
+class RehearsalInput(ManifestOptions):
+    """Manifests, and with `from_cluster` what runs in a namespace."""
+
+    from_cluster: bool = False
+
+    def check(self, hint: str = "") -> None:
+        """Raise UsageError if an option lacks the one that it belongs to, or with `hint` if there is nothing to read."""
+        self.check_chart()
+        hint = hint or "give YAML files or folders, e.g. quorate rehearse examples/etcd.yaml"
+        refuse_if(not (self.has_manifests or self.from_cluster), f"nothing to rehearse: {hint}")
+        refuse_if(
+            not self.from_cluster and (self.kubeconfig or self.context or (self.namespace and not self.chart)),
+            "--namespace, --context and --kubeconfig belong to --from-cluster",
+        )
+
+    def arguments(self) -> list[str]:
+        """Return the words of the command line that give this input."""
+        words = [*self.paths, *(["--from-cluster"] if self.from_cluster else [])]
+        for name in ("kustomize", "chart", "values", "set_values", "release", "namespace", "kubeconfig", "context"):
+            given = getattr(self, name)
+            for value in filter(None, given if isinstance(given, tuple) else [given]):
+                words += [f"--{name.replace('_', '-')}", str(value)]
+        return words
+
+    def read(self) -> Sequence[Manifest]:
+        """Raises ManifestError, ClusterError."""
+        manifests = self.read_manifests()
+        if not self.from_cluster:
+            return manifests
+        from quorate.sources.cluster.manifests import read_cluster
+
+        return [*read_cluster(self.cluster, self.namespace), *manifests]
+
+
+@dataclass(frozen=True)
+class Source(ManifestOptions):
+    """Manifests or a dump; without either, kubectl's current cluster."""
+
+    dump: tuple[Path, ...] = ()
+    kubernetes_version: str = ""
+    prometheus: str | None = None
+    alertmanager: str | None = None
+
+    @property
+    def is_cluster(self) -> bool:
+        return not (self.has_manifests or self.dump)
+
+    def check(self) -> None:
+        """Raises UsageError."""
+        self.check_chart()
+        refuse_if(self.has_manifests and self.dump, "give manifests or --dump, not both")
+        refuse_if(
+            self.everywhere and self.has_manifests, "-A is for a cluster: manifests are read with all their namespaces"
+        )
+        refuse_if(
+            not self.is_cluster and (self.kubeconfig or self.context),
+            "--context and --kubeconfig are for a cluster, not for manifests or a dump",
+        )
+        self.check_namespace()
+        refuse_if(
+            not re.fullmatch(r"(v?1\.\d+(\.\d+)?)?", self.kubernetes_version),
+            f"--kubernetes-version {self.kubernetes_version}: write it like 1.36 or 1.35.2",
+        )
+
+    def read(self, on_progress: Callable[[str], None]) -> Evidence:
+        """Check the options, and read. Raises QuorateError."""
+        from quorate.audit.reading import read_cluster
+        from quorate.sources.dump import reader as dump
+
+        self.check()
+        on_progress("reading")
+        version = self.kubernetes_version.removeprefix("v")
+        if self.dump:
+            given = replace(dump.read(self.dump, self.namespace or "", as_lists=True), version=version)
+        elif self.is_cluster:
+            namespace = None if self.everywhere else self.current_namespace
+            given = read_cluster(self.cluster, namespace, version=version, on_progress=on_progress)
+        else:
+            with suggesting_this_command():
+                given = self._input_of_manifests(version)
+        if not (self.prometheus or self.alertmanager):
+            return given
+        from quorate.sources.prometheus import with_monitoring
+
+        return with_monitoring(given, self.prometheus, self.alertmanager)
+
+    def _input_of_manifests(self, version: str) -> Evidence:
+        """Input without objects, such as the output of a program that has failed, is an error and no pass."""
+        from quorate.sources.manifests.reader import check_complete, evidence_of
+
+        for path in self.paths:
+            refuse_if(
+                re.fullmatch(r"(statefulsets?|sts|deployments?|deploy)/[a-z0-9-]+", path) and not Path(path).exists(),
+                f"{path}: no such file or folder. A cluster is read by namespace: {_command_path()} -n NAMESPACE",
+            )
+        documents = self.read_manifests()
+        check_complete(documents)
+        source = " ".join((*self.paths, *self.kustomize, *([self.chart] if self.chart else [])))
+        if all(d.skipped for d in documents):
+            raise UsageError(f"no Kubernetes object in {'standard input' if source == '-' else source}")
+        return replace(evidence_of(documents, source, self.namespace or ""), version=version)
+
+
+def _command_path() -> str:
+    """Return the command that runs, such as "quorate watch init" or "quorate checklist production"."""
+    ctx = click.get_current_context()
+    return f"{ctx.command_path} {ctx.params.get('list_name', '')}".rstrip()
+
+
+@contextmanager
+def suggesting_this_command() -> Iterator[None]:
+    """Let the commands that errors in manifests suggest be the one that runs."""
+    from quorate.sources.manifests.reader import ManifestError
+
+    try:
+        yield
+    except ManifestError as error:
+        raise UsageError(str(error).replace("quorate rehearse ", f"{_command_path()} ")) from None
+
+
+def _manifest_options(*more_names_of_set: str) -> Decorator:
+    return combined(
+        argument(
+            "paths",
+            nargs=-1,
+            type=click.Path(readable=False),
+            metavar="[PATH]...",
+            help="YAML files and folders, also of kustomizations and charts; - is standard input.",
+        ),
+        repeatable("-k", "--kustomize", metavar="DIR", help="Build this kustomization, with kubectl or kustomize."),
+        option("--chart", help="Render this Helm chart (folder or .tgz), with helm."),
+        repeatable("-f", "--values", metavar="FILE", help="With --chart: a file of values."),
+        repeatable(
+            "--set-values", *more_names_of_set, metavar="KEY=VALUE", help="With --chart: a value, as helm's --set."
+        ),
+        option("--release", metavar="NAME", help="With --chart: the release's name; by default the chart's."),
+    )
+
+
+rehearsal_input = combined(
+    _manifest_options(),
+    flag("--from-cluster", help="Take what runs in a namespace of kubectl's current cluster."),
+    cluster_options("With --from-cluster or --chart: the namespace; by default the context's."),
+    gathered("given", RehearsalInput),
+)
+source_options = combined(
+    _manifest_options("--set"),
+    cluster_options("This namespace of the cluster or the dump. For manifests: that of the objects that name none."),
+    dump_option,
+    gathered("source", Source),
+)
+"""As `source`, which also gets -A, --kubernetes-version and `monitoring_options` if the command has them."""
+monitoring_options = combined(
+    prometheus_option("for its alerting rules (by default those of the PrometheusRules) and the growth of volumes"),
+    option(
+        "--alertmanager",
+        metavar="URL",
+        help="Address of an Alertmanager, for its routes. Its login is ALERTMANAGER_TOKEN, likewise.",
+    ),
+)

@@ -1,0 +1,250 @@
+"""The options that several commands share, and the completion of names from the cluster or dump that they select."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import click
+
+from quorate.cli.parsing import (
+    FILE,
+    PATH,
+    PORT,
+    Decorator,
+    OneOf,
+    argument,
+    candidates,
+    combined,
+    flag,
+    gathered,
+    option,
+    refuse_if,
+    repeatable,
+)
+from quorate.errors import UsageError
+from quorate.report.output import echo
+
+if TYPE_CHECKING:
+    from quorate.sources.cluster.client import ClusterClient
+    from quorate.watch.silencing import Silencer
+
+Typed = dict[str, Any]
+"""The values of the parameters before the word to complete."""
+KINDS = (
+    "statefulset",
+    "deployment",
+    "daemonset",
+    "pod",
+    "pvc",
+    "node",
+    "pdb",
+    "job",
+    "cronjob",
+    "hpa",
+    "service",
+    "ingress",
+    "namespace",
+    "networkpolicy",
+    "resourcequota",
+    "apiservice",
+)
+COMPLETION_TIMEOUTS = (2.0, 5.0)
+"""Seconds that a completion waits for a connection, and for a response."""
+RENAMED = {"authorization": "authorization-mode", "data": "data-dir", "node-monitor-grace": "node-monitor-grace-period"}
+WITH_OLD_NAMES = {"token_normalize_func": lambda name: RENAMED.get(name, name)}
+"""The context settings of a command that accepts the old names of renamed options."""
+
+
+@dataclass(frozen=True)
+class KubeOptions:
+    """The options that select a cluster and a namespace, as kubectl has them."""
+
+    namespace: str | None = None
+    everywhere: bool = False
+    kubeconfig: Path | None = None
+    context: str | None = None
+
+    @cached_property
+    def cluster(self) -> ClusterClient:
+        """The connection. It is made once, so a command keeps its cluster if the current context changes.
+
+        Raises ClusterError.
+        """
+        from quorate.sources.cluster.connect import connect
+
+        return connect(self.kubeconfig, self.context)
+
+    @property
+    def current_namespace(self) -> str:
+        """That of -n, else the context's."""
+        return self.namespace or self.cluster.namespace
+
+    def check_namespace(self) -> None:
+        """Raises UsageError."""
+        from quorate.kube.names import dns1123_label_errors
+
+        refuse_if(self.everywhere and self.namespace, "give either -n or -A, not both")
+        refuse_if(
+            self.namespace and dns1123_label_errors(self.namespace),
+            f"-n {self.namespace}: that is no name of a namespace",
+        )
+
+
+def listed(typed: Typed, resource: str, *, in_context: bool = False) -> Sequence[dict[str, Any]]:
+    """Return the objects of a resource in the cluster or dump: of the namespace of -n, else of all or `in_context`."""
+    namespace = typed.get("namespace") or None
+    if typed.get("dump"):
+        from quorate.model.evidence import resource_of
+        from quorate.sources.dump.reader import Dump
+
+        found = (obj for obj in Dump(typed["dump"]).objects if resource_of(obj) == resource)
+        return [obj for obj in found if namespace in (None, obj["metadata"].get("namespace", namespace))]
+    cluster = KubeOptions(kubeconfig=_kubeconfig(typed), context=typed.get("context")).cluster
+    cluster.timeouts = COMPLETION_TIMEOUTS
+    return cluster.list(resource, namespace or (cluster.namespace if in_context else ""))
+
+
+def names_of(objects: Iterable[dict[str, Any]]) -> list[str]:
+    return sorted(obj["metadata"]["name"] for obj in objects)
+
+
+def zones(typed: Typed) -> list[str]:
+    from quorate.kube.node_labels import ZONE
+
+    return sorted((node["metadata"].get("labels") or {}).get(ZONE, "") for node in listed(typed, "nodes"))
+
+
+def _kubeconfig(typed: Typed) -> Path | None:
+    return typed["kubeconfig"].expanduser() if typed.get("kubeconfig") else None
+
+
+def _contexts(typed: Typed) -> Iterable[str]:
+    from quorate.sources.cluster.connect import context_names
+
+    return context_names(_kubeconfig(typed))
+
+
+def _complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> list[str]:
+    """Complete KIND/, and then the names of that kind."""
+    word, slash, _name = prefix.partition("/")
+
+    def find(typed: Typed) -> list[str]:
+        if not slash and (kinds := [f"{kind}/" for kind in KINDS if kind.startswith(word)]):
+            return kinds
+        from quorate.diagnose.target import Target, parse_kind
+
+        resource = Target(parse_kind(word), "").resource
+        if not slash:
+            return [f"{word}/"] if resource else []
+        # Only the server knows the names of custom resources.
+        objects = listed(typed, resource or word, in_context=not typed.get("everywhere"))
+        return [f"{word}/{name}" for name in names_of(objects)]
+
+    return candidates(find, ctx.params, prefix)
+
+
+def target_argument(metavar: str, help: str, *, required: bool = False) -> Decorator:
+    """The words that name objects, as `target`."""
+    return argument("target", nargs=-1, metavar=metavar, help=help, required=required, shell_complete=_complete_target)
+
+
+def output_option(*formats: str, help: str = "") -> Decorator:
+    """-o, with the first format as its default."""
+    help = help or f"{', '.join(formats[:-1])} or {formats[-1]}."
+    return option("-o", "--output", type=OneOf("output format", *formats), default=formats[0], help=help)
+
+
+def cluster_options(namespace_help: str) -> Decorator:
+    return combined(
+        option(
+            "-n",
+            "--namespace",
+            help=namespace_help,
+            complete=lambda typed: names_of(listed({**typed, "namespace": None}, "namespaces")),
+        ),
+        option(
+            "--kubeconfig",
+            type=PATH,
+            metavar="FILE",
+            help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.",
+        ),
+        option("--context", help="Context of the kubeconfig.", complete=_contexts),
+    )
+
+
+def kube_options(namespace_help: str = "The namespace; by default the context's.") -> Decorator:
+    """-n, --kubeconfig, --context and, if the command has it, -A, as `kube`."""
+    return combined(cluster_options(namespace_help), gathered("kube", KubeOptions))
+
+
+def listen_options(port: int) -> Decorator:
+    return combined(
+        option("--port", type=PORT, default=port, metavar="PORT", help="Port to listen on; 0 takes a free one."),
+        option("--listen", default="127.0.0.1", metavar="ADDRESS", help="Address to listen on."),
+    )
+
+
+def prometheus_option(purpose: str) -> Decorator:
+    login = "For a login set PROMETHEUS_TOKEN, PROMETHEUS_TOKEN_FILE, or PROMETHEUS_USER and PROMETHEUS_PASSWORD."
+    return option("--prometheus", metavar="URL", help=f"Address of a Prometheus, {purpose}. {login}")
+
+
+text_output = output_option("text", "json", "yaml")
+all_namespaces = flag("-A", "--all-namespaces", "everywhere", help="All namespaces.")
+dump_option = repeatable(
+    "--dump",
+    type=PATH,
+    help="Read this folder, archive or file instead of a cluster (repeatable); - is standard input.",
+)
+world_kubeconfig = option(
+    "--kubeconfig", type=FILE, help="Kubeconfig of the world; by default $KUBECONFIG, else the only world that runs."
+)
+change_options = combined(
+    kube_options(), flag("-y", "--yes", help="Do not ask."), flag("--dry-run", help="Only show the plan."), text_output
+)
+silence_options = combined(
+    option(
+        "--alertmanager",
+        envvar="ALERTMANAGER_URL",
+        metavar="URL",
+        help="The Alertmanager in which alerts are silenced meanwhile; a lost quorum never is.",
+    ),
+    option(
+        "--cluster-label",
+        envvar="QUORATE_CLUSTER_LABEL",
+        metavar="VALUE",
+        help="The label `cluster` of these alerts, if several clusters share the Alertmanager.",
+    ),
+)
+
+
+def check_consent(*, yes: bool, dry_run: bool) -> None:
+    """Raise UsageError unless a change has the user's consent, can ask for it, or needs none."""
+    refuse_if(yes and dry_run, "--yes and --dry-run exclude each other")
+    refuse_if(
+        not (yes or dry_run or sys.stdin.isatty()),
+        "this asks before it changes anything, but there is no terminal: use --yes or --dry-run",
+    )
+
+
+def statefulset_name(target: Sequence[str]) -> str:
+    """Return the name in "statefulset/db" or "db". Raises UsageError, TargetError."""
+    from quorate.diagnose.target import parse_target
+
+    found = parse_target(target)
+    if found is None or found.kind not in ("", "StatefulSet"):
+        raise UsageError(f"this command changes StatefulSets, not {' '.join(target)}")
+    return found.name
+
+
+def silencer_for(url: str, cluster_label: str | None, author: str) -> Silencer:
+    """Return a Silencer that warns on stderr. Nothing is sent yet. Raises InputError."""
+    from quorate.sources.alertmanager import Alertmanager
+    from quorate.watch.silencing import Silencer
+
+    return Silencer(Alertmanager(url), lambda line: echo(f"quorate: {line}", err=True), cluster_label, author)

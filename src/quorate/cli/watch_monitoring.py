@@ -1,0 +1,516 @@
+"""The commands of `quorate watch` that write and test objectives, rules, routes and dashboards for a monitoring stack."""
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+from shlex import quote
+from typing import Any
+
+from quorate.cli.inputs import RehearsalInput, Source, rehearsal_input, source_options
+from quorate.cli.options import Typed, all_namespaces, output_option
+from quorate.cli.parsing import PATH, OneOf, Parsed, argument, command, flag, option, refuse_if, repeatable
+from quorate.cli.rules import LABEL, RuleOptions, rule_options
+from quorate.errors import UsageError
+from quorate.report.output import echo, print_data, progress, warn
+
+TEST = """\
+Prometheus' own engine (promtool) plays each rule on the metrics of simulated clusters.
+A rule can say what it must do, in its annotations:
+  quorate_drill: node-crash
+  quorate_within: 10m
+
+Examples:
+  quorate watch test                          Quorate's own rules
+  quorate watch test --rules alerts.yaml      yours, on a built-in set of three members
+  quorate watch test k8s/ --rules alerts/     yours, on your manifests
+  quorate watch test --slo slo.yaml           with the burn alerts of your objectives
+  quorate watch test --rules alerts.yaml --unit-tests tests/
+  quorate watch test --list                   the drills
+
+Exit code: 0 passed; 1 a rule fires in a good change, always, or not as expected,
+or a long outage pages nobody; 2 the test could not run.
+"""
+INIT = """\
+Each StatefulSet gets one objective: enough of its members are ready, a majority or one, as its software needs. The
+cluster is only read.
+
+Examples:
+  quorate watch init -n prod --output-file slos.yaml   from a namespace of kubectl's current cluster
+  quorate watch init -A --format openslo               the whole cluster, as OpenSLO
+  quorate watch init k8s/ -n prod --objective 99.5     from manifests
+  quorate watch init --dump ./dump                     from a dump
+
+Then: quorate watch rules --slo slos.yaml. docs/slos.md explains the files.
+"""
+RULES = """\
+A StatefulSet that no file names has the default objective: a majority of its members is ready for 99.9 % of the period.
+
+Examples:
+  quorate watch rules > quorate.rules.yaml                   a rule file for Prometheus
+  quorate watch rules --slo slos.yaml --period 28d           with your objectives
+  quorate watch rules --slo slos.yaml --select quorate       if you have the kubernetes-mixin's alerts
+  quorate watch rules --slo slos.yaml --objectives-only      if you have those of `quorate rules`
+  quorate watch rules --slo slos.yaml -o operator -n monitoring \\
+    --label release=prometheus | kubectl apply -f -          for the Prometheus operator
+
+docs/slos.md explains the files and the rules.
+"""
+ROUTES = """\
+Examples:
+  quorate watch routes --page pagerduty:/etc/alertmanager/key \\
+    --ticket slack:/etc/alertmanager/hook > alertmanager.yml          pages apart from tickets
+  quorate watch routes --page https://example.com/page \\
+    --mute 'sat 02:00-04:00 Europe/Berlin'                            with a maintenance window
+  quorate watch routes --page https://example.com/page -o operator    for the Prometheus operator
+
+DEST is https://HOST/PATH or webhook:/FILE for a webhook, slack:/FILE[#CHANNEL], pagerduty:/FILE or mailto:ADDRESS. A FILE has the
+secret address or key; Alertmanager reads it, not this command.
+
+TIMES is [DAYS] [HH:MM-HH:MM] [ZONE], e.g. 'sat,sun', 'mon-fri 22:00-07:00 Europe/Berlin'; without a zone UTC. A lost quorum pages
+at any time. docs/routing.md explains the routes.
+"""
+DASHBOARDS = """\
+Examples:
+  quorate watch dashboards grafana/                 all three, and a provisioning file
+  quorate watch dashboards on-call > on-call.json   one, to import by hand
+  quorate watch dashboards -o configmap -n monitoring \\
+    | kubectl apply -f -                            for the sidecar of Grafana's chart
+  quorate watch dashboards grafana/ \\
+    --lag-query pg_replication_lag_seconds          with the lag from your exporter
+
+The dashboards read kube-state-metrics, the rules of quorate watch rules, and quorate metrics. See docs/dashboards.md.
+"""
+APPLY_LIMIT = 256 * 1024
+"""The size of all annotations of an object, in one of which `kubectl apply` keeps a copy."""
+SECRET = "quorate-routes"
+PROVIDER = "quorate.yaml"
+_QUERY = "Its series need the labels namespace and pod, unless it uses $namespace or $statefulset."
+
+
+def _period(text: str) -> int:
+    from quorate.monitoring.promql import duration
+    from quorate.monitoring.slo.limits import period_problem
+
+    if not re.fullmatch(r"\d{1,4}[dw]", text):
+        raise ValueError("write days or weeks, like 30d or 4w")
+    if problem := period_problem(duration(text)):
+        raise ValueError(problem)
+    return duration(text)
+
+
+def _interval(text: str) -> int:
+    from quorate.kube.clock import SECOND
+    from quorate.monitoring.promql import duration
+    from quorate.monitoring.slo.rules import PERIOD_INTERVAL
+
+    if not re.fullmatch(r"(\d{1,4}m)?(\d{1,4}s)?", text) or not 5 * SECOND <= duration(text) <= PERIOD_INTERVAL:
+        raise ValueError("write 5s to 2m; the shortest window has 5 minutes and needs several samples")
+    return duration(text)
+
+
+slo_option = repeatable(
+    "--slo",
+    type=PATH,
+    metavar="FILE",
+    help="Objectives, in Sloth's format or OpenSLO; `quorate watch init` writes such a file. Also a folder. Repeatable.",
+)
+period_option = option(
+    "--period",
+    type=Parsed("days", _period),
+    default="30d",
+    complete=lambda _: ("7d", "28d", "30d", "90d"),
+    help="The period of objectives whose file names none, as Sloth's does not: 7d to 90d.",
+)
+
+
+def _drill_names(_: Typed) -> list[str]:
+    from quorate.watch.alert_tests.drills import alert_drills
+
+    return [drill.name for drill in alert_drills()]
+
+
+@command(TEST)
+@rehearsal_input
+@repeatable(
+    "--rules", metavar="PATH", help="Rule file, PrometheusRules or a folder (repeatable); by default Quorate's."
+)
+@flag("--with-ours", help="With --rules: Quorate's own rules, too.")
+@repeatable("--slo", type=PATH, metavar="FILE", help="Objectives (repeatable): their rules, with Quorate's own.")
+@option(
+    "--expect", type=PATH, metavar="FILE", help="What alerts must do, as lines 'NAME: {drill: DRILL, within: 10m}'."
+)
+@repeatable("--only", metavar="NAME", help="Only this alert, or a pattern: 'Kube*' (repeatable).")
+@repeatable("--drill", metavar="NAME", complete=_drill_names, help="Only this drill (repeatable).")
+@flag("--list", "list_drills", help="List the drills and exit.")
+@flag("--strict", help="Also fail for an alert that fires in no drill.")
+@option("--unit-tests", type=PATH, metavar="DIR", help="Write the rules, and unit tests for promtool, to this folder.")
+@repeatable("--workload", metavar="NAME", help="Only this workload of the manifests (repeatable).")
+@output_option("table", "json", "yaml", "markdown", "junit")
+def test(
+    given: RehearsalInput,
+    rules: Sequence[str],
+    with_ours: bool,
+    slo: Sequence[Path],
+    expect: Path | None,
+    only: Sequence[str],
+    drill: Sequence[str],
+    list_drills: bool,
+    strict: bool,
+    unit_tests: Path | None,
+    workload: Sequence[str],
+    output: str,
+) -> int:
+    """Test alerts: each must fire in its drill, and stay silent in good changes."""
+    from quorate.cli.signals import exit_on_signals
+    from quorate.watch.alert_tests import formats, running
+    from quorate.watch.alert_tests.report import count, report_data
+
+    if list_drills:
+        _print_drills(output)
+        return 0
+    is_built_in = given == RehearsalInput()
+    if not is_built_in:
+        given.check("--namespace, --context and --kubeconfig belong to --from-cluster")
+    selection = running.Selection(rules, with_ours, slo, expect, only, drill, strict)
+    if unit_tests is not None:
+        running.check_folder(unit_tests)
+    running.check_manifests(given.paths, selection)
+    with exit_on_signals(), progress() as tell:
+        tell("reading")
+        suite = running.read_suite(selection, is_built_in=is_built_in)
+        manifests = None if is_built_in else given.read()
+        untested = running.untested_rules(manifests or (), selection)
+        result = running.play_suite(suite, manifests, workload, tell)
+        tell("writing unit tests")
+        written = running.write_unit_tests(result, unit_tests) if unit_tests is not None else None
+    if output in ("json", "yaml"):
+        print_data(report_data(result), output)
+    else:
+        echo({"table": formats.text, "markdown": formats.markdown, "junit": formats.junit}[output](result), end="")
+    if untested:
+        warn(untested)
+    if written is not None:
+        run = f": promtool test rules {quote(str(unit_tests))}/*.test.yaml" if written else ", as no alert fires"
+        echo(f"Wrote {count(written, 'unit test')}{run}", err=True)
+    return int(result.has_failed)
+
+
+def _print_drills(output: str) -> None:
+    from quorate.watch.alert_tests.drills import alert_drills
+    from quorate.watch.alert_tests.formats import drill_list
+    from quorate.watch.alert_tests.report import drill_data
+
+    if output in ("json", "yaml"):
+        print_data([drill_data(drill) for drill in alert_drills()], output)
+    else:
+        echo(drill_list(alert_drills()))
+
+
+@command(INIT)
+@source_options
+@all_namespaces
+@option("--format", "form", type=OneOf("format", "sloth", "openslo"), default="sloth", help="sloth or openslo.")
+@option(
+    "--objective",
+    type=float,
+    metavar="PERCENT",
+    help="The target for all; by default 99.9, and 99.5 where each restart is an outage.",
+)
+@period_option
+@option("--output-file", type=PATH, metavar="FILE", help="Write this file instead of standard output.")
+@flag("--overwrite", help="Replace the file if it exists.")
+def init(
+    source: Source, form: str, objective: float | None, period: int, output_file: Path | None, overwrite: bool
+) -> None:
+    """Write a file of objectives for the StatefulSets of a cluster, of manifests or of a dump."""
+    from quorate.cli.output_file import OutputFile
+    from quorate.cli.signals import exit_on_signals
+    from quorate.monitoring.slo.first_file import openslo_file, sloth_file
+    from quorate.monitoring.slo.limits import target_problem, warnings_about
+    from quorate.monitoring.slo.objective import Objective
+    from quorate.watch.first_objectives import candidates_in
+
+    requested = [] if objective is None else [Objective("--objective", objective, period)]
+    if requested and (problem := target_problem(requested[0], "", "")):
+        raise UsageError(f"--objective: {problem}")
+    refuse_if(
+        output_file and output_file.is_file() and not overwrite,
+        f"{output_file} exists: name another file, or add --overwrite",
+    )
+    with exit_on_signals(), progress() as tell, OutputFile(output_file, "objectives") as file:
+        candidates, warnings = candidates_in(source.read(tell), is_namespace_given=bool(source.namespace))
+        text = (sloth_file if form == "sloth" else openslo_file)(candidates, objective, period)
+        file.write([text.encode()])
+    if output_file is None:
+        echo(text, end="", redact=False)
+    else:
+        echo(f"Wrote {len(candidates)} objective{'s' if candidates[1:] else ''} to {output_file}.", err=True)
+    warn(*warnings, *warnings_about(requested))
+
+
+@command(RULES)
+@slo_option
+@period_option
+@flag("--no-default", help="Give no objective to StatefulSets that no file names.")
+@option(
+    "--interval",
+    type=Parsed("duration", _interval),
+    default="30s",
+    help="How often the rules are evaluated, 5s to 2m; best the scrape interval.",
+)
+@flag("--objectives-only", help="Omit the alerts of `quorate rules`.")
+@rule_options
+@flag("--no-check", help="Do not let promtool check your queries, e.g. for MetricsQL.")
+def rules(
+    slo: Sequence[Path],
+    period: int,
+    no_default: bool,
+    interval: int,
+    objectives_only: bool,
+    options: RuleOptions,
+    no_check: bool,
+) -> None:
+    """Print all rules for Prometheus, with those of error budgets."""
+    from quorate.monitoring.objectives import check_queries, read_objectives
+    from quorate.monitoring.slo.limits import warnings_about
+    from quorate.monitoring.slo.objective import DEFAULT, ObjectiveError
+    from quorate.monitoring.slo.rules import all_groups
+
+    refuse_if(
+        objectives_only and (options.select or options.only or options.plain),
+        "--select, --only and --plain choose among the alerts that --objectives-only omits",
+    )
+    refuse_if(no_default and not slo, "--no-default leaves no objective: give --slo FILE, or use `quorate rules`")
+    alerts = () if objectives_only else options.alerts()
+    objectives = read_objectives(slo, period)
+    default = None if no_default else replace(DEFAULT, period=period)
+    groups = all_groups(
+        objectives, options.job, interval=interval, runbooks=options.runbooks, alerts=alerts, default=default
+    )
+    text = options.text(groups)
+    warnings = warnings_about((*objectives, *([default] if default else [])), interval)
+    try:
+        warnings += [] if no_check else check_queries(objectives)
+    except ObjectiveError as error:
+        raise UsageError(f"{error} (says promtool; --no-check leaves it out)") from None
+    if objectives_only and any(o.availability and o.availability.needs == "one" for o in objectives):
+        warnings.append(
+            "QuorateQuorumLost of `quorate rules` pages sets that need only one member: replace those rules with these, "
+            "without --objectives-only"
+        )
+    if options.output == "operator" and len(text) > APPLY_LIMIT:
+        warnings.append(
+            f"the PrometheusRule has {len(text) // 1024} KiB, which may be too much for kubectl apply and the operator: "
+            "remove objectives that equal the default one"
+        )
+    echo(text, end="", redact=False)
+    warn(*warnings)
+
+
+@command(ROUTES)
+@repeatable("--page", metavar="DEST", help="Where critical alerts go. Repeatable.")
+@repeatable("--ticket", metavar="DEST", help="Where all others go. Repeatable.")
+@option("--watch", metavar="URL", help="A quorate watch that gets a copy of each alert.")
+@option("--watch-token-file", default="", help="The file from which Alertmanager reads its token.")
+@repeatable(
+    "--mute",
+    metavar="TIMES",
+    help="A maintenance window: no tickets, and no pages that planned work causes. Repeatable.",
+)
+@repeatable("--quiet-nights", metavar="TIMES", help="When tickets wait; pages do not. Repeatable.")
+@option("--smtp", default="", metavar="HOST:PORT", help="The mail server for mailto:.")
+@option("--smtp-from", default="", metavar="ADDRESS", help="The sender of e-mails.")
+@option("--smtp-user", default="", metavar="NAME", help="The login at the mail server.")
+@option("--smtp-password-file", default="", help="The file from which Alertmanager reads its password.")
+@output_option(
+    "alertmanager", "operator", help="alertmanager (its configuration file) or operator (a Secret with that file)."
+)
+@option("--name", default=SECRET, help="Name of the Secret.")
+@option("-n", "--namespace", default="", help="Namespace of the Secret.")
+def routes(
+    page: Sequence[str],
+    ticket: Sequence[str],
+    watch: str | None,
+    watch_token_file: str,
+    mute: Sequence[str],
+    quiet_nights: Sequence[str],
+    smtp: str,
+    smtp_from: str,
+    smtp_user: str,
+    smtp_password_file: str,
+    output: str,
+    name: str,
+    namespace: str,
+) -> None:
+    """Print a configuration for Alertmanager: pages apart from tickets, one group for each incident."""
+    from quorate.kube import go_yaml
+    from quorate.monitoring.routing.receivers import MailServer, receiver, watch_receiver
+    from quorate.monitoring.routing.routes import configuration, gaps, operator_secret
+
+    refuse_if(output != "operator" and (namespace or name != SECRET), "--name and --namespace are for -o operator")
+    refuse_if(watch_token_file and not watch, "--watch-token-file is for --watch URL")
+    mail = MailServer(smtp, smtp_from, smtp_user, smtp_password_file)
+    with about("--page"):
+        pages = receiver("page", page, mail)
+    with about("--ticket"):
+        tickets = receiver("ticket", ticket, mail)
+    with about("--watch"):
+        copies = watch_receiver(watch, watch_token_file) if watch else None
+    times = _intervals("--mute", mute), _intervals("--quiet-nights", quiet_nights)
+    text = go_yaml.dump(configuration(pages, tickets, copies, *times))
+    if gap := gaps(pages, tickets, copies):
+        text = f"# Warning: {gap}\n{text}"
+    echo(go_yaml.dump(operator_secret(text, name, namespace)) if output == "operator" else text, end="", redact=False)
+    if gap:
+        echo(f"quorate: warning: {gap}", err=True)
+
+
+@contextmanager
+def about(option: str) -> Iterator[None]:
+    try:
+        yield
+    except ValueError as error:
+        raise UsageError(f"{option}: {error}") from None
+
+
+def _intervals(option: str, texts: Sequence[str]) -> list[dict[str, Any]]:
+    from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+    from quorate.monitoring.routing.mute_times import time_intervals
+
+    out = []
+    for text in texts:
+        with about(f"{option} {text!r}"):
+            out += time_intervals(text)
+            zone = out[-1]["location"]
+            try:
+                if zone != "UTC":
+                    ZoneInfo(zone)
+            except (OSError, ValueError, ZoneInfoNotFoundError):
+                raise ValueError(f"this machine knows no time zone {zone}: write it like Europe/Berlin") from None
+    return out
+
+
+@command(DASHBOARDS)
+@argument(
+    "target",
+    default="",
+    metavar="[DIR | NAME]",
+    complete=lambda _: ("executive", "on-call", "debug"),
+    help="A folder to write to; or executive, on-call or debug to print that one.",
+)
+@option("--lag-query", metavar="EXPR", help=f"PromQL for the replication lag in seconds. {_QUERY}")
+@option("--leader-query", metavar="EXPR", help=f"PromQL that is 1 for the leader and 0 for the others. {_QUERY}")
+@output_option("json", "configmap", help="json, or configmap for the sidecar of Grafana's chart.")
+@option(
+    "--schema",
+    type=OneOf("schema", "classic", "v2"),
+    default="classic",
+    help="classic, which every Grafana reads, or v2 (dashboard.grafana.app/v2).",
+)
+@option("--mounted-at", metavar="PATH", help="The path of DIR for Grafana, if it is another, as in a container.")
+@option("-n", "--namespace", default="", help="Namespace of the ConfigMaps.")
+@repeatable("--label", type=LABEL, help="A label of the ConfigMaps instead of grafana_dashboard=1. Repeatable.")
+def dashboards(
+    target: str,
+    lag_query: str | None,
+    leader_query: str | None,
+    output: str,
+    schema: str,
+    mounted_at: str | None,
+    namespace: str,
+    label: Sequence[tuple[str, str]],
+) -> None:
+    """Write dashboards for Grafana: executive, on-call and debug."""
+    from quorate.kube import go_yaml
+    from quorate.monitoring import dashboards as shipped
+
+    refuse_if(
+        output == "json" and (namespace or label),
+        "--namespace and --label are for -o configmap; the dashboards have a variable for the namespace",
+    )
+    if output == "json" and not target:
+        raise UsageError(f"name a folder to write to, or a dashboard to print ({', '.join(shipped.NAMES)})")
+    folder = _folder(target, shipped.NAMES)
+    refuse_if(
+        mounted_at and (folder is None or output != "json"),
+        "--mounted-at is for the provisioning file, which is written to a folder with -o json",
+    )
+    labels = dict(label) or shipped.SIDECAR_LABELS
+    queries = {
+        shipped.LAG: _checked("--lag-query", lag_query),
+        shipped.LEADER: _checked("--leader-query", leader_query),
+    }
+
+    files = {}
+    for name in (target,) if target in shipped.NAMES else shipped.NAMES:
+        document = shipped.dashboard(name, schema, queries)
+        if output == "json":
+            files[shipped.file_name(name)] = shipped.to_json(document)
+        else:
+            files[f"quorate-dashboard-{name}.yaml"] = go_yaml.dump(
+                shipped.config_map(name, document, namespace, labels)
+            )
+    if folder is None:
+        echo("---\n".join(files.values()), end="", redact=False)
+    elif output == "json":
+        _write(folder, {**files, PROVIDER: go_yaml.dump(shipped.provider(mounted_at or str(folder.resolve())))})
+        echo(f"Copy {folder / PROVIDER} to Grafana's provisioning/dashboards/ and restart Grafana.")
+    else:
+        _write(folder, files)
+
+
+def _folder(target: str, names: tuple[str, ...]) -> Path | None:
+    """Return the folder that the argument names; None if it names a dashboard, or nothing."""
+    from difflib import get_close_matches
+
+    if not target or target in names:
+        return None
+    if "/" not in target and not Path(target).is_dir() and (meant := get_close_matches(target.lower(), names, 1, 0.7)):
+        raise UsageError(f"no such dashboard: {target}. Write {meant[0]}, or ./{target} for a folder")
+    return Path(target)
+
+
+def _checked(option: str, expr: str | None) -> str:
+    """Return the query, or "" for none. Prometheus' parser checks it where promtool is installed."""
+    from quorate.monitoring.promtool import Promtool, PromtoolError
+
+    if expr is None:
+        return ""
+    if not expr.strip() or re.search(r'\bnamespace\s*=~?\s*""', expr):
+        raise UsageError(
+            f"{option}: the query or its namespace is empty: put it in single quotes, or the shell replaces $namespace"
+        )
+    try:
+        promtool = Promtool()
+    except PromtoolError:
+        return expr
+    plain = re.sub(r"\$\{?__(rate_interval|interval|range)\b\}?", "5m", expr)
+    if "$__" in plain:  # Other variables of Grafana may stand anywhere.
+        return expr
+    try:
+        for text in (plain, f"abs(\n{plain}\n)"):  # The second refuses what is no instant vector.
+            promtool.check([(option, [{"name": "query", "rules": [{"record": "query", "expr": text}]}])])
+    except PromtoolError as error:
+        reason = str(error).rpartition("parse error: ")[2].replace(' in call to function "abs"', "")
+        raise UsageError(f"{option}: Prometheus refuses it: {reason}") from None
+    return expr
+
+
+def _write(folder: Path, files: dict[str, str]) -> None:
+    """Write the files with the usual permissions: Grafana runs as another user."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, text in files.items():
+            (folder / name).write_text(text, encoding="utf-8")
+            echo(f"Wrote {folder / name}")
+    except BrokenPipeError:
+        raise
+    except OSError as error:
+        reason = "it is a file" if isinstance(error, FileExistsError) else error.strerror
+        raise UsageError(f"cannot write to {error.filename or folder}: {reason}. Name another folder") from None
+
+
+COMMANDS = (test, init, rules, routes, dashboards)
