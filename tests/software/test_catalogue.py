@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from quorate.kube import go_yaml
+from quorate.report.redaction import redact
 from quorate.software.configuration import Configuration, configuration_of
 from quorate.software.entry import catalogue
 from quorate.software.recognition import as_software, recognise
@@ -94,3 +95,10 @@ def test_the_range_covers_what_was_measured(id: str, loss: str) -> None:
     lowest, highest = entry.measured[loss]
     assert low == pytest.approx(lowest, abs=1)
     assert high == pytest.approx(highest, abs=1)
+
+
+@pytest.mark.parametrize("id", [id for id, entry in catalogue().items() if entry.handover_hook.script])
+def test_a_hook_is_printed_as_it_is(id: str) -> None:
+    """A hook in which the redaction had taken a variable for a password could not log in."""
+    script = catalogue()[id].handover_hook.script
+    assert redact(script) == script

@@ -100,6 +100,8 @@ class ManualStep:
 class Hook:
     """A preStop hook that moves the leadership to another member before this one stops.
 
+    It must stop writes first and leave them stopped if it fails: docs/decisions/031-a-hook-stops-writes-first.md.
+
     script   for sh; the entry names its file in the folder hooks
     unless   a pattern in the configuration with which the script does not work, e.g. TLS
     """

@@ -25,7 +25,7 @@ takeover:
   killed: {of: node-timeout, plus: [2, 6]}
   hung: {of: node-timeout, plus: [4, 14]}
 handover: cluster["']?\s+["']?failover
-handover-takes: [0.1, 0.2]
+handover-takes: [0.1, 0.3]
 handover-hook:
   script: redis-cluster.sh
   unless: ^(?:\S*_)?TLS_ENABLED=(?:yes|true)|\btls-port["']?\s+["']?[1-9]|(?:^|--)port["']?\s+["']?(?!6379|26379|0)\d|^\s*requirepass\s+["']?[\w-]+["']?\s*$
@@ -49,4 +49,4 @@ measured:
   stopped: [18, 22]
   killed: [17, 21]
   hung: [19, 29]
-  handed over: [0.12, 0.14]
+  handed over: [0.19, 0.29]

@@ -1,14 +1,15 @@
-password="${REDISCLI_AUTH:-${REDIS_PASSWORD:-$(cat "${REDIS_PASSWORD_FILE:-/dev/null}")}}"
-[ -z "$password" ] || export REDISCLI_AUTH="$password"
+PASSWORD="${REDISCLI_AUTH:-${REDIS_PASSWORD:-$(cat "${REDIS_PASSWORD_FILE:-/dev/null}")}}"
+[ -z "$PASSWORD" ] || export REDISCLI_AUTH="$PASSWORD"
+role() { redis-cli role | head -n 1; }
+# Writes stop first. Whatever fails from here on, the server ends without acknowledging another.
+[ "$(role)" = master ] && [ "$(redis-cli client pause 3600000 write)" = OK ] || exit 0
 id=$(redis-cli cluster myid)
-while [ "$(redis-cli role | head -n 1)" = master ]; do
-  copies=$(redis-cli cluster nodes | sed -n "s/^[^ ]* \([^ ]*\):[0-9]*@[^ ]* slave $id .* connected.*/\1/p")
-  [ -n "$copies" ] || exit 0
-  for copy in $copies; do
-    redis-cli -h "$copy" cluster failover
-    for wait in 1 2 3 4 5 6 7 8 9 10; do
-      [ "$(redis-cli role | head -n 1)" = master ] || exit 0
-      sleep 0.5
-    done
+for copy in $(redis-cli cluster nodes | sed -n "s/^[^ ]* \([^ ]*\):[0-9]*@[^ ]* slave $id .* connected.*/\1/p"); do
+  [ "$(timeout 2 redis-cli -h "$copy" cluster failover)" = OK ] || continue
+  end=$(($(date +%s) + 6))
+  while [ "$(date +%s)" -lt $end ]; do
+    # The copy takes over once it has all writes. As a replica, this server sends the waiting clients there.
+    [ "$(role)" != slave ] || exec redis-cli client unpause
+    sleep 0.1
   done
 done
