@@ -129,8 +129,8 @@ def audit(
     from quorate.audit.report.owners import writers_of
     from quorate.audit.report.report import Report
     from quorate.cli import audit_output
-    from quorate.cli.output_file import OutputFile
-    from quorate.cli.signals import exit_on_signals
+    from quorate.system.output_file import OutputFile
+    from quorate.system.signals import exit_on_signals
 
     threshold, checks = audit_output.threshold(fail_on), _chosen_checks(only, skip)
     if explain is not None:

@@ -44,7 +44,7 @@ def checklist(list_name: str, source: Source, config: Path | None, output: str) 
     from quorate.audit.checklists import fill_in
     from quorate.audit.report.report import subject_of
     from quorate.cli import audit_output
-    from quorate.cli.signals import exit_on_signals
+    from quorate.system.signals import exit_on_signals
 
     configuration = read_configuration(config)
     with exit_on_signals(), progress() as tell:

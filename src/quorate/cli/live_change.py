@@ -15,13 +15,13 @@ from quorate.change.record import kind_of
 from quorate.change.run import MANAGER, Judge
 from quorate.change.view import SetView, listed_if_allowed, ordinals, read_view
 from quorate.cli.change_output import ChangePrinter
-from quorate.cli.signals import interrupted_by_signals
 from quorate.kube.ages import human_duration
 from quorate.report.output import progress
 from quorate.simulator.cluster_copy import CopyError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient, ClusterError
 from quorate.sources.cluster.cluster_writer import RequestError
+from quorate.system.signals import interrupted_by_signals
 
 if TYPE_CHECKING:
     from quorate.watch.silencing import Silencer

@@ -193,12 +193,12 @@ def rehearse(
     with loading_modules():
         from quorate.rehearse.drill_sources import known_drills
         from quorate.rehearse.rehearsing import rehearse_manifests
-    from quorate.cli.output_file import OutputFile
     from quorate.cli.rehearse_output import page_content, print_drills, print_report, trace_lines
-    from quorate.cli.signals import exit_on_signals
     from quorate.drills.cluster_options import ClusterOptions
     from quorate.drills.trial import Recording
     from quorate.model.workload import Judgement
+    from quorate.system.output_file import OutputFile
+    from quorate.system.signals import exit_on_signals
 
     if print_schema:
         from quorate.drills.drill_file import drill_schema

@@ -73,10 +73,10 @@ def _show(drills: tuple[RecordedDrill, ...]) -> None:
     """Show the drills until the user quits."""
     from rich.console import Console
 
-    from quorate.cli.signals import exit_on_signals
     from quorate.rehearse.replay import KEYS, Replay
     from quorate.rehearse.report.replay_screen import screen
     from quorate.system.keyboard import Keyboard
+    from quorate.system.signals import exit_on_signals
 
     console = Console(highlight=False)
     position, shown, last = Replay(drills), None, time.monotonic()

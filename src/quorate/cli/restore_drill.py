@@ -18,7 +18,6 @@ from quorate.change.view import SetView, read_view
 from quorate.cli.change_output import ChangePrinter
 from quorate.cli.live_change import place_of
 from quorate.cli.output_format import print_data
-from quorate.cli.signals import interrupted_by_signals
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
@@ -31,6 +30,7 @@ from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.api_writer import live_writer
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.system.signals import interrupted_by_signals
 
 Obj = dict[str, Any]
 GOOD = ("restorable", "starts", "planned", "declined", "removed")

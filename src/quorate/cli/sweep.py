@@ -135,9 +135,9 @@ def _number(name: str, text: str) -> int:
 @gathered("options", Options)
 def sweep(given: RehearsalInput, options: Options, failing: Sequence[str], output: str, plot: Path | None) -> int:
     """Rehearse manifests with many seeds and several parameters, and report how long outages are and which seeds are the worst."""
-    from quorate.cli.output_file import OutputFile
     from quorate.cli.sweep_output import plot_content, print_report
     from quorate.rehearse.sweep.replay_command import STDIN_FILE, ReplayCommand
+    from quorate.system.output_file import OutputFile
 
     refuse_if(
         plot is not None and plot.suffix not in PLOTS, f"--plot {plot}: the name must end with {' or '.join(PLOTS)}"

@@ -8,9 +8,9 @@ from types import TracebackType
 from typing import Any
 
 from quorate.cli.output_format import print_data
-from quorate.cli.signals import exit_on_signals
 from quorate.rehearse.sweep.replay_command import ReplayCommand
 from quorate.rehearse.sweep.summary import SweepReport
+from quorate.system.signals import exit_on_signals
 
 
 def print_report(report: SweepReport, replay: ReplayCommand, output: str) -> None:

@@ -214,8 +214,8 @@ def _print_once(kube: KubeOptions, options: WatchOptions, output: str) -> int:
 
 def _serve(kube: KubeOptions, options: WatchOptions, serving: ServingOptions, *, shows_token: bool) -> None:
     """Serve until a signal ends it. A token of the user's is not printed: the output may go to a log."""
-    from quorate.cli.signals import exit_on_signals
     from quorate.cli.watch_output import entry_line
+    from quorate.system.signals import exit_on_signals
     from quorate.watch import report
     from quorate.watch.serving import WatchService
 
@@ -310,9 +310,9 @@ def silence(
     """Silence the alerts of StatefulSets while a command runs, such as a drain."""
     import asyncio
 
-    from quorate.cli.signals import interrupted_by_signals
     from quorate.kube.ages import human_duration
     from quorate.system.command import run_command
+    from quorate.system.signals import interrupted_by_signals
     from quorate.watch.silencing import silenced
 
     names, command = _split(list(target))

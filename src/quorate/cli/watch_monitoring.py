@@ -163,7 +163,7 @@ def test(
     output: str,
 ) -> int:
     """Test alerts: each must fire in its drill, and stay silent in good changes."""
-    from quorate.cli.signals import exit_on_signals
+    from quorate.system.signals import exit_on_signals
     from quorate.watch.alert_tests import formats, running
     from quorate.watch.alert_tests.report import count, report_data
 
@@ -225,11 +225,11 @@ def init(
     source: Source, form: str, objective: float | None, period: int, output_file: Path | None, overwrite: bool
 ) -> None:
     """Write a file of objectives for the StatefulSets of a cluster, of manifests or of a dump."""
-    from quorate.cli.output_file import OutputFile
-    from quorate.cli.signals import exit_on_signals
     from quorate.monitoring.slo.first_file import openslo_file, sloth_file
     from quorate.monitoring.slo.limits import target_problem, warnings_about
     from quorate.monitoring.slo.objective import Objective
+    from quorate.system.output_file import OutputFile
+    from quorate.system.signals import exit_on_signals
     from quorate.watch.first_objectives import candidates_in
 
     requested = [] if objective is None else [Objective("--objective", objective, period)]
