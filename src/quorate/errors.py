@@ -7,3 +7,7 @@ class QuorateError(Exception):
 
 class UsageError(QuorateError):
     """The arguments cannot be used."""
+
+
+class ConfigError(QuorateError, ValueError):
+    """A file that a person wrote cannot be used. Each line of the message has a file, a line, a mistake, and what is allowed."""

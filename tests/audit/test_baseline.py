@@ -3,9 +3,10 @@
 import pytest
 from tests.audit.results import CHECK, finding, result
 
-from quorate.audit.baseline import BaselineError, baseline_of, baseline_text, parse_baseline, with_baseline
+from quorate.audit.baseline import baseline_of, baseline_text, parse_baseline, with_baseline
 from quorate.audit.finding import Undecided
 from quorate.audit.result import AuditResult, Ignored
+from quorate.errors import ConfigError
 
 KNOWN = parse_baseline(baseline_text(baseline_of(result(finding(severity="warning")), {}, None)), "known.json")
 
@@ -46,5 +47,5 @@ def test_what_was_not_looked_for_is_not_gone(audited: AuditResult, namespaces: t
     ["", "[]", '{"kind": "Service"}', baseline_text(KNOWN).replace("warning", "bad"), baseline_text({"db": "error"})],
 )
 def test_another_file_is_refused(text: str) -> None:
-    with pytest.raises(BaselineError, match=r"^known\.json"):
+    with pytest.raises(ConfigError, match=r"^known\.json"):
         parse_baseline(text, "known.json")

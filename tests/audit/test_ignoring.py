@@ -8,9 +8,10 @@ from tests.audit.auditing import cluster, manifests
 from tests.audit.results import CHECK, OTHER, PLAYED, budget, finding, result, stateful_set
 
 from quorate.audit.changes import ObjectRef
-from quorate.audit.configuration import Configuration, ConfigurationError, parse_configuration
+from quorate.audit.configuration import Configuration, parse_configuration
 from quorate.audit.finding import Undecided
 from quorate.audit.ignoring import ANNOTATION, configured
+from quorate.errors import ConfigError
 
 NONE = Configuration()
 
@@ -91,25 +92,46 @@ def test_severities_are_overridden_but_what_does_no_harm_stays_a_note() -> None:
 @pytest.mark.parametrize(
     ("text", "error"),
     [
-        ("ignore: []", "1: the file has no field ignore (it may have audit)"),
-        ("audit:\n  ignores: []", "2: audit has no field ignores (did you mean ignore?)"),
-        ("audit:\n  ignore: {name: db}", "2: ignore must be a list"),
-        ("audit:\n  ignore:\n  - budget-missing", "3: a rule must be a mapping"),
-        ("audit:\n  ignore:\n  - name: db", "3: a rule needs a reason"),
-        ("audit:\n  ignore:\n  - name: db\n    reason: ' '", "4: a rule needs a reason"),
-        ("audit:\n  ignore:\n  - reason: x", "3: this rule would ignore everything"),
-        ("audit:\n  ignore:\n  - reason: x\n    name:", "4: name must be a text"),
-        ("audit:\n  ignore:\n  - reason: x\n    check: []", "4: check must be a text"),
-        ("audit:\n  ignore:\n  - reason: x\n    labels: {}", "4: labels must be a mapping of texts"),
-        ("audit:\n  ignore:\n  - reason: x\n    check:\n    - budget-missing\n    - zzz", "6: no such check: zzz"),
-        ("audit:\n  severity:\n    budget-missing: off", "3: no such severity"),
-        ("audit: {}\naudit: {}", '2: key "audit" is written twice'),
+        ("ignore: []", "1: ignore: unknown field (known: audit)"),
+        ("audit:\n  ignores: []", "2: audit.ignores: unknown field (did you mean ignore?)"),
+        ("audit:\n  ignore: {name: db}", "2: audit.ignore: write a list, not a map"),
+        (
+            "audit:\n  ignore:\n  - budget-missing",
+            "3: audit.ignore[0]: write a map with reason, check, kind, namespace, name, labels,",
+        ),
+        ("audit:\n  ignore:\n  - name: db", "3: audit.ignore[0].reason: is missing: write why this may be ignored"),
+        (
+            "audit:\n  ignore:\n  - name: db\n    reason: ' '",
+            "4: audit.ignore[0].reason: write why this may be ignored, not ' '",
+        ),
+        (
+            "audit:\n  ignore:\n  - reason: x",
+            "3: audit.ignore[0]: this rule would ignore everything: add one of check, kind,",
+        ),
+        ("audit:\n  ignore:\n  - reason: x\n    name:", "4: audit.ignore[0].name: is missing: write a text or a list"),
+        (
+            "audit:\n  ignore:\n  - reason: x\n    check: []",
+            "3: audit.ignore[0]: this rule would ignore everything: add one of check, kind,",
+        ),
+        (
+            "audit:\n  ignore:\n  - reason: x\n    labels: {}",
+            '4: audit.ignore[0].labels: write labels, e.g. {tier: cache, test: "true"}, not {}',
+        ),
+        (
+            "audit:\n  ignore:\n  - reason: x\n    check:\n    - budget-missing\n    - zzz",
+            "6: audit.ignore[0].check[1]: no such check: zzz (quorate audit --list shows them)",
+        ),
+        (
+            "audit:\n  severity:\n    budget-missing: off",
+            "3: audit.severity.budget-missing: write error or warning or note, not False",
+        ),
+        ("audit: {}\naudit: {}", "2: audit is written twice: remove one"),
         ("audit: {}\n---\naudit: {}", "3: a second document"),
         ("audit:\n\tignore: []", "2: "),
     ],
 )
 def test_a_mistake_in_the_file_is_named_with_its_line(text: str, error: str) -> None:
-    with pytest.raises(ConfigurationError) as raised:
+    with pytest.raises(ConfigError) as raised:
         parse_configuration(text, "c.yaml")
     assert str(raised.value).startswith(f"c.yaml:{error}")
 

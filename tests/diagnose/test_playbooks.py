@@ -15,9 +15,10 @@ from quorate.diagnose import checks, symptoms
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.playbook import Playbook, PlaybookError, built_in, built_in_names
+from quorate.diagnose.playbook import Playbook, built_in, built_in_names
 from quorate.diagnose.playbook_file import parse, parse_folder
 from quorate.diagnose.target import parse_target, resolve
+from quorate.errors import ConfigError
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.model.evidence import Evidence, collect
 from quorate.sources.dump.reader import Dump
@@ -106,7 +107,7 @@ def test_symptoms_choose_the_playbook(dump: str) -> None:
 
 
 def test_windows_are_widened_if_no_rule_correlates() -> None:
-    text = "name: n\nrules: [{id: far, says: s, checks: [history], within: 1s}]\nwiden: {within: 6h, says: looked wider, checks: [nodes]}"
+    text = "name: mine\nrules: [{id: far, says: s, checks: [history], within: 1s}]\nwiden: {within: 6h, says: looked wider, checks: [nodes]}"
     run = answer("node-lost", parse(text, "n.yaml")).playbook
     assert run is not None
     assert run.rules[0].widened and run.rules[0].within == 6 * HOUR
@@ -157,28 +158,44 @@ rules:
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("[pods, crashes]", "[pods, crahses]", ":7: no such check: crahses (did you mean crashes?)"),
-        ("within: 15m", "within: 15 minutes", ":11: within: "),
+        (
+            "[pods, crashes]",
+            "[pods, crahses]",
+            ":7: steps[0].checks[1]: no such check: crahses (did you mean crashes?)",
+        ),
+        (
+            "within: 15m",
+            "within: 15 minutes",
+            ":11: rules[0].within: not a duration: '15 minutes' (write it like 90s, 10m, 1h30m or",
+        ),
         (
             "causes: [crash-application]",
             "causes: [crash-aplication]",
-            ":12: no such cause: crash-aplication (did you mean crash-application",
+            ":12: rules[0].causes[0]: no such cause: crash-aplication (did you mean",
         ),
-        ("kinds: [StatefulSet]", "kinds: [Statefulset]", ":3: no such kind: Statefulset (did you mean StatefulSet"),
-        ("symptoms: [crashing]", "symptoms: [crashloop]", ":4: no such symptom: crashloop ("),
-        ("steps:", "step:", ":5: a playbook has no step (did you mean steps?)"),
-        ("  - does: Look at the pods\n    checks", "  - checks", ":6: a step needs does"),
-        ("    checks: history\n", "", ":9: a rule needs checks"),
-        ("name: mine\n", "", ":1: a playbook needs name"),
-        ("alerts: [MineDown]", "alerts: {a: b}", ":2: alerts must be a list"),
+        (
+            "kinds: [StatefulSet]",
+            "kinds: [Statefulset]",
+            ":3: kinds[0]: no such kind: Statefulset (did you mean StatefulSet?)",
+        ),
+        (
+            "symptoms: [crashing]",
+            "symptoms: [crashloop]",
+            ":4: symptoms[0]: no such symptom: crashloop (known: dns, unobserved, terminating,",
+        ),
+        ("steps:", "step:", ":5: step: unknown field (did you mean steps?)"),
+        ("  - does: Look at the pods\n    checks", "  - checks", ":6: steps[0].does: is missing: write a text"),
+        ("    checks: history\n", "", ":9: rules[0]: a rule needs checks"),
+        ("name: mine\n", "", ":1: name: is missing: write a text"),
+        ("alerts: [MineDown]", "alerts: {a: b}", ":2: alerts: write a text or a list, not a map"),
         ("alerts: [MineDown]", "alerts: [", ":4: not YAML: "),
         (
             "  - does: Look at the pods\n    checks: [pods, crashes]",
             "  - pods",
-            ":6: a step is a mapping with does, checks",
+            ":6: steps[0]: write a map with does, checks, not 'pods'",
         ),
-        ("name: mine", "name: [mine]", ":1: name must be a text"),
-        (GOOD, "just a text", ": a playbook is a mapping with name, title,"),
+        ("name: mine", "name: [mine]", ":1: name: write a text, not a list"),
+        (GOOD, "just a text", ":1: write a map with name, title, source, kinds, alerts, symptoms, meaning, steps,"),
         (GOOD, "name: empty", ":1: a playbook needs steps"),
     ],
 )
@@ -186,7 +203,7 @@ def test_a_bad_playbook_is_refused_with_its_line(
     old: str, new: str, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert old in GOOD and parse(GOOD, "good.yaml").name == "mine"
-    with pytest.raises(PlaybookError) as error:
+    with pytest.raises(ConfigError) as error:
         parse(GOOD.replace(old, new), "bad.yaml")
     assert str(error.value).startswith(f"bad.yaml{message}") and "\n" not in str(error.value)
     (tmp_path / "bad.yaml").write_text(GOOD.replace(old, new))

@@ -18,7 +18,7 @@ from quorate.monitoring.promql import Selector, lookback, selectors
             [Selector("up", (("job", "=", "a}"), ("node", "=~", r"n\.1|x")))],
         ),
         ("sum by (up) (rate(a:b[5m])) / on (x) group_left c", [Selector("a:b"), Selector("c")]),
-        ("count without(x) (y) > bool 1e3 or -Inf", [Selector("y")]),
+        ("count without(x) (y) > bool 1e3 * -Inf", [Selector("y")]),
         ("topk(3, a) unless on() absent(b offset 5m)", [Selector("a"), Selector("b")]),
         ("max_over_time((a > 1)[1h:5m]) and c", [Selector("a"), Selector("c")]),
         (
@@ -26,6 +26,8 @@ from quorate.monitoring.promql import Selector, lookback, selectors
             [Selector("a", (("b", "!=", "c"),)), Selector("d.e"), Selector("", (("__name__", "=~", "f.*"),))],
         ),
         ("vector(1)", []),
+        ("holt_winters(a[1h], 0.3, 0.3)", [Selector("a")]),
+        ("range_median(a)", [Selector("", (("__name__", "=~", ".+"),))]),  # MetricsQL
     ],
 )
 def test_the_selectors_of_an_expression(expr: str, found: list[Selector]) -> None:

@@ -7,9 +7,10 @@ import pytest
 import yaml
 
 from quorate.drills.drill import drills
-from quorate.drills.drill_file import DrillFileError, drill_schema, parse_drill
+from quorate.drills.drill_file import drill_schema, parse_drill
 from quorate.drills.steps import definitions
 from quorate.drills.steps.arguments import MEMBERS
+from quorate.errors import ConfigError
 
 
 def test_a_step_may_be_a_name_or_have_one_value_or_several() -> None:
@@ -28,34 +29,40 @@ def test_a_step_may_be_a_name_or_have_one_value_or_several() -> None:
 @pytest.mark.parametrize(
     ("text", "error"),
     [
-        ("steps:\n- sleep: 1m\n- drian: leader\n", "a.yaml:3: there is no step drian: did you mean drain?"),
-        ("steps:\n- drain:\n    nodes: leader\n    in: 5m\n", "a.yaml:4: drain has no argument in"),
+        ("steps:\n- sleep: 1m\n- drian: leader\n", "a.yaml:3: steps[1]: there is no step drian (did you mean drain?)"),
+        (
+            "steps:\n- drain:\n    nodes: leader\n    in: 5m\n",
+            "a.yaml:4: steps[0].drain.in: unknown field (known: nodes, within, maintenance)",
+        ),
         (
             "steps:\n- sleep: 1m\n- delete-pod:\n    of: boss\n",
-            "a.yaml:4: delete-pod: of: expected members: leader, foll",
+            "a.yaml:4: steps[1].delete-pod.of: write members: leader, follower, random, broken,",
         ),
         (
             "steps:\n- sleep: ten\n",
-            "a.yaml:2: sleep: duration: expected a duration such as 90s, 10m or 1h30m, not 'ten'",
+            "a.yaml:2: steps[0].sleep.duration: write a duration such as 90s, 10m or 1h30m, not",
         ),
-        ("about: x\nsteps:\n- scale\n", "a.yaml:3: scale needs by: a number"),
+        ("about: x\nsteps:\n- scale\n", "a.yaml:3: steps[0].scale.by: is missing: write a number"),
         (
             "steps:\n- sleep: 1m\n  uncordon:\n",
-            "a.yaml:2: a step has one name, not 2: sleep, uncordon. Begin each with -",
+            "a.yaml:2: steps[0]: a step has one name, not 2: sleep, uncordon. Begin each with -",
         ),
-        ("steps:\n- uncordon: now\n", "a.yaml:2: uncordon takes no arguments"),
-        ("steps:\n- random:\n    of:\n    - [sleep: 1m]\n    - [slep: 1m]\n", "a.yaml:5: there is no step slep"),
-        ("steps:\n- revert\n", "a.yaml:2: revert needs an update before it"),
-        ("about: 5\nsteps: [uncordon]\n", "a.yaml:1: about must be text"),
-        ("steps: [uncordon]\nplaned: true\n", "a.yaml:2: a drill has no field planed: did you mean planned?"),
-        ("about: x\n", "a.yaml:1: a drill needs steps"),
-        ("- a\n", "a.yaml:1: a drill has the fields about, planned, default, rank, steps"),
+        ("steps:\n- uncordon: now\n", "a.yaml:2: steps[0].uncordon: takes no arguments"),
+        (
+            "steps:\n- random:\n    of:\n    - [sleep: 1m]\n    - [slep: 1m]\n",
+            "a.yaml:5: steps[0].random.of[1][0]: there is no step slep (did you mean sleep?)",
+        ),
+        ("steps:\n- revert\n", "a.yaml:2: steps[0]: revert needs an update before it"),
+        ("about: 5\nsteps: [uncordon]\n", "a.yaml:1: about: write a text (in quotes), not 5"),
+        ("steps: [uncordon]\nplaned: true\n", "a.yaml:2: planed: unknown field (did you mean planned?)"),
+        ("about: x\n", "a.yaml:1: steps: is missing: write steps, e.g. [delete-pod: leader,"),
+        ("- a\n", "a.yaml:1: write a map with steps, about, planned, default, rank, not a list"),
         ("steps: [\n", "a.yaml:2: "),
-        ("", "a.yaml:1: a drill has the fields"),
+        ("", "a.yaml: is missing: write a map with steps, about, planned, default, rank"),
     ],
 )
 def test_errors_say_where_and_what_is_allowed(text: str, error: str) -> None:
-    with pytest.raises(DrillFileError) as caught:
+    with pytest.raises(ConfigError) as caught:
         parse_drill(text, "a.yaml", "a")
     assert str(caught.value).startswith(error)
 
@@ -65,16 +72,16 @@ def test_every_mistake_is_reported() -> None:
         "planed: true\nabout: 5\nsteps:\n- drian: leader\n- drain: {nodes: boss, in: 5m}\n- uncordon\n- random:\n    of:\n"
         "    - [slep: 1m]\n    - [scale]\n"
     )
-    with pytest.raises(DrillFileError) as caught:
+    with pytest.raises(ConfigError) as caught:
         parse_drill(text, "a.yaml", "a")
     assert [line.split(": ")[:2] for line in str(caught.value).splitlines()] == [
-        ["a.yaml:1", "a drill has no field planed"],
-        ["a.yaml:2", "about must be text"],
-        ["a.yaml:4", "there is no step drian"],
-        ["a.yaml:5", "drain"],
-        ["a.yaml:5", "drain has no argument in (there are nodes, within, maintenance)"],
-        ["a.yaml:9", "there is no step slep"],
-        ["a.yaml:10", "scale needs by"],
+        ["a.yaml:1", "planed"],
+        ["a.yaml:2", "about"],
+        ["a.yaml:4", "steps[0]"],
+        ["a.yaml:5", "steps[1].drain.in"],
+        ["a.yaml:5", "steps[1].drain.nodes"],
+        ["a.yaml:9", "steps[3].random.of[0][0]"],
+        ["a.yaml:10", "steps[3].random.of[1][0].scale.by"],
     ]
 
 

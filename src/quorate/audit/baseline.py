@@ -6,36 +6,27 @@ It has their keys and severities and no places, so it stays valid when manifests
 import json
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from typing import Annotated
 
-from quorate.audit.finding import SEVERITIES, Finding, Severity, is_at_least
+from msgspec import Meta
+
+from quorate.audit.finding import Finding, Severity, is_at_least
 from quorate.audit.result import AuditResult
-from quorate.errors import QuorateError
+from quorate.kube.config import document
 
 Baseline = Mapping[str, Severity]
 """The key of a finding -> its severity."""
 API_VERSION, KIND = "quorate.dev/v1", "AuditBaseline"
-
-
-class BaselineError(QuorateError, ValueError):
-    """A file is no baseline. The message has its name."""
+_Key = Annotated[str, Meta(pattern="^([^/]*/){4}", description="CHECK/KIND/NAMESPACE/NAME/FIELD")]
 
 
 def parse_baseline(text: str, source: str) -> Baseline:
-    """Raises BaselineError."""
-    try:
-        data = json.loads(text)
-    except json.JSONDecodeError as error:
-        raise BaselineError(f"{source}:{error.lineno}: not a baseline of quorate audit: {error.msg}") from None
-    except RecursionError:
-        data = None
-    if not isinstance(data, dict) or data.get("kind") != KIND or not isinstance(data.get("findings"), dict):
-        raise BaselineError(f"{source}: not a baseline of quorate audit")
-    if data.get("apiVersion") != API_VERSION:
-        raise BaselineError(f"{source}: a baseline of {data.get('apiVersion')}; this version reads {API_VERSION}")
-    for key, severity in data["findings"].items():
-        if key.count("/") < 4 or severity not in SEVERITIES:
-            raise BaselineError(f"{source}: {key}: expected CHECK/KIND/NAMESPACE/NAME/FIELD with a severity")
-    return dict(data["findings"])
+    """Raises ConfigError."""
+    file = document(text, source)
+    if not isinstance(file.value, dict) or file["kind"].value != KIND:
+        raise file.error("not a baseline of quorate audit")
+    file["apiVersion"].choice(API_VERSION)
+    return file["findings"].read(dict[_Key, Severity])
 
 
 def baseline_text(baseline: Baseline) -> str:

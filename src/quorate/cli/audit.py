@@ -237,7 +237,7 @@ def _chosen_checks(only: Sequence[str], skip: Sequence[str]) -> list[Check]:
 
 
 def read_configuration(file: Path | None) -> Configuration:
-    """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigurationError."""
+    """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
     from quorate.audit.configuration import FILE_NAME, Configuration, parse_configuration
     from quorate.system.repository import find_upwards
 
@@ -247,7 +247,8 @@ def read_configuration(file: Path | None) -> Configuration:
 
 def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
     """Return the baseline to compare with, or the one that is to be replaced; empty if there is none. Raises UsageError."""
-    from quorate.audit.baseline import BaselineError, parse_baseline
+    from quorate.audit.baseline import parse_baseline
+    from quorate.errors import ConfigError
 
     refuse_if(file is not None and to_write is not None, "give --baseline or --write-baseline, not both")
     if file is not None and not file.exists():
@@ -255,7 +256,7 @@ def _read_baseline(file: Path | None, to_write: Path | None) -> Baseline:
     file = file or (to_write if to_write is not None and to_write.is_file() and to_write.stat().st_size else None)
     try:
         return {} if file is None else parse_baseline(_text(file), str(file))
-    except BaselineError as error:
+    except ConfigError as error:
         raise UsageError(str(error) + ("; it is not overwritten" if to_write is not None else "")) from None
 
 

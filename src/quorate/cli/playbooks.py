@@ -53,7 +53,7 @@ def playbooks(name: str | None, checks: bool, verify: Path | None, output: str) 
 
 def _verify(folder: Path) -> int:
     from quorate.diagnose import playbook_file
-    from quorate.diagnose.playbook import PlaybookError
+    from quorate.errors import ConfigError
     from quorate.software import log_phrases
     from quorate.sources.alerts import read_playbooks
 
@@ -66,7 +66,7 @@ def _verify(folder: Path) -> int:
             else:
                 book = playbook_file.parse(text, path)
                 echo(f"{path}: {book.name}: {len(book.steps)} steps, {len(book.rules)} rules")
-        except PlaybookError as error:
+        except ConfigError as error:
             echo(f"quorate: {error}", err=True)
             exit_code = 2
     return exit_code

@@ -273,9 +273,10 @@ def rules(
     no_check: bool,
 ) -> None:
     """Print all rules for Prometheus, with those of error budgets."""
+    from quorate.errors import ConfigError
     from quorate.monitoring.objectives import check_queries, read_objectives
     from quorate.monitoring.slo.limits import warnings_about
-    from quorate.monitoring.slo.objective import DEFAULT, ObjectiveError
+    from quorate.monitoring.slo.objective import DEFAULT
     from quorate.monitoring.slo.rules import all_groups
 
     refuse_if(
@@ -293,7 +294,7 @@ def rules(
     warnings = warnings_about((*objectives, *([default] if default else [])), interval)
     try:
         warnings += [] if no_check else check_queries(objectives)
-    except ObjectiveError as error:
+    except ConfigError as error:
         raise UsageError(f"{error} (says promtool; --no-check leaves it out)") from None
     if objectives_only and any(o.availability and o.availability.needs == "one" for o in objectives):
         warnings.append(

@@ -9,15 +9,10 @@ from functools import lru_cache
 from itertools import chain
 from pathlib import Path
 
-from quorate.errors import QuorateError
 from quorate.kube.clock import Duration
 from quorate.kube.compiled import CompiledFolder
 
 FOLDER = "quorate.diagnose.playbooks"
-
-
-class PlaybookError(QuorateError, ValueError):
-    """A playbook is not valid. The message has its file, the line and the error."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,21 +12,69 @@ mitigation [...]
 """
 
 from collections.abc import Iterable
+from typing import Any, Literal
 
 from quorate.diagnose import causes, checks
 from quorate.diagnose.playbook import Playbook, Rule, Step, Suspect
 from quorate.diagnose.symptoms import SYMPTOMS
 from quorate.diagnose.workload import KINDS
-from quorate.diagnose.yaml_map import YamlMap, read_map
 from quorate.kube.clock import HOUR, MINUTE
+from quorate.kube.config import Field, Section, Text, Texts, document, listed
 from quorate.software import log_phrases
 from quorate.software.log_phrases import Phrase, has_phrases
 
-PATTERNS = ("persistence",)
+
+class _Step(Section):
+    does: Text
+    checks: Texts = ()
+
+
+class _Rule(Section):
+    says: Text
+    id: str | int = ""
+    checks: Texts = ()
+    within: Any = None
+    causes: Texts = ()
+    pattern: Literal["persistence"] | None = None
+
+    def __post_init__(self) -> None:
+        if not self.checks and not self.pattern:
+            raise ValueError("a rule needs checks")
+
+
+class _Widen(Section):
+    within: Any = None
+    says: str = ""
+    checks: Texts = ()
+
+
+class _Suspect(Section):
+    says: Text
+    causes: Texts = ()
+    truth: str = ""
+
+
+class _Playbook(Section):
+    name: Text
+    title: str = ""
+    source: str = ""
+    kinds: Texts = ()
+    alerts: Texts = ()
+    symptoms: Texts = ()
+    meaning: str = ""
+    steps: tuple[_Step, ...] = ()
+    rules: tuple[_Rule, ...] = ()
+    widen: _Widen = _Widen()
+    suspects: tuple[_Suspect, ...] = ()
+    mitigation: Texts = ()
+
+    def __post_init__(self) -> None:
+        if not self.steps and not self.rules:
+            raise ValueError("a playbook needs steps (does, checks), rules, or both")
 
 
 def parse_folder(files: Iterable[tuple[str, bytes]]) -> tuple[tuple[Playbook, ...], tuple[Phrase, ...]]:
-    """Return the playbooks and the phrases of logs in a user's (path, text) files. Raises PlaybookError."""
+    """Return the playbooks and the phrases of logs in a user's (path, text) files. Raises ConfigError."""
     books: list[Playbook] = []
     phrases: list[Phrase] = []
     for path, text in files:
@@ -38,61 +86,38 @@ def parse_folder(files: Iterable[tuple[str, bytes]]) -> tuple[tuple[Playbook, ..
 
 
 def parse(text: str | bytes, where: str) -> Playbook:
-    """Parse a playbook. `where` is the path for error messages. Raises PlaybookError."""
-    top = read_map(text, where, "a playbook", PLAYBOOK)
-    if not (steps := top.each("steps", "a step", STEP)) and not top.items("rules"):
-        raise top.error(top.node, "a playbook needs steps (does, checks), rules, or both")
-    widen = top.map("widen", "widen", WIDEN)
+    """Parse a playbook. `where` is the path for error messages. Raises ConfigError."""
+    top = document(text, where)
+    book = top.read(_Playbook)
     return Playbook(
-        name=top.text("name", needed=True),
-        title=top.text("title") or top.text("name"),
-        source=top.text("source"),
-        kinds=top.names("kinds", "kind", tuple(KINDS)),
-        alerts=top.texts("alerts"),
-        symptoms=top.names("symptoms", "symptom", SYMPTOMS),
-        meaning=top.text("meaning"),
-        steps=tuple(Step(s.text("does", needed=True), s.names("checks", "check", checks.names())) for s in steps),
-        rules=tuple(_rule(i, r) for i, r in enumerate(top.each("rules", "a rule", RULE), 1)),
-        widen_within=widen.span("within", HOUR) if widen else HOUR,
-        widen_summary=widen.text("says") if widen else "",
-        widen_checks=widen.names("checks", "check", checks.names()) if widen else (),
+        name=book.name,
+        title=book.title or book.name,
+        source=book.source,
+        kinds=top["kinds"].names("kind", KINDS),
+        alerts=listed(book.alerts),
+        symptoms=top["symptoms"].names("symptom", SYMPTOMS),
+        meaning=book.meaning.strip(),
+        steps=tuple(Step(s.read(_Step).does.strip(), _checks(s)) for s in top["steps"].each()),
+        rules=tuple(_rule(i, rule) for i, rule in enumerate(top["rules"].each(), 1)),
+        widen_within=top["widen"]["within"].duration(HOUR),
+        widen_summary=book.widen.says.strip(),
+        widen_checks=_checks(top["widen"]),
         suspects=tuple(
-            Suspect(s.text("says", needed=True), s.names("causes", "cause", _causes()), s.text("truth"))
-            for s in top.each("suspects", "a suspicion", SUSPECT)
+            Suspect(suspect.says.strip(), _causes(entry), suspect.truth.strip())
+            for suspect, entry in zip(book.suspects, top["suspects"].each(), strict=True)
         ),
-        mitigation=top.texts("mitigation"),
+        mitigation=tuple(map(str.strip, listed(book.mitigation))),
     )
 
 
-PLAYBOOK = (
-    "name",
-    "title",
-    "source",
-    "kinds",
-    "alerts",
-    "symptoms",
-    "meaning",
-    "steps",
-    "rules",
-    "widen",
-    "suspects",
-    "mitigation",
-)
-STEP, RULE = ("does", "checks"), ("id", "says", "checks", "within", "causes", "pattern")
-WIDEN, SUSPECT = ("within", "says", "checks"), ("says", "causes", "truth")
+def _checks(entry: Field) -> tuple[str, ...]:
+    return entry["checks"].names("check", checks.names())
 
 
-def _causes() -> tuple[str, ...]:
-    return tuple(c.id for c in causes.load())
+def _causes(entry: Field) -> tuple[str, ...]:
+    return entry["causes"].names("cause", [cause.id for cause in causes.load()])
 
 
-def _rule(number: int, rule: YamlMap) -> Rule:
-    pattern = rule.names("pattern", "pattern", PATTERNS)
-    return Rule(
-        id=rule.text("id") or str(number),
-        summary=rule.text("says", needed=True),
-        checks=rule.names("checks", "check", checks.names(), needed=not pattern),
-        within=rule.span("within", 30 * MINUTE),
-        causes=rule.names("causes", "cause", _causes()),
-        pattern=pattern[0] if pattern else "",
-    )
+def _rule(number: int, entry: Field) -> Rule:
+    rule, within = entry.read(_Rule), entry["within"].duration(30 * MINUTE)
+    return Rule(str(rule.id or number), rule.says.strip(), _checks(entry), within, _causes(entry), rule.pattern or "")

@@ -5,7 +5,7 @@ keys are text. 22:30, = and 2026-01-01 are text; 08, 010 and 0x8 are 8; 1_000 an
 """
 
 import base64
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import lru_cache
 from math import isinf
 from typing import Any
@@ -38,11 +38,13 @@ class Document:
 
     line        where it begins, from 1
     duplicates  (line, key) of each key that is written again; the last one counts
+    text        its source, if it was separated from a file
     """
 
     value: Any
     line: int = 1
     duplicates: tuple[tuple[int, str], ...] = ()
+    text: str = field(default="", compare=False)
 
 
 def load(text: str | bytes) -> Any:
@@ -84,10 +86,6 @@ def compose(text: str | bytes) -> Any:
     finally:
         if loader is not None:
             loader.dispose()
-
-
-def is_null(node: Any) -> bool:
-    return node.__class__ is ScalarNode and _tagged(node) is None
 
 
 class _Loader(_Parser):

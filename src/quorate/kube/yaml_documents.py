@@ -48,7 +48,7 @@ def _part(text: str, line: int) -> Iterator[Document]:
         raise YamlError(str(error), error.line and error.line + line - 1) from None
     if document.value is not None:
         duplicates = tuple((at + line - 1, key) for at, key in document.duplicates)
-        yield Document(document.value, document.line + line - 1, duplicates)
+        yield Document(document.value, document.line + line - 1, duplicates, text)
 
 
 def _json_documents(text: str) -> Iterator[tuple[Document, int]]:
@@ -65,5 +65,5 @@ def _json_documents(text: str) -> Iterator[tuple[Document, int]]:
             value, end = decoder.raw_decode(text, start)
         except (json.JSONDecodeError, RecursionError):
             return
-        yield Document(value, line), end
+        yield Document(value, line, text=text[start:end]), end
         line += text.count("\n", start, end)

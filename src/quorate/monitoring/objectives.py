@@ -4,28 +4,29 @@ import re
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from quorate.errors import ConfigError
 from quorate.kube.clock import Duration
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.monitoring.slo.files import objectives_in
-from quorate.monitoring.slo.objective import Objective, ObjectiveError
+from quorate.monitoring.slo.objective import Objective
 from quorate.monitoring.slo.rules import slo_groups
 from quorate.system.text_files import TextFileError, read_texts
 
 
 def read_objectives(paths: Iterable[Path | str], period: Duration | None = None) -> tuple[Objective, ...]:
-    """Return the objectives in these files and folders; none for no path. Raises ObjectiveError.
+    """Return the objectives in these files and folders; none for no path. Raises ConfigError.
 
     period   for files that name none, such as Sloth's; by default 30 days
     """
     try:
         texts = {file.resolve(): (str(file), text) for path in paths for file, text in read_texts(Path(path))}
     except TextFileError as error:
-        raise ObjectiveError(str(error)) from None
+        raise ConfigError(str(error)) from None
     return objectives_in(texts.values(), period)
 
 
 def check_queries(objectives: Sequence[Objective]) -> list[str]:
-    """Raise ObjectiveError if promtool refuses the queries or templates that a file has brought. Return warnings."""
+    """Raise ConfigError if promtool refuses the queries or templates that a file has brought. Return warnings."""
     own = [o for o in objectives if o.indicator or o.page.annotations or o.ticket.annotations]
     if not own:
         return []
@@ -40,5 +41,5 @@ def check_queries(objectives: Sequence[Objective]) -> list[str]:
     except PromtoolError as error:
         # A query is part of a dozen rules, and promtool reports each.
         first = re.split(r" (?=objective \S+:)", str(error))[0]
-        raise ObjectiveError(re.sub(r' group ".*?", rule \d+, ".*?":', "", first)) from None
+        raise ConfigError(re.sub(r' group ".*?", rule \d+, ".*?":', "", first)) from None
     return []

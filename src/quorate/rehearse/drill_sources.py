@@ -7,8 +7,8 @@ from pathlib import Path
 
 from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill, drills, in_order
-from quorate.drills.drill_file import DrillFileError, parse_drill
-from quorate.errors import QuorateError
+from quorate.drills.drill_file import parse_drill
+from quorate.errors import ConfigError, QuorateError
 from quorate.kube import yaml_documents
 from quorate.kube.go_yaml import YamlError
 from quorate.model.manifests import Manifest
@@ -37,7 +37,7 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
     One with the name of another replaces it.
     """
     own: list[Drill] = []
-    errors: list[DrillFileError] = []
+    errors: list[ConfigError] = []
     documents = [Document(m.source, "", m.obj) for m in manifests if is_experiment(m.obj)]
     try:
         for file, text in (entry for folder in folders for entry in read_texts(folder)):
@@ -46,12 +46,12 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
             if not found:
                 try:
                     own.append(parse_drill(text, str(file), file.stem))
-                except DrillFileError as error:
+                except ConfigError as error:
                     errors.append(error)
         if errors:
             raise DrillsError("\n".join(map(str, errors)))
         played, warnings = drills_of(documents, _workloads(manifests) if documents else ())
-    except (TextFileError, DrillFileError) as error:
+    except (TextFileError, ConfigError) as error:
         raise DrillsError(str(error)) from None
     by_name = {d.name: d for d in (*drills(), *own)}
     rest = tuple(m for m in manifests if not is_experiment(m.obj))

@@ -18,15 +18,13 @@ from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from quorate.errors import QuorateError
 from quorate.kube.compiled import CompiledFolder
+from quorate.kube.config import Field, Section, Text, Texts, document, listed, suggestion
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.software.literals import Alternatives, alternatives_of, literals_of, may_match
-
-if TYPE_CHECKING:
-    from quorate.diagnose.yaml_map import YamlMap
 
 FOLDER = "quorate.software.logs"
 LOGS = Path(__file__).with_name("logs")
@@ -316,50 +314,60 @@ def _phrase_file(name: str, text: bytes) -> PhraseFile:
     return PhraseFile(software, servers, parts, [pickle.dumps(phrase) for phrase in phrases])
 
 
+class _PhraseEntry(Section):
+    kind: Text
+    pattern: Text
+    examples: Texts = ()
+    routine: bool = False
+    vague: bool = False
+    over: str = ""
+    meaning: str = ""
+    advice: str = ""
+    risk: str = ""
+    command: str = ""
+
+
+class _PhraseFile(Section):
+    software: Text
+    servers: Texts = ()
+    phrases: tuple[_PhraseEntry, ...] = ()
+
+
 def parse(text: str | bytes, where: str, *, checked: bool = True) -> tuple[Phrase, ...]:
-    """Read a file of phrases. `where` is its path for error messages. Raises PlaybookError.
+    """Read a file of phrases. `where` is its path for error messages. Raises ConfigError.
 
     `checked`: compile the patterns and try them on their examples, too, which takes longer than reading them.
     """
-    from quorate.diagnose.yaml_map import read_map
-
-    top = read_map(text, where, "a file of phrases", ("software", "servers", "phrases"))
-    software, servers = top.text("software", needed=True), top.texts("servers")
-    phrases = top.each(
-        "phrases",
-        "a phrase",
-        ("kind", "pattern", "examples", "routine", "vague", "over", "meaning", "advice", "risk", "command"),
-    )
-    return tuple(_phrase(entry, software, servers, checked) for entry in phrases)
+    top = document(text, where)
+    file = top.read(_PhraseFile)
+    return tuple(_phrase(entry, file, checked) for entry in top["phrases"].each())
 
 
-def _phrase(entry: "YamlMap", software: str, servers: tuple[str, ...], checked: bool) -> Phrase:
-    from quorate.diagnose.yaml_map import did_you_mean
-
-    (kind, *_) = entry.names("kind", "kind", KINDS, needed=True)
-    pattern = entry.text("pattern", needed=True)
-    more = (entry.text(key) for key in ("over", "meaning", "advice", "risk", "command"))
-    routine, vague = (entry.text(key) == "true" for key in ("routine", "vague"))
-    phrase = Phrase(kind, pattern, software, servers, routine, vague, entry.texts("examples"), checked, *more)
+def _phrase(entry: Field, file: _PhraseFile, checked: bool) -> Phrase:
+    entry["kind"].names("kind", KINDS)
+    fields = {key: value.strip() if isinstance(value, str) else value for key, value in entry.value.items()}
+    fields["examples"] = tuple(example.value.strip() for example in entry["examples"].each())
+    phrase = Phrase(software=file.software, servers=listed(file.servers), is_own=checked, **fields)
+    pattern = phrase.pattern
     if not checked:
         return phrase
-    at = entry.get("pattern") or entry.node
+    at = entry["pattern"]
     if max(len(pattern), len(phrase.over)) > MAX_LENGTH:
-        raise entry.error(at, f"pattern is longer than {MAX_LENGTH} characters")
+        raise at.error(f"is longer than {MAX_LENGTH} characters")
     for name in _PLACE.findall(pattern):
         if name not in NAMES:
-            raise entry.error(at, f"pattern: there is no {{{name}}} ({did_you_mean(name, NAMES)})")
+            raise at.error(f"there is no {{{name}}} ({suggestion(name, NAMES)})")
     try:
         _ = phrase.regex, phrase.ending and phrase.ending.regex
     except re.error as error:
-        raise entry.error(at, f"pattern is not a regular expression: {error}") from None
+        raise at.error(f"is not a regular expression: {error}") from None
     if phrase.names_in("") is not None:
-        raise entry.error(at, "pattern matches every line, because it matches an empty one")
+        raise at.error("matches every line, because it matches an empty one")
     for example in phrase.examples:
         try:
             names = phrase.names_in(example)
         except SlowPatternError as error:
-            raise entry.error(at, str(error)) from None
+            raise at.error(str(error)) from None
         if names is None:
-            raise entry.error(at, f"pattern does not match its example: {example}")
+            raise at.error(f"does not match its example: {example}")
     return phrase

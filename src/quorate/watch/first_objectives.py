@@ -3,22 +3,23 @@
 from collections.abc import Iterable
 
 from quorate.audit.resources import SETS
+from quorate.errors import ConfigError
 from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.first_file import Candidate
-from quorate.monitoring.slo.objective import Availability, ObjectiveError
+from quorate.monitoring.slo.objective import Availability
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import UNKNOWN
 from quorate.watch.needs import members_needed, needs_of, software_of
 
 
 def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Candidate], list[str]]:
-    """Return the sets, and warnings. Raises ObjectiveError if there is none."""
+    """Return the sets, and warnings. Raises ConfigError if there is none."""
     sets = [obj for namespace in given.namespaces or (None,) for obj in given.list(SETS, namespace)]
     unread = [resource.text() for resource in given.unread if resource.resource == SETS]
     if not sets:
         where = f"namespace {', '.join(given.namespaces)}" if given.namespaces else given.source
         hint = ": name another with -n, or all with -A" if given.kind == "cluster" and given.namespaces else ""
-        raise ObjectiveError(unread[0] if unread else f"there is no StatefulSet in {where}{hint}")
+        raise ConfigError(unread[0] if unread else f"there is no StatefulSet in {where}{hint}")
     warnings = [*given.remarks, *unread]
     guessed = sorted({ref.namespace for ref in given.implicit if ref.kind == "StatefulSet"})
     if guessed and not is_namespace_given:

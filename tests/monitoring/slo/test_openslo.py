@@ -6,7 +6,8 @@ from typing import Any
 import pytest
 from tests.monitoring.slo.evaluation import evaluate, needs_promtool, read
 
-from quorate.monitoring.slo.objective import DAY, ObjectiveError
+from quorate.errors import ConfigError
+from quorate.monitoring.slo.objective import DAY
 from quorate.monitoring.slo.rules import slo_groups
 
 
@@ -155,11 +156,11 @@ def test_references_several_objectives_labels_and_disabled_alerts() -> None:
 def test_what_is_refused(old: str, new: str, message: str) -> None:
     text = json.dumps(slo("web", GOOD))
     assert old in text
-    with pytest.raises(ObjectiveError) as raised:
+    with pytest.raises(ConfigError) as raised:
         read(text.replace(old, new))
     assert message in str(raised.value)
 
 
 def test_a_slice_must_fit_the_shortest_window() -> None:
-    with pytest.raises(ObjectiveError, match="write 1m to 5m"):
+    with pytest.raises(ConfigError, match="write 1m to 5m"):
         read(json.dumps(slo("web", GOOD, "RatioTimeslices", timeSliceWindow="1h")))

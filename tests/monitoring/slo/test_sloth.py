@@ -3,10 +3,11 @@
 import pytest
 from tests.monitoring.slo.evaluation import read
 
+from quorate.errors import ConfigError
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.monitoring.slo.files import objectives_in
 from quorate.monitoring.slo.limits import target_problem, warnings_about
-from quorate.monitoring.slo.objective import DAY, DEFAULT, Availability, Events, Objective, ObjectiveError
+from quorate.monitoring.slo.objective import DAY, DEFAULT, Availability, Events, Objective
 from quorate.monitoring.slo.queries import availability_of
 from quorate.monitoring.slo.rules import slo_groups
 
@@ -57,7 +58,7 @@ def test_the_custom_resource_is_read_alike() -> None:
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ("objective:", "objektive:", "slos.yaml: slos[0].objektive: unknown field (did you mean objective?)"),
+        ("objective:", "objektive:", "slos.yaml:6: slos[0].objektive: unknown field (did you mean objective?)"),
         ("page_alert", "pageAlert", "alerting.pageAlert: unknown field (did you mean page_alert?)"),
         ("    objective: 99.5\n", "", "slos[0].objective: is missing: write a number"),
         ("99.5", "'99.5 %'", "write a number, not '99.5 %'"),
@@ -71,20 +72,20 @@ def test_the_custom_resource_is_read_alike() -> None:
         ("slos:", "slo_plugins: {chain: [{id: x}]}\nslos:", "slo_plugins: plugins are Go code"),
         ("{{ .window }}", "5m", "error_query: has no {{.window}}"),
         ("errors[", "errors{job={{.job}}}[", "the only placeholder is {{.window}}"),
-        ("sum(rate(errors", "sum((rate(errors", "a ) is missing"),
-        ("errors[", 'errors{a="b}[', 'a " has no partner'),
-        ("errors[", "errors{a=}[", "write a matcher"),
+        ("sum(rate(errors", "sum((rate(errors", "is no PromQL: unclosed left parenthesis"),
+        ("errors[", 'errors{a="b}[', "is no PromQL: unterminated quoted string"),
+        ("errors[", "errors{a=}[", "error_query: is no PromQL"),
         ("errors[", "requests[", "both queries are the same"),
         (
             "sum(rate(errors",
             "sum by (code) (rate(errors",
             "summed by (code) and their total by (), so they never match",
         ),
-        ("team: b", "a-b: c", "labels.a-b: Prometheus needs a name"),
+        ("team: b", "a-b: c", "labels.a-b: write a name of letters"),
         ("team: b", "slo: c", "set the label slo to shop-web, not c"),
         ("service: shop", "service: shop\nservice: shop", "slos.yaml:3: service is written twice"),
         ("service: shop", "service: [", "not YAML"),
-        (FILE, f"{FILE}---\n{FILE}", "slos.yaml:1 also has an objective shop-web"),
+        (FILE, f"{FILE}---\n{FILE}", "slos.yaml:5 also has an objective shop-web"),
         (FILE, "# nothing\n", "it is empty"),
         (FILE, "apiVersion: v1\nkind: Pod\n", "is neither Sloth's prometheus/v1 nor OpenSLO"),
         (FILE, "text\n", "is neither"),
@@ -93,7 +94,7 @@ def test_the_custom_resource_is_read_alike() -> None:
 )
 def test_what_is_refused(old: str, new: str, message: str) -> None:
     assert old in FILE
-    with pytest.raises(ObjectiveError) as raised:
+    with pytest.raises(ConfigError) as raised:
         read(FILE.replace(old, new))
     assert message in str(raised.value) and "\n" not in str(raised.value)
 

@@ -1,6 +1,5 @@
 """The functions that Kubernetes adds: regex, URLs, quantities, addresses, named formats, semantic versions."""
 
-import re
 from collections.abc import Callable
 from fractions import Fraction
 from typing import Any
@@ -24,7 +23,7 @@ URL, QUANTITY, FORMAT = "kubernetes.URL", "kubernetes.Quantity", "kubernetes.Nam
 Row = tuple[str, str, Callable[..., Any]]
 
 
-def _regexp(pattern: str) -> re.Pattern[str]:
+def _regexp(pattern: str) -> Any:
     try:
         return compile_regexp(pattern)
     except ValueError as error:

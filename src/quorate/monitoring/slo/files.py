@@ -2,47 +2,40 @@
 
 from collections.abc import Iterable, Iterator
 
+from quorate.errors import ConfigError
 from quorate.kube.clock import Duration
-from quorate.kube.go_yaml import YamlError
-from quorate.kube.yaml_documents import documents
-from quorate.monitoring.slo.fields import Field
+from quorate.kube.config import Field, documents
 from quorate.monitoring.slo.limits import period_problem
-from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective, ObjectiveError
+from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
 from quorate.monitoring.slo.openslo import read_openslo
 from quorate.monitoring.slo.sloth import read_sloth
 
 
 def objectives_in(files: Iterable[tuple[str, str]], period: Duration | None = None) -> tuple[Objective, ...]:
-    """Return the objectives of these (name, text). `period` is for those whose file has none. Raises ObjectiveError."""
+    """Return the objectives of these (name, text). `period` is for those whose file has none. Raises ConfigError."""
     period = DEFAULT_PERIOD if period is None else period
     if problem := period_problem(period):
-        raise ObjectiveError(problem)
+        raise ConfigError(problem)
     every = [document for name, text in files for document in _documents(name, text)]
     places: dict[str, Field] = {}
     out = []
     for document in every:
         for place, objective in _read(document, every, period):
             if first := places.get(objective.name):
-                raise place.error(f"{first.file} also has an objective {objective.name}: rename one of them")
+                raise place.error(f"{first.place} also has an objective {objective.name}: rename one of them")
             _check_labels(place, objective)
             places[objective.name] = place
             out.append(objective)
     if every and not out:
-        raise ObjectiveError(f"{every[0].file}: there is no document of kind SLO: also give the file that has it")
+        raise ConfigError(f"{every[0].file}: there is no document of kind SLO: also give the file that has it")
     return tuple(out)
 
 
 def _documents(name: str, text: str) -> Iterator[Field]:
-    try:
-        read = list(documents(text))
-    except YamlError as error:
-        raise ObjectiveError(f"{name}{f':{error.line}' if error.line else ''}: not YAML: {error}") from None
+    read = documents(text, name)
     if not read:
-        raise ObjectiveError(f"{name}: it is empty; `quorate watch init` writes a file of objectives")
-    for document in read:
-        for line, key in document.duplicates:
-            raise ObjectiveError(f"{name}:{line}: {key} is written twice: remove one")
-        field = Field(document.value, f"{name}:{document.line}" if len(read) > 1 else name)
+        raise ConfigError(f"{name}: it is empty; `quorate watch init` writes a file of objectives")
+    for field in read:
         if isinstance(field.value, dict) and field.value.get("kind") == "List":
             yield from field["items"].items()
         else:

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 from typing import Literal
 
-from quorate.errors import QuorateError
 from quorate.kube.clock import HOUR, Duration
 
 DAY = 24 * HOUR
@@ -14,10 +13,6 @@ Needs = Literal["majority", "one"]
 Pairs = tuple[tuple[str, str], ...]
 """Labels or annotations."""
 BURN_ALERT = "QuorateErrorBudgetBurn"
-
-
-class ObjectiveError(QuorateError):
-    """An objective cannot be used. The message says where, why and what to do, in one line."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,12 +5,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from quorate.kube.clock import Duration
+from quorate.kube.config import Field, Text
 from quorate.monitoring.promql import duration
-from quorate.monitoring.slo.fields import Field
 from quorate.monitoring.slo.limits import period_problem, target_problem
 from quorate.monitoring.slo.objective import DAY, Objective, Ratio
 from quorate.monitoring.slo.openslo_indicator import alpha_indicator, indicator_of, referenced
-from quorate.monitoring.slo.queries import availability_of
+from quorate.monitoring.slo.queries import Name, Number, availability_of, label_pairs
 
 V1, V1_ALPHA = "openslo/v1", "openslo/v1alpha"
 KINDS = ("SLO", "SLI", "DataSource", "Service", "AlertPolicy", "AlertCondition", "AlertNotificationTarget")
@@ -20,7 +20,7 @@ _OBJECTIVE_FIELDS = ("displayName", "op", "value", "target", "timeSliceTarget")
 
 
 def read_openslo(document: Field, every: Sequence[Field], period: Duration) -> Iterator[tuple[Field, Objective]]:
-    """Yield each objective of an SLO with its place; nothing for other kinds. Raises ObjectiveError.
+    """Yield each objective of an SLO with its place; nothing for other kinds. Raises ConfigError.
 
     every   the documents of all files, for references
     """
@@ -38,7 +38,7 @@ def read_openslo(document: Field, every: Sequence[Field], period: Duration) -> I
     if spec["alertPolicies"].value:
         warnings.append("its alertPolicies are not read: it has the usual page and ticket")
     common = Objective(
-        metadata["name"].name(),
+        metadata["name"].read(Name),
         period=_period(spec["timeWindows" if is_alpha else "timeWindow"], is_alpha) or period,
         pages=_is_on(metadata["annotations"][PAGE]),
         tickets=_is_on(metadata["annotations"][TICKET]),
@@ -81,7 +81,7 @@ def _refuse_composite(entry: Field) -> None:
 
 
 def _percent(target: Field, key: str) -> float:
-    number = target.number()
+    number = target.read(Number)
     if key == "target" and number > 1:
         raise target.error(f"is a share of 1: write {number / 100:.10g}, or targetPercent")
     return round(number * 100, 10) if key == "target" else number
@@ -96,14 +96,14 @@ def _is_on(annotation: Field) -> bool:
 def _labels(labels: Field) -> tuple[tuple[tuple[str, str], ...], list[str]]:
     """Return the labels for Prometheus, with "_" for what it does not allow in a name, and warnings."""
     if not isinstance(labels.value, dict):
-        return tuple(labels.pairs().items()), []
+        return tuple(label_pairs(labels).items()), []
     plain = {
         key: value[0] if isinstance(value, list) and len(value) == 1 else value for key, value in labels.value.items()
     }
     several = [key for key, value in plain.items() if isinstance(value, list)]
     kept = {re.sub(r"\W", "_", key): value for key, value in plain.items() if key not in several}
     warnings = [f"the label {key} is left out: a label of Prometheus has one value" for key in several]
-    return tuple(replace(labels, value=kept).pairs().items()), warnings
+    return tuple(label_pairs(replace(labels, value=kept)).items()), warnings
 
 
 def _period(windows: Field, is_alpha: bool) -> Duration | None:
@@ -113,14 +113,14 @@ def _period(windows: Field, is_alpha: bool) -> Duration | None:
     if more:
         raise more[0].error("an SLO has one time window")
     window.only(*(("unit", "count") if is_alpha else ("duration",)), "isRolling", "calendar")
-    if window["calendar"].is_set or (window["isRolling"].is_set and not window["isRolling"].flag()):
+    if window["calendar"].is_set or (window["isRolling"].is_set and not window["isRolling"].read(bool | None)):
         raise window.error("rules cannot look back to a date of the calendar: write isRolling: true, without calendar")
     if is_alpha:
         period = round(
-            window["count"].number() * DAY * (7 if window["unit"].choice("Day", "Week", "day") == "Week" else 1)
+            window["count"].read(Number) * DAY * (7 if window["unit"].choice("Day", "Week", "day") == "Week" else 1)
         )
-    elif re.fullmatch(r"\d{1,6}[mhdw]", window["duration"].text()):
-        period = duration(window["duration"].text())
+    elif re.fullmatch(r"\d{1,6}[mhdw]", window["duration"].read(Text).strip()):
+        period = duration(window["duration"].read(Text).strip())
     else:
         raise window["duration"].error("write days or weeks, like 30d or 4w; months and quarters have no fixed length")
     if problem := period_problem(period):

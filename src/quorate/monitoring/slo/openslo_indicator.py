@@ -4,12 +4,12 @@ import re
 from collections.abc import Sequence
 
 from quorate.kube.clock import MINUTE, Duration
+from quorate.kube.config import Field, Text, suggestion
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.monitoring.promql import duration, selectors, words
-from quorate.monitoring.slo.fields import Field, suggestion
+from quorate.monitoring.promql import duration, functions, selectors
 from quorate.monitoring.slo.measures import ByQuery, summed
 from quorate.monitoring.slo.objective import Indicator, Ratio, Sampled
-from quorate.monitoring.slo.queries import WINDOW, availability_of, enclosed, events_of, read_query
+from quorate.monitoring.slo.queries import WINDOW, Number, availability_of, enclosed, events_of, read_query
 
 _RATIO_FIELDS = ("counter", "good", "bad", "total", "raw", "rawType")
 _VIOLATES = {"lt": ">=", "lte": ">", "gt": "<=", "gte": "<"}
@@ -19,7 +19,7 @@ _SUM = lazy_regex(rf"(sum{_BY}\s*\()\s*({_SELECTOR})\s*(\){_BY})")
 
 
 def indicator_of(sli: Field, method: Field, entry: Field, every: Sequence[Field]) -> tuple[Indicator, tuple[str, ...]]:
-    """Return the indicator for one objective, and warnings. `method` is the budgetingMethod. Raises ObjectiveError."""
+    """Return the indicator for one objective, and warnings. `method` is the budgetingMethod. Raises ConfigError."""
     kind = sli.only("description", "ratioMetric", "thresholdMetric").one_of("ratioMetric", "thresholdMetric")
     metric = sli[kind]
     indicator: Indicator
@@ -37,11 +37,11 @@ def indicator_of(sli: Field, method: Field, entry: Field, every: Sequence[Field]
         indicator = _events(metric, first, total, counts_good=counted == "good")
     if method.choice("Occurrences", "Timeslices", "RatioTimeslices") == "Occurrences":
         return indicator, warnings
-    return _sliced(indicator, entry, method.text() == "Timeslices"), ()
+    return _sliced(indicator, entry, method.read(Text).strip() == "Timeslices"), ()
 
 
 def alpha_indicator(entry: Field) -> Indicator:
-    """Return the indicator of an objective of v1alpha. Raises ObjectiveError."""
+    """Return the indicator of an objective of v1alpha. Raises ConfigError."""
     ratio = entry["ratioMetrics"].only("good", "total", "counter", "incremental")
     if not ratio.is_set:
         raise ratio.error("is missing, and nothing else of v1alpha is read: convert the file to openslo/v1")
@@ -54,10 +54,10 @@ def alpha_indicator(entry: Field) -> Indicator:
 
 
 def referenced(reference: Field, kind: str, every: Sequence[Field]) -> Field:
-    """Return the document of this kind that the field names. Raises ObjectiveError unless there is exactly one."""
+    """Return the document of this kind that the field names. Raises ConfigError unless there is exactly one."""
     candidates = [d for d in every if isinstance(d.value, dict) and d.value.get("kind") == kind]
-    names = [document["metadata"]["name"].text() for document in candidates]
-    name = reference.text()
+    names = [document["metadata"]["name"].read(Text).strip() for document in candidates]
+    name = reference.read(Text).strip()
     if name not in names:
         raise reference.error(f"no {kind} is named {name} in the files given ({suggestion(name, names)})")
     if names.count(name) > 1:
@@ -76,8 +76,10 @@ def _query_field(metric: Field, every: Sequence[Field]) -> Field:
 
 
 def _check_source(kind: Field, *also: str) -> None:
-    if kind.text().lower() not in ("prometheus", "thanos", "mimir", "cortex", "victoriametrics", *also):
-        raise kind.error(f"rules for Prometheus cannot query {kind.text()}: write Prometheus, and the query in PromQL")
+    if kind.read(Text).strip().lower() not in ("prometheus", "thanos", "mimir", "cortex", "victoriametrics", *also):
+        raise kind.error(
+            f"rules for Prometheus cannot query {kind.read(Text).strip()}: write Prometheus, and the query in PromQL"
+        )
 
 
 def _count(field: Field, counter: Field) -> str:
@@ -85,11 +87,11 @@ def _count(field: Field, counter: Field) -> str:
     query = read_query(field, needs_window=False)
     if WINDOW in query:
         return query
-    is_rate = not {"rate", "irate", "increase"}.isdisjoint(words(query))
+    is_rate = not {"rate", "irate", "increase"}.isdisjoint(functions(query))
     is_counter = any(selector.metric.endswith(("_total", "_count", "_bucket")) for selector in selectors(query))
     if is_counter and not is_rate and not counter.is_set:
         raise counter.error("is missing, and the query seems to read a counter: write true or false")
-    if is_rate or not counter.flag():
+    if is_rate or not counter.read(bool | None):
         return query
     if re.fullmatch(_SELECTOR, query):
         return f"sum(rate({query}[{WINDOW}]))"
@@ -119,7 +121,7 @@ def _threshold(field: Field, entry: Field) -> Sampled:
     query = read_query(field, needs_window=False)
     if WINDOW in query:
         raise field.error(f"each sample is compared with the threshold: write a fixed range, like [5m], for {WINDOW}")
-    violates = f"{_VIOLATES[entry['op'].choice(*_VIOLATES)]} bool {entry['value'].number()!r}"
+    violates = f"{_VIOLATES[entry['op'].choice(*_VIOLATES)]} bool {entry['value'].read(Number)!r}"
     return Sampled(Ratio(f"({enclosed(query)} >= -Inf) {violates}"), query)
 
 
@@ -133,7 +135,7 @@ def _sliced(indicator: Indicator, entry: Field, is_all_or_nothing: bool) -> Samp
         measure = ByQuery(indicator)
     ratio = measure.error_ratio(_slice(entry["timeSliceWindow"]))
     if is_all_or_nothing:
-        target = entry["timeSliceTarget"].number()
+        target = entry["timeSliceTarget"].read(Number)
         if not 0 < target <= 1:
             raise entry["timeSliceTarget"].error("write a share above 0 and up to 1, like 0.95")
         # A slice that just meets its target must not fail by a rounding error.
@@ -142,7 +144,7 @@ def _sliced(indicator: Indicator, entry: Field, is_all_or_nothing: bool) -> Samp
 
 
 def _slice(field: Field) -> Duration:
-    text = f"{field.value}m" if isinstance(field.value, int) else field.text()
+    text = f"{field.value}m" if isinstance(field.value, int) else field.read(Text).strip()
     if not re.fullmatch(r"\d{1,6}m", text) or not MINUTE <= duration(text) <= 5 * MINUTE:
         raise field.error("write 1m to 5m: the shortest window of the alerts has 5 minutes and must hold a slice")
     return duration(text)

@@ -1,38 +1,48 @@
 """The queries of an indicator: what is refused in them, and which ones are the availability of a StatefulSet."""
 
 import re
+from typing import Annotated
 
-from quorate.monitoring.promql import selectors, words
+from msgspec import Meta
+
+from quorate.kube.clock import MINUTE
+from quorate.kube.config import Field, Text
+from quorate.monitoring.promql import functions, is_plain_call, parse, selectors, summed_by, windows
 from quorate.monitoring.recording import WITHOUT_MEMBER, WITHOUT_QUORUM, quoted
-from quorate.monitoring.slo.fields import Field
 from quorate.monitoring.slo.objective import Availability, Events, Needs
 
 WINDOW = "{{.window}}"
 METRIC_OF: dict[Needs, str] = {"majority": WITHOUT_QUORUM, "one": WITHOUT_MEMBER}
-_CLOSING = {"(": ")", "{": "}"}
+Name = Annotated[
+    str,
+    Meta(pattern=r"(?a)^[A-Za-z0-9]([-\w.]*[A-Za-z0-9])?\Z", description="a name of letters, digits, '-', '_' and '.'"),
+]
+Number = Annotated[float, Meta(gt=-1e100, lt=1e100)]
+_Label = Annotated[
+    str, Meta(pattern=r"(?a)^(?!__)[A-Za-z_]\w*\Z", description="a name of letters, digits and '_' for Prometheus")
+]
+_MARK = 1234 * MINUTE
+"""A window that no query has by itself."""
+
+
+def label_pairs(field: Field) -> dict[str, str]:
+    """Return labels or annotations for Prometheus. Raises ConfigError."""
+    pairs = field.read(dict[_Label, Annotated[str | bool | int | float, Meta(description="a text")]] | None) or {}
+    return {key: str(value).lower() if isinstance(value, bool) else str(value) for key, value in pairs.items()}
 
 
 def read_query(field: Field, *, needs_window: bool = True) -> str:
-    """Return the query, with the placeholder in one spelling. Raises ObjectiveError for what is plainly no PromQL."""
-    query = re.sub(r"\{\{-?\s*\.window\s*-?}}", WINDOW, field.text())
-    tokens = words(over(query, "5m"))
-    if "{ {" in " ".join(token for token in tokens if token[0] not in "\"'`"):
-        raise field.error(f"the only placeholder is {WINDOW}")
-    if needs_window and tokens == words(over(query, "1h")):
-        raise field.error(f"has no {WINDOW}: write it as the range, like rate(requests_total[{WINDOW}])")
-    expected: list[str] = []
-    for token in tokens:
-        if token in _CLOSING:
-            expected.append(_CLOSING[token])
-        elif token in (")", "}", "[", "]", '"', "'", "`") and (not expected or expected.pop() != token):
-            raise field.error(f"is no PromQL: a {token} has no partner")
-    if expected:
-        raise field.error(f"is no PromQL: a {expected[-1]} is missing")
+    """Return the query, with the placeholder in one spelling. Raises ConfigError for what is plainly no PromQL."""
+    query = re.sub(r"\{\{-?\s*\.window\s*-?}}", WINDOW, field.read(Text).strip())
     try:
-        is_constant = not selectors(over(query, "5m"))
-    except IndexError:
-        raise field.error('is no PromQL: write a matcher like {label="value"}') from None
-    if is_constant and needs_window:
+        parse(over(query, "5m"))
+    except ValueError as error:
+        raise field.error(
+            f"the only placeholder is {WINDOW}" if "{{" in over(query, "") else f"is no PromQL: {error}"
+        ) from None
+    if needs_window and _MARK not in windows(over(query, "1234m")):
+        raise field.error(f"has no {WINDOW}: write it as the range, like rate(requests_total[{WINDOW}])")
+    if needs_window and not selectors(over(query, "5m")):
         raise field.error("reads no metric")
     return query
 
@@ -47,30 +57,14 @@ def enclosed(query: str) -> str:
 
 
 def events_of(place: Field, counted: str, total: str, *, counts_good: bool = False) -> Events:
-    """Raises ObjectiveError if the two are summed by different labels: Prometheus would never divide one by the other."""
-    first, second = _summed_by(counted), _summed_by(total)
+    """Raises ConfigError if the two are summed by different labels: Prometheus would never divide one by the other."""
+    first, second = summed_by(over(counted, "5m")), summed_by(over(total, "5m"))
     if first is not None and second is not None and first != second:
         by = [f"by ({', '.join(sorted(labels))})" for labels in (first, second)]
         raise place.error(
             f"the events are summed {by[0]} and their total {by[1]}, so they never match: use the same labels"
         )
     return Events(counted, total, counts_good)
-
-
-def _summed_by(query: str) -> frozenset[str] | None:
-    """Return the labels of a query that is one sum; None for any other."""
-    outer, depth = [], 0
-    tokens = words(over(query, "5m"))
-    for i, token in enumerate(tokens):
-        depth -= token == ")"
-        if depth == 0:
-            outer.append((i, token.lower()))
-        depth += token == "("
-    shape = "".join(token for _, token in outer)
-    if shape not in ("sum()", "sumby()()", "sum()by()"):
-        return None
-    by = next((i for i, token in outer if token == "by"), None)
-    return frozenset() if by is None else frozenset(tokens[by + 2 : tokens.index(")", by)]) - {","}
 
 
 def selector_of(availability: Availability) -> str:
@@ -86,9 +80,9 @@ def query_of(availability: Availability) -> str:
 def availability_of(query: str) -> Availability | None:
     """Recognise what `query_of` writes, with any spaces, comments, quotes, parentheses and order of the matchers."""
     expr = over(query, "1234m")
-    shape = re.sub(r"\{.*}", "", "".join(words(expr))).replace(" ", "")
     read = selectors(expr)
-    if len(read) != 1 or not re.fullmatch(r"\(*avg_over_time\(+[\w:]*\[1234m]\)+", shape):
+    is_average = functions(expr) == {"avg_over_time"} and windows(expr) == (_MARK,)
+    if len(read) != 1 or not is_average or not is_plain_call(expr):
         return None
     needs = next((needs for needs, metric in METRIC_OF.items() if metric == read[0].metric), None)
     match needs, sorted(read[0].matchers):

@@ -5,17 +5,17 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from quorate.kube.clock import Duration
-from quorate.monitoring.slo.fields import Field
+from quorate.kube.config import Field
 from quorate.monitoring.slo.limits import target_problem
 from quorate.monitoring.slo.objective import BURN_ALERT, AlertText, Events, Objective, Ratio
-from quorate.monitoring.slo.queries import availability_of, events_of, read_query
+from quorate.monitoring.slo.queries import Name, Number, availability_of, events_of, label_pairs, read_query
 
 Spelling = Callable[[str], str]
 """From the name of a field in prometheus/v1 to its name in the document."""
 
 
 def read_sloth(document: Field, period: Duration) -> Iterator[tuple[Field, Objective]]:
-    """Yield each objective with its place. It is named SERVICE-NAME, like Sloth's `sloth_id`. Raises ObjectiveError."""
+    """Yield each objective with its place. It is named SERVICE-NAME, like Sloth's `sloth_id`. Raises ConfigError."""
     spelled: Spelling = str
     if document["apiVersion"].is_set:
         document["apiVersion"].choice("sloth.slok.dev/v1")
@@ -46,14 +46,14 @@ def _objective(spec: Field, slo: Field, period: Duration, spelled: Spelling) -> 
     alerting = slo["alerting"].only("name", "labels", "annotations", page_key, ticket_key)
     page, ticket = (alerting[key].only("disable", "labels", "annotations") for key in (page_key, ticket_key))
     objective = Objective(
-        f"{spec['service'].name()}-{slo['name'].name()}",
-        slo["objective"].number(),
+        f"{spec['service'].read(Name)}-{slo['name'].read(Name)}",
+        slo["objective"].read(Number),
         period,
-        pages=not page["disable"].flag(),
-        tickets=not ticket["disable"].flag(),
+        pages=not page["disable"].read(bool | None),
+        tickets=not ticket["disable"].read(bool | None),
         indicator=indicator,
-        labels=tuple((spec["labels"].pairs() | slo["labels"].pairs()).items()),
-        alert=alerting["name"].text(BURN_ALERT),
+        labels=tuple((label_pairs(spec["labels"]) | label_pairs(slo["labels"])).items()),
+        alert=alerting["name"].read(str | None) or BURN_ALERT,
         page=_alert_text(alerting, page),
         ticket=_alert_text(alerting, ticket),
     )
@@ -81,5 +81,7 @@ def _indicator(sli: Field, spelled: Spelling) -> Events | Ratio:
 
 
 def _alert_text(shared: Field, own: Field) -> AlertText:
-    labels, annotations = (tuple((shared[key].pairs() | own[key].pairs()).items()) for key in ("labels", "annotations"))
+    labels, annotations = (
+        tuple((label_pairs(shared[key]) | label_pairs(own[key])).items()) for key in ("labels", "annotations")
+    )
     return AlertText(labels, annotations)

@@ -6,6 +6,7 @@ from typing import Any
 
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import parse_steps
+from quorate.kube.config import Field
 from quorate.model.workload import title_of
 from quorate.rehearse.experiments import chaos_mesh, chaos_toolkit, krkn, litmus
 from quorate.rehearse.experiments.faults import Experiment, steps_of
@@ -82,5 +83,7 @@ def _drills(experiment: Experiment, stateful_sets: Sequence[Obj]) -> list[Drill]
     for steps, titles in workloads.values():
         name = experiment.name if len(workloads) == 1 else f"{experiment.name}/{min(titles)}"
         about = f"The experiment {experiment.name} of {experiment.source}."
-        out.append(Drill(name, about, False, parse_steps(list(steps)), rank=RANK, workloads=frozenset(titles)))
+        out.append(
+            Drill(name, about, False, parse_steps(Field(list(steps), "")), rank=RANK, workloads=frozenset(titles))
+        )
     return out

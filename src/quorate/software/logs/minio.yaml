@@ -18,8 +18,6 @@ phrases:
   pattern: 'XMinioStorageFull|Storage backend has reached its minimum free drive threshold'
   examples: 'Storage backend has reached its minimum free drive threshold. Please delete a few objects to proceed.'
 - kind: no-leader
-  pattern: '(?:Read|Write) (?:quorum|failed\. Insufficient number of (?:drives|disks) online)|Waiting for a minimum of \d+ (?:drives|disks) to come online'
-  examples: 'Waiting for a minimum of 2 drives to come online (elapsed 30s)'
   pattern: '(?:Read|Write) (?:quorum|failed\. Insufficient number of drives online)'
   examples: 'Write failed. Insufficient number of drives online'
 - kind: not-permitted

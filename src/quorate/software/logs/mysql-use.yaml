@@ -138,6 +138,7 @@ phrases:
   meaning: 'it is started as root, which MySQL refuses'
   advice: 'Set runAsUser to the user of the image (999 in the official ones, 1001 in those of Bitnami and Percona), with fsGroup alike; or leave command out, so that the script of the image changes the user'
   examples: '[ERROR] Fatal error: Please read "Security" section of the manual to find out how to run mysqld as root!'
+- kind: invalid-setting
   pattern: 'Error while setting value ''(?P<value>[^'']*)'' to ''{variable}'''
   meaning: 'a setting ({variable}) has a value that the server does not take ({value})'
   advice: 'Correct the setting ({variable}) in the configuration or the arguments of the server. Sizes take K, M or G; some values are gone in newer versions, such as NO_AUTO_CREATE_USER of sql_mode'

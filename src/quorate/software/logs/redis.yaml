@@ -28,7 +28,6 @@ phrases:
   pattern: "OOM command not allowed when used memory > 'maxmemory'"
   examples: "OOM command not allowed when used memory > 'maxmemory'."
 - kind: no-leader
-  pattern: 'CLUSTERDOWN|MASTERDOWN Link with MASTER is down|No master found for|All sentinels (?:are unreachable|down, cannot determine)'
   pattern: 'CLUSTERDOWN (?!Hash slot not served)|MASTERDOWN Link with MASTER is down|No master found for|All sentinels are unreachable'
   examples: ['CLUSTERDOWN The cluster is down', 'redis.sentinel.MasterNotFoundError: No master found for ''mymaster''']
 - kind: refused

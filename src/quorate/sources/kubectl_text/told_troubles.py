@@ -9,15 +9,11 @@ troubles  [{name, all: [...], none: [...], title, text, advice, command, risk, e
 """
 
 import re
-from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
-from typing import TYPE_CHECKING
 
+from quorate.kube.config import Section, Text, Texts, document, listed
 from quorate.kube.lazy_regex import lazy_regex
-
-if TYPE_CHECKING:
-    from quorate.diagnose.yaml_map import YamlMap
 
 FOLDER = Path(__file__).with_name("told")
 LONGEST = 20_000
@@ -25,33 +21,31 @@ LONGEST = 20_000
 SHORT = 4000
 """Characters of a text in which all that is shown belongs together."""
 _SENTENCE = lazy_regex(r"(?:[#>*-]+ )?[A-Za-z][A-Za-z']*,?(?: [^\s=]+){4}")
-KEYS = ("name", "all", "none", "title", "text", "advice", "command", "risk", "example")
 
 
-@dataclass(frozen=True, slots=True)
-class ToldTrouble:
-    name: str
-    all: tuple[re.Pattern[str], ...]
-    none: tuple[re.Pattern[str], ...]
-    title: str
-    text: str
-    advice: str
-    command: str
-    risk: str
-    example: str
+class ToldTrouble(Section):
+    name: Text
+    all: Texts
+    none: Texts = ()
+    title: str = ""
+    text: str = ""
+    advice: str = ""
+    command: str = ""
+    risk: str = ""
+    example: str = ""
 
     def told_in(self, text: str) -> tuple[str, ...]:
         """Return the parts of a text that tell it, one for each expression; none if the text does not."""
         found = []
-        for pattern in self.all:
-            match = pattern.search(text)
+        for pattern in listed(self.all):
+            match = _search(pattern, text)
             if match is None:
                 return ()
             found.append(" ".join(match[0].split()))
-        if any(pattern.search(text) for pattern in self.none):
+        if any(_search(pattern, text) for pattern in listed(self.none)):
             return ()
         # In pages of output each common word stands somewhere.
-        is_told = len(found) == 1 or len(text) <= SHORT or any(p.search(_sentences(text)) for p in self.all)
+        is_told = len(found) == 1 or len(text) <= SHORT or any(_search(p, _sentences(text)) for p in listed(self.all))
         return tuple(found) if is_told else ()
 
 
@@ -62,17 +56,12 @@ def _sentences(text: str) -> str:
 
 @lru_cache(maxsize=1)
 def troubles() -> tuple[ToldTrouble, ...]:
-    from quorate.diagnose.yaml_map import read_map
-
-    files = sorted(FOLDER.glob("*.yaml"))
-    tops = [read_map(f.read_bytes(), str(f), "a file of troubles", ("troubles",)) for f in files]
-    return tuple(_trouble(entry) for top in tops for entry in top.each("troubles", "a trouble", KEYS))
+    files = (document(file.read_bytes(), str(file)) for file in sorted(FOLDER.glob("*.yaml")))
+    return tuple(trouble for file in files for trouble in file["troubles"].read(list[ToldTrouble]))
 
 
-def _trouble(entry: "YamlMap") -> ToldTrouble:
-    wanted, unwanted = (tuple(lazy_regex(p, re.I | re.M) for p in entry.texts(key)) for key in ("all", "none"))
-    title, text, advice, command, risk, example = (entry.text(key) for key in KEYS[3:])
-    return ToldTrouble(entry.text("name", needed=True), wanted, unwanted, title, text, advice, command, risk, example)
+def _search(pattern: str, text: str) -> re.Match[str] | None:
+    return re.search(pattern.strip(), text, re.I | re.M)
 
 
 @lru_cache(maxsize=4)

@@ -1,15 +1,16 @@
 """In which drills a rule must fire, and how soon: from its annotations, or from a file."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from importlib import resources
-from typing import Any
+from typing import Annotated
 
-from quorate.errors import QuorateError
-from quorate.kube import go_yaml
+from msgspec import Meta
+
+from quorate.errors import ConfigError
 from quorate.kube.clock import SECOND
-from quorate.kube.times import parse_duration
+from quorate.kube.config import Field, Texts, document, listed
 from quorate.watch.alert_tests.drills import alert_drills
 from quorate.watch.alert_tests.rule import AlertRule
 
@@ -17,7 +18,7 @@ DRILL, WITHIN = "quorate_drill", "quorate_within"
 """Annotations of a rule. Prometheus 2 refuses names with dots or slashes."""
 
 
-class AlertTestError(QuorateError):
+class AlertTestError(ConfigError):
     """The rules cannot be tested as they were given. The message says where and why, in one line."""
 
 
@@ -39,23 +40,19 @@ def check_drill(name: str, source: str) -> None:
 
 
 def annotated(rule: AlertRule) -> Expectation | None:
-    """Raises AlertTestError."""
+    """Raises ConfigError."""
     annotations = rule.definition.body.get("annotations") or {}
     if DRILL not in annotations and WITHIN not in annotations:
         return None
     entry = {"drill": annotations.get(DRILL), "within": annotations.get(WITHIN)}
-    return _expectation(entry, f"{rule.definition.source}: {rule.name}")
+    return _expectation(Field(entry, f"{rule.definition.source}: {rule.name}"))
 
 
 def parse_expectations(text: str, source: str) -> dict[str, Expectation]:
-    """Read lines such as "MyAlert: {drill: node-crash, within: 10m}". Raises AlertTestError."""
-    try:
-        data = go_yaml.load(text)
-    except go_yaml.YamlError as error:
-        raise AlertTestError(f"{source}{f':{error.line}' if error.line else ''}: {error}") from None
-    if not isinstance(data, dict):
-        raise AlertTestError(f"{source}: expected lines such as MyAlert: {{drill: node-crash, within: 10m}}")
-    return {name: _expectation(entry, f"{source}: {name}") for name, entry in data.items()}
+    """Read lines such as "MyAlert: {drill: node-crash, within: 10m}". Raises ConfigError."""
+    file = document(text, source)
+    names = file.read(Annotated[dict, Meta(description="lines such as MyAlert: {drill: node-crash, within: 10m}")])
+    return {name: _expectation(file[name]) for name in names}
 
 
 def our_expectations() -> dict[str, Expectation]:
@@ -72,18 +69,13 @@ def check_names(names: Iterable[str], known: Sequence[str], source: str) -> None
             raise AlertTestError(f"{source}: no alert is named {name}{hint}")
 
 
-def _expectation(entry: Any, source: str) -> Expectation:
-    entry = entry if isinstance(entry, dict) else {"drill": entry}
-    if unknown := sorted(entry.keys() - {"drill", "within"}):
-        raise AlertTestError(f"{source}: unknown field {unknown[0]}: there are drill and within")
-    given = entry.get("drill") or ""
-    drills = tuple(map(str, given)) if isinstance(given, list) else tuple(str(given).replace(",", " ").split())
+def _expectation(entry: Field) -> Expectation:
+    entry = (
+        entry.only("drill", "within") if isinstance(entry.value, dict) else replace(entry, value={"drill": entry.value})
+    )
+    drills = " ".join(listed(entry["drill"].read(Texts | None) or ())).replace(",", " ").split()
     if not drills:
-        raise AlertTestError(f"{source}: name the drill in which it must fire; quorate watch test --list shows them")
+        raise entry.error("name the drill in which it must fire; quorate watch test --list shows them")
     for name in drills:
-        check_drill(name, source)
-    try:
-        within = entry.get("within")
-        return Expectation(drills, None if within is None else parse_duration(str(within)) // SECOND)
-    except ValueError as error:
-        raise AlertTestError(f"{source}: {error}") from None
+        check_drill(name, entry.place)
+    return Expectation(tuple(drills), entry["within"].duration(0) // SECOND if entry["within"].is_set else None)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.monitoring.promql import Selector, duration, lookback, required_selectors, selectors, windows
+from quorate.monitoring.promql import Selector, duration, lookback, selectors, windows
 from quorate.simulator.runtime.plan import Obj
 from quorate.watch.alert_tests.series import SCRAPE, accepts
 
@@ -81,7 +81,7 @@ class AlertRule:
     @property
     def required(self) -> tuple[Selector, ...]:
         """The selectors, also of recorded series, that do not only take series away."""
-        return tuple(s for d in self.definitions for s in required_selectors(d.expr))
+        return tuple(s for d in self.definitions for s in selectors(d.expr, only_required=True))
 
     @property
     def counts_samples(self) -> bool:

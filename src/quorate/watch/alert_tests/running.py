@@ -9,10 +9,10 @@ from pathlib import Path
 
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.ports import RehearsalError
+from quorate.errors import ConfigError
 from quorate.model.manifests import Manifest
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool, PromtoolError
-from quorate.monitoring.slo.objective import ObjectiveError
 from quorate.monitoring.slo.rules import all_groups
 from quorate.rehearse.rehearsing import prepare
 from quorate.simulator.runtime.plan import Obj
@@ -77,7 +77,7 @@ def read_suite(selection: Selection, *, is_built_in: bool = True) -> Suite:
             documents.append((OURS, all_groups(read_objectives(selection.objectives))))
         documents += [(document.source, document.groups) for document in read_rules(selection.rules)]
         Promtool().check(documents)
-    except (ObjectiveError, PromtoolError, RuleFileError) as error:
+    except (ConfigError, PromtoolError, RuleFileError) as error:
         raise AlertTestError(str(error)) from None
     definitions = definitions_of(documents)
     rules = alert_rules(definitions)
