@@ -1,4 +1,4 @@
-"""Write docs/checks.md: each check of the audit, from its own file.
+"""Write docs/checks.md: each check of the audit, from its declaration.
 
 python tools/make_checks.py
 """
@@ -6,16 +6,17 @@ python tools/make_checks.py
 from collections.abc import Iterator
 from pathlib import Path
 
-from quorate.audit.finding import SEVERITIES
-from quorate.checks import Check, load
+from quorate.checks import load
+from quorate.checks.check import Check
 from quorate.diagnose.causes import load as load_causes
+from quorate.model.finding import SEVERITIES
 
 ROOT = Path(__file__).parent.parent
 PAGE = ROOT / "docs" / "checks.md"
 INTRODUCTION = """\
 # The checks of `quorate audit`
 
-`python tools/make_checks.py` writes this page from the checks' files; `quorate audit --explain ID` prints the same.
+`python tools/make_checks.py` writes this page from the checks' declarations; `quorate audit --explain ID` prints the same.
 How to run an audit: [audit.md](audit.md). Each check has an example that it finds and one that it must not.
 Those that end in `.dump.yaml` are for `--dump`.
 
@@ -30,7 +31,7 @@ def _input(check: Check) -> str:
 def _section(check: Check, causes: set[str]) -> Iterator[str]:
     examples = sorted((ROOT / "examples" / "audit" / check.id).iterdir())
     yield f"## {check.id}\n\n{check.description}\n"
-    yield f"- **Reads:** {check.evidence}.\n- **Proof:** {check.proof}.\n- **Fix:** {check.fix}."
+    yield f"- **Reads:** {check.reads}.\n- **Proof:** {check.proof}.\n- **Fix:** {check.fix}."
     if check.silent:
         yield f"- **Silent for:** {check.silent}."
     yield f"- **Examples:** {', '.join(f'[{e.name}](../{e.relative_to(ROOT)})' for e in examples)}."

@@ -12,6 +12,8 @@ from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
 from quorate.kube.clock import EPOCH, Instant
 from quorate.model.evidence import Evidence, collect
+from quorate.model.finding import Finding
+from quorate.model.kubectl import shell_lines
 from quorate.model.manifests import Manifest
 from quorate.simulator.runtime.plan import Obj
 from quorate.sources.dump import reader as dump
@@ -63,6 +65,11 @@ def detected(check: str, given: Evidence | Iterable[Obj]) -> list[Any]:
 def audited(given: Evidence, *checks: str) -> AuditResult:
     """Run these checks, by default all, in this process. None of them may fail."""
     result = run_audit(given, [check_named(c) for c in checks] or None, jobs=1)
-    assert not [u for u in result.undecided if u.reason.startswith(MALFORMED)]
-    assert not [f for f in result.findings if f.proven.text.startswith(MALFORMED)]
+    assert not [u for u in result.undecided if u.proof.text.startswith(MALFORMED)]
+    assert not [f for f in result.findings if f.proof.text.startswith(MALFORMED)]
     return result
+
+
+def commands(finding: Finding) -> tuple[str, ...]:
+    """Return the commands of its fix, without those for its edits."""
+    return shell_lines(step for step in finding.fix.steps if step not in finding.fix.edits)

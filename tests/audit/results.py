@@ -3,13 +3,13 @@
 from dataclasses import replace
 from typing import Any
 
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.result import AuditResult
+from quorate.model.finding import Finding, Simulated
+from quorate.model.fix import Create, Fix, ObjectRef
 from quorate.simulator.runtime.plan import Obj
 
 CHECK, OTHER = "budget-missing", "spread-missing"
-PLAYED = AuditProof("played", "a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)
+PLAYED = Simulated("a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)
 
 
 def stateful_set(name: str = "db", namespace: str = "prod", **metadata: Any) -> Obj:
@@ -44,14 +44,22 @@ def budget(name: str = "db", namespace: str = "prod") -> Obj:
 def finding(name: str = "db", namespace: str = "prod", place: str = "k8s/db.yaml:12", **fields: Any) -> Finding:
     ref, fix = (
         ObjectRef("StatefulSet", namespace, name),
-        Fix("add a budget", (Change(None, budget(name, namespace), place),)),
+        Fix("add a budget", (replace(Create.of(budget(name, namespace)), place=place),)),
     )
     whole = Finding(
-        CHECK, ref, "spec.replicas", "no budget covers it", ("2 of 3 must serve",), PLAYED, fix, ref, place=place
+        check=CHECK,
+        subject=ref,
+        field="spec.replicas",
+        message="no budget covers it",
+        evidence=("2 of 3 must serve",),
+        proof=PLAYED,
+        fix=fix,
+        workload=ref,
+        place=place,
     )
     return replace(whole, **fields)
 
 
 def result(*findings: Finding, **fields: Any) -> AuditResult:
-    workloads = tuple(dict.fromkeys(f.workload or f.object for f in findings or (finding(),)))
+    workloads = tuple(dict.fromkeys(f.workload or f.subject for f in findings or (finding(),)))
     return replace(AuditResult("manifests", "k8s/", findings, checks=(CHECK, OTHER), workloads=workloads), **fields)

@@ -4,9 +4,9 @@ import pytest
 from tests.audit.results import CHECK, finding, result
 
 from quorate.audit.baseline import baseline_of, baseline_text, parse_baseline, with_baseline
-from quorate.audit.finding import Undecided
 from quorate.audit.result import AuditResult, Ignored
 from quorate.errors import ConfigError
+from quorate.model.finding import undecided
 
 KNOWN = parse_baseline(baseline_text(baseline_of(result(finding(severity="warning")), {}, None)), "known.json")
 
@@ -34,7 +34,7 @@ def test_what_is_gone_is_counted_and_not_written_again() -> None:
     [
         (result(checks=()), None),
         (result(), ("dev",)),
-        (result(undecided=(Undecided(CHECK, "prod", "forbidden"),)), None),
+        (result(undecided=(undecided("prod", "forbidden", check=CHECK),)), None),
     ],
 )
 def test_what_was_not_looked_for_is_not_gone(audited: AuditResult, namespaces: tuple[str, ...] | None) -> None:

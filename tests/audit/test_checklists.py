@@ -27,12 +27,12 @@ from quorate.audit.checklist.report import ChecklistReport, checklist_markdown, 
 from quorate.audit.checklist.ticking import tick
 from quorate.audit.checklists import RULES, fill_in
 from quorate.audit.configuration import Configuration
-from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.checks import load
 from quorate.cli.main import main
 from quorate.kube.clock import DAY, HOUR, MINUTE
+from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, collect
 from quorate.model.measurements import Monitoring
 from quorate.simulator.runtime.plan import Obj

@@ -7,6 +7,7 @@ from tests.audit.auditing import audited, example
 from tests.audit.backup_objects import NOW, database
 
 from quorate.audit.reading import NEEDS, read_cluster
+from quorate.audit.report.report import advice_text
 from quorate.audit.resources import POLICIES, POLICY_BINDINGS
 from quorate.model.evidence import Evidence, UnreadResource, collect
 from quorate.sources.cluster.api_connection import ClusterError
@@ -44,7 +45,7 @@ def test_it_reads_everything_within_the_limit_and_plays_what_it_finds(cluster: C
     given = read_cluster(client, namespace)
     assert client.requests <= MAX_REQUESTS and not given.unread
     (finding,) = audited(given, "budget-missing").findings
-    assert (finding.severity, finding.proven.kind, str(finding.object)) == ("error", "played", "StatefulSet prod/etcd")
+    assert (finding.severity, finding.proof.kind, str(finding.subject)) == ("error", "played", "StatefulSet prod/etcd")
 
 
 def test_all_but_the_admission_policies_fit_the_limit_with_the_discovery() -> None:
@@ -65,7 +66,7 @@ def test_roles_and_policies_are_read_only_for_a_script_and_show_that_its_fix_is_
         given = read_cluster(client, "default")
         assert not given.list("clusterroles.rbac.authorization.k8s.io")
         (finding,) = audited(given, "claims-unprotected").findings
-        made.apply([change.new for change in finding.fix.changes])
+        made.apply([change.new for change in finding.fix.edits])
         assert audited(read_cluster(client, "default"), "claims-unprotected").status(finding.check) == "passed"
 
 
@@ -77,14 +78,14 @@ def test_forbidden_objects_of_velero_and_prometheus_are_no_pass(check: str) -> N
         UnreadResource(listing.resource, "", "forbidden") for listing in NEEDS[-8:] if listing.scope == "everywhere"
     ]
     result = audited(Evidence(collect([database()]), NOW, unread=unread), check)
-    assert not result.findings and result.undecided[0].reason.endswith(": forbidden")
+    assert not result.findings and result.undecided[0].proof.text.endswith(": forbidden")
 
 
 def test_a_forbidden_list_is_no_pass(cluster: Cluster) -> None:
     result = audited(read_cluster(connect(cluster.kubeconfig_of("reader", "prod")), "prod"), "budget-missing")
     (undecided,) = result.undecided
-    assert undecided.reason == "poddisruptionbudgets.policy: forbidden"
-    assert undecided.advice == "kubectl auth can-i list poddisruptionbudgets.policy -n prod"
+    assert undecided.proof.text == "poddisruptionbudgets.policy: forbidden"
+    assert advice_text(undecided.fix) == "kubectl auth can-i list poddisruptionbudgets.policy -n prod"
     assert not result.findings and result.exit_code("error") == 2
 
 

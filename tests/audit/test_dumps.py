@@ -7,10 +7,12 @@ import pytest
 from tests.audit.auditing import audited, dumped
 from tests.audit.backup_objects import database, obj
 
-from quorate.audit.complete_dump import DUMP_COMMAND, LISTED, RESOURCES
+from quorate.audit.complete_dump import DUMP_COMMAND, RESOURCES
 from quorate.audit.reading import NEEDS
+from quorate.audit.report.report import advice_text
 from quorate.audit.resources import BUDGETS, SERVICES, SETS
 from quorate.kube import go_yaml
+from quorate.sources.dump.reader import LISTED
 
 OBJECTS = [database(), obj("v1", "Service", "db", spec={"clusterIP": "None"})]
 
@@ -36,7 +38,7 @@ def test_documents_and_appended_outputs_are_read_as_a_list_is(tmp_path: Path, te
 
 def test_what_the_command_has_listed_is_read_although_it_is_empty(tmp_path: Path) -> None:
     (tmp_path / "objects.json").write_text(json.dumps({"kind": "List", "items": OBJECTS}))
-    assert audited(dumped(tmp_path), "budget-missing").undecided[0].advice == DUMP_COMMAND
+    assert advice_text(audited(dumped(tmp_path), "budget-missing").undecided[0].fix) == DUMP_COMMAND
     (tmp_path / "listed.yaml").write_text(f"{LISTED}{'|'.join(RESOURCES)}\n")
     assert dumped(tmp_path).was_read(BUDGETS)
 

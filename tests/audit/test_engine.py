@@ -7,15 +7,15 @@ from functools import partial
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.audit.changes import Change, merge_three, with_changes
 from quorate.audit.engine import audit
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope
 from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
 from quorate.checks import check_named
 from quorate.drills.ports import RehearsalError
+from quorate.model.finding import Finding, Observed, Proof, Simulated, refuted
+from quorate.model.fix import Create, Fix, apply_actions, merge_three
 from quorate.simulator.runtime.plan import Obj
 
 CHECK = check_named("budget-missing")
@@ -29,40 +29,47 @@ def etcd(name: str, **spec: object) -> Obj:
     return obj
 
 
-def answer(result: AuditProof | Exception, trial: Trial) -> AuditProof:
+def answer(result: Proof | Exception, trial: Trial) -> Proof:
     if isinstance(result, Exception):
         raise result
     return result
 
 
-def audited_with(result: AuditProof | Exception, objects: list[Obj]) -> AuditResult:
+def audited_with(result: Proof | Exception, objects: list[Obj]) -> AuditResult:
     def detect(scope: Scope) -> Iterator[Finding]:
         for workload in scope.workloads:
             yield Finding(
-                CHECK.id, workload.ref, "spec", "wrong", (), partial(answer, result), Fix("fix it"), workload.ref
+                check=CHECK.id,
+                subject=workload.ref,
+                field="spec",
+                message="wrong",
+                evidence=(),
+                simulation=partial(answer, result),
+                fix=Fix("fix it"),
+                workload=workload.ref,
             )
 
-    return audit(manifests(objects), [replace(CHECK, detect=detect)], WorldSimulator)
+    return audit(manifests(objects), [replace(CHECK, function=detect)], WorldSimulator)
 
 
 @pytest.mark.parametrize(
     ("result", "severities"),
     [
-        (AuditProof("played", "harm"), ["error"]),
-        (AuditProof("played", "perhaps harm", at_most="warning"), ["warning"]),
-        (AuditProof("observed", "a fact"), ["warning"]),
+        (Simulated("harm"), ["error"]),
+        (Simulated("perhaps harm", at_most="warning"), ["warning"]),
+        (Observed("a fact"), ["warning"]),
         (RehearsalError("never became ready"), ["warning"]),
         (KeyError("spec"), ["warning"]),
-        (AuditProof("refuted", "no harm"), []),
+        (refuted("no harm"), []),
     ],
 )
-def test_only_what_was_played_is_an_error(result: AuditProof | Exception, severities: list[str]) -> None:
+def test_only_what_was_played_is_an_error(result: Proof | Exception, severities: list[str]) -> None:
     assert [f.severity for f in audited_with(result, [etcd("db")]).findings] == severities
 
 
 def test_what_may_be_an_error_but_could_not_be_played_is_no_pass() -> None:
     assert audited_with(RehearsalError("never became ready"), [etcd("db")]).exit_code("error") == 2
-    assert audited_with(AuditProof("observed", "a fact"), [etcd("db")]).exit_code("error") == 0
+    assert audited_with(Observed("a fact"), [etcd("db")]).exit_code("error") == 0
 
 
 def test_what_an_operator_runs_is_no_error_as_the_operator_is_not_simulated() -> None:
@@ -70,31 +77,31 @@ def test_what_an_operator_runs_is_no_error_as_the_operator_is_not_simulated() ->
     obj["metadata"]["ownerReferences"] = [
         {"apiVersion": "x.io/v1", "kind": "Db", "name": "db", "uid": "1", "controller": True}
     ]
-    assert [f.severity for f in audited_with(AuditProof("played", "harm"), [obj]).findings] == ["warning"]
+    assert [f.severity for f in audited_with(Simulated("harm"), [obj]).findings] == ["warning"]
 
 
 def test_a_check_that_fails_could_not_tell() -> None:
     def detect(scope: Scope) -> Iterator[Finding]:
         yield from (w.obj["no such field"] for w in scope.workloads)
 
-    result = audit(manifests([etcd("db")]), [replace(CHECK, detect=detect)], WorldSimulator)
+    result = audit(manifests([etcd("db")]), [replace(CHECK, function=detect)], WorldSimulator)
     assert result.status(CHECK.id) == "could not tell" and result.exit_code("error") == 2
 
 
 def test_workloads_that_differ_in_names_only_are_played_once() -> None:
     findings = audited(manifests([etcd("blue"), etcd("green"), etcd("xl", replicas=5)]), CHECK.id).findings
-    assert [f.object.name for f in findings] == ["blue", "green", "xl"]
-    assert "names only" not in findings[2].proven.text
+    assert [f.subject.name for f in findings] == ["blue", "green", "xl"]
+    assert "names only" not in findings[2].proof.text
     assert (
-        findings[1].proven.text
-        == f"{findings[0].proven.text} (with StatefulSet default/blue, which differs in names only)"
+        findings[1].proof.text
+        == f"{findings[0].proof.text} (with StatefulSet default/blue, which differs in names only)"
     )
-    assert findings[1].fix.changes[0].new["spec"]["selector"] == {"matchLabels": {"app": "green"}}
+    assert findings[1].fix.edits[0].new["spec"]["selector"] == {"matchLabels": {"app": "green"}}
 
 
 def test_a_fix_names_no_namespace_if_the_manifest_names_none() -> None:
     (finding,) = audited(manifests([etcd("db")]), CHECK.id).findings
-    assert finding.fix.changes[0].new["metadata"] == {"name": "db"} and finding.place == "test.yaml:1"
+    assert finding.fix.edits[0].new["metadata"] == {"name": "db"} and finding.place == "test.yaml:1"
 
 
 @pytest.mark.parametrize(
@@ -111,7 +118,7 @@ def test_changes_of_one_object_combine(current: object, old: object, new: object
 
 
 def test_a_new_object_is_added() -> None:
-    assert [o["metadata"]["name"] for o in with_changes([etcd("a")], [Change(None, etcd("b"))])] == ["a", "b"]
+    assert [o["metadata"]["name"] for o in apply_actions([etcd("a")], [Create.of(etcd("b"))])] == ["a", "b"]
 
 
 def test_manifests_do_not_pass_for_backups_and_alerts() -> None:

@@ -3,8 +3,9 @@
 import pytest
 from tests.audit.auditing import audited, example_file, input_of_file, manifests
 
-from quorate.audit.changes import with_changes
-from quorate.checks import Check, load
+from quorate.checks import load
+from quorate.checks.check import Check
+from quorate.model.fix import apply_actions
 
 CHECKS = pytest.mark.parametrize("check", load(), ids=lambda check: check.id)
 
@@ -17,10 +18,10 @@ def test_its_example_is_found_with_a_proof_and_the_played_fix_ends_it(check: Che
     finding = result.findings[0]
     assert finding.check == check.id and finding.message and finding.evidence and finding.fix.title
     assert finding.severity == check.severity
-    assert finding.severity != "error" or finding.proven.kind == "played"
-    if finding.has_played_fix and not given.is_live:
-        changes = [c for f in result.findings for c in f.fix.changes]
-        fixed = with_changes([m.obj for m in given.manifests], changes)
+    assert finding.severity != "error" or finding.proof.kind == "played"
+    if finding.has_simulated_fix and not given.is_live:
+        changes = [c for f in result.findings for c in f.fix.edits]
+        fixed = apply_actions([m.obj for m in given.manifests], changes)
         assert not audited(manifests(fixed, given.version), check.id).findings
 
 

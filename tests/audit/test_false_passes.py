@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.audit.finding import Finding
 from quorate.kube.patch.merge import apply_merge_patch
+from quorate.model.finding import Finding
 from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in, read_manifests
 
@@ -50,7 +50,7 @@ def test_an_error_of_the_schema_says_enough() -> None:
 
 
 def test_very_many_members_are_not_played() -> None:
-    assert only("budget-missing", etcd(replicas=101)).proven.kind == "not played"
+    assert only("budget-missing", etcd(replicas=101)).proof.kind == "not played"
 
 
 def test_an_autoscaler_and_a_placeholder_for_the_image_hide_nothing() -> None:
@@ -63,7 +63,7 @@ def test_an_autoscaler_and_a_placeholder_for_the_image_hide_nothing() -> None:
     }
     obj = etcd("${REGISTRY}/etcd:${TAG}", {"affinity": None, "topologySpreadConstraints": None}, replicas=None)
     finding = only("spread-missing", obj, scaler)
-    assert finding.severity == "error" and finding.fix.changes[0].old == obj
+    assert finding.severity == "error" and finding.fix.edits[0].old == obj
 
 
 def test_a_misspelt_label_of_the_host_keeps_nothing_apart() -> None:
@@ -75,7 +75,7 @@ def test_a_misspelt_label_of_the_host_keeps_nothing_apart() -> None:
 
 def test_separate_servers_get_a_note() -> None:
     finding = only("budget-missing", etcd("postgres:16", replicas=2))
-    assert finding.severity == "note" and "separate servers" in finding.proven.text
+    assert finding.severity == "note" and "separate servers" in finding.proof.text
 
 
 def test_a_budget_that_lets_all_members_go() -> None:
@@ -83,7 +83,7 @@ def test_a_budget_that_lets_all_members_go() -> None:
     obj["spec"]["template"]["spec"]["containers"] = [{"name": "main", "image": "example.com/own:1"}]
     spec = {"minAvailable": 0, "selector": obj["spec"]["selector"]}
     budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "a"}, "spec": spec}
-    assert only("budget-too-loose", obj, budget).has_played_fix
+    assert only("budget-too-loose", obj, budget).has_simulated_fix
 
 
 @pytest.mark.parametrize("text", [HEAD + HEAD, "- " + HEAD.replace("\n", "\n  ")])

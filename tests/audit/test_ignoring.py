@@ -7,11 +7,11 @@ import pytest
 from tests.audit.auditing import cluster, manifests
 from tests.audit.results import CHECK, OTHER, PLAYED, budget, finding, result, stateful_set
 
-from quorate.audit.changes import ObjectRef
 from quorate.audit.configuration import Configuration, parse_configuration
-from quorate.audit.finding import Undecided
 from quorate.audit.ignoring import ANNOTATION, configured
 from quorate.errors import ConfigError
+from quorate.model.finding import undecided
+from quorate.model.fix import ObjectRef
 
 NONE = Configuration()
 
@@ -74,7 +74,9 @@ def test_a_rule_applies_if_all_its_conditions_hold(rule: str, applies: bool) -> 
 )
 def test_could_not_tell_is_ignored_only_for_all_that_it_concerns(rule: str, code: int) -> None:
     objects = [stateful_set(), stateful_set("cache")]
-    before = result(undecided=(Undecided(CHECK, "prod", "forbidden"),), workloads=tuple(map(ObjectRef.of, objects)))
+    before = result(
+        undecided=(undecided("prod", "forbidden", check=CHECK),), workloads=tuple(map(ObjectRef.of, objects))
+    )
     assert configured(before, cluster(objects), ignoring(rule)).exit_code("error") == code
 
 
@@ -84,9 +86,9 @@ def test_severities_are_overridden_but_what_does_no_harm_stays_a_note() -> None:
     after = configured(
         result(finding(), finding("a", check=OTHER, severity="warning"), refuted), manifests([]), configuration
     )
-    assert [(f.object.name, f.severity) for f in after.findings] == [("a", "error"), ("db", "note"), ("b", "note")]
-    undecided = result(undecided=(Undecided(CHECK, "prod", "forbidden"),))
-    assert configured(undecided, manifests([]), configuration).exit_code("error") == 0
+    assert [(f.subject.name, f.severity) for f in after.findings] == [("a", "error"), ("db", "note"), ("b", "note")]
+    unknown = result(undecided=(undecided("prod", "forbidden", check=CHECK),))
+    assert configured(unknown, manifests([]), configuration).exit_code("error") == 0
 
 
 @pytest.mark.parametrize(

@@ -12,9 +12,9 @@ from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volu
 from quorate.audit.inventory.days import further_days
 from quorate.audit.inventory.entries import inventory_of
 from quorate.audit.inventory.report import InventoryReport, inventory_html, inventory_markdown, inventory_text
-from quorate.audit.report.commands import KubeconfigOptions
 from quorate.cli.main import app, main
 from quorate.kube.clock import DAY, HOUR
+from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, collect
 
 

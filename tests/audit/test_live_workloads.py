@@ -8,15 +8,15 @@ from tests.audit.auditing import cluster
 from tests.audit.results import budget, finding, result, stateful_set
 from tests.checks.test_placement import SPREAD, TOGETHER, apart, detected, members, nodes, running
 
-from quorate.audit.changes import patched_pod_spec
 from quorate.audit.engine import _judged
-from quorate.audit.finding import AuditProof, Fix
 from quorate.audit.playing import Suspicion
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
 from quorate.audit.scope import scopes_of
 from quorate.kube.node_labels import HOSTNAME
+from quorate.model.finding import Simulated
+from quorate.model.fix import Fix, Wait, edit_pod_spec
 from quorate.simulator.runtime.plan import Obj
 
 PROBED = {"readinessProbe": {"tcpSocket": {"port": 2379}}}
@@ -26,7 +26,7 @@ CNPG = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "etcd"
 def printed_fix(objects: list[Obj], check: str = SPREAD) -> str:
     given = cluster(objects)
     (suspected,) = detected(given, check)
-    found = _judged(Suspicion(suspected, scopes_of(given)[0]), AuditProof("played", "it stops"))
+    found = _judged(Suspicion(suspected, scopes_of(given)[0]), Simulated("it stops"))
     assert found is not None
     return as_text(found, Report(result(found, kind="cluster"), writers=writers_of([found], given)))
 
@@ -68,7 +68,7 @@ def test_no_command_restarts_members_without_a_probe_or_volumes_or_a_member_to_s
 
 
 def test_the_sets_of_one_fix_restart_one_after_another() -> None:
-    found = finding(fix=Fix("spread", tuple(patched_pod_spec(stateful_set(n), apart()) for n in "ab")))
+    found = finding(fix=Fix("spread", tuple(edit_pod_spec(stateful_set(n), apart()) for n in "ab")))
     lines = as_text(found, Report(result(found, kind="cluster"))).splitlines()
     assert [line.split()[1] for line in lines if line.startswith("kubectl")] == ["patch", "rollout"] * 2
 
@@ -90,7 +90,7 @@ def test_an_operator_without_owner_references_is_known_by_its_field_manager() ->
 def test_pods_with_gaps_in_their_numbers_keep_their_names() -> None:
     (found,) = detected(cluster(made_by(CNPG, "011", {})), TOGETHER)
     assert found.evidence[0] == "etcd-3 and etcd-4 run on n1" and found.fix.title == "evict etcd-4 to another node"
-    assert found.fix.commands[1].startswith("kubectl wait --for=condition=Ready --timeout=0 pod etcd-1 etcd-3 ")
+    assert [a.ref.name for a in found.fix.actions if isinstance(a, Wait) and not a.within] == ["etcd-1", "etcd-3"]
 
 
 def test_a_budget_for_a_role_counts() -> None:

@@ -11,11 +11,12 @@ from tests.simulator.apiserver.admission.dynamic.conftest import Api
 
 from quorate import checks
 from quorate.audit import policies
-from quorate.audit.changes import patched, patched_container, patched_pod_spec
 from quorate.audit.policies.admission import admission_objects
 from quorate.change.replacement import frozen
 from quorate.cli.main import main
 from quorate.kube.api_resources import by_kind
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.model.fix import edit_container, edit_pod_spec
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import WorldConfig, create_world
 from quorate.sources.manifests.reader import manifests_in
@@ -34,7 +35,7 @@ def server_with(objects: Iterable[Obj]) -> Api:
     """Here an expression that fails refuses the request, so that no test passes for that reason."""
     api = Api(create_world(0, WorldConfig(nodes=0, heartbeats=False)))
     for obj in objects:
-        strict = patched(obj, {"spec": {"failurePolicy": "Fail"}}).new if "failurePolicy" in obj["spec"] else obj
+        strict = apply_merge_patch(obj, {"spec": {"failurePolicy": "Fail"}}) if "failurePolicy" in obj["spec"] else obj
         assert api("POST", path_of(obj), strict)["_code"] == 201
     return api
 
@@ -59,7 +60,7 @@ def warned(api: Api, objects: Iterable[Obj], namespace: str = "default") -> set[
 
 
 def etcd(name: str = "etcd", **metadata: Obj | list[Obj]) -> Obj:
-    return patched(example("spread-missing")[0], {"metadata": {"name": name, **metadata}}).new
+    return apply_merge_patch(example("spread-missing")[0], {"metadata": {"name": name, **metadata}})
 
 
 def found_in_one_object(check: str) -> list[Obj]:
@@ -67,19 +68,17 @@ def found_in_one_object(check: str) -> list[Obj]:
     first = (objects := example(check))[0]
     match check:
         case "budget-blocks":
-            return [patched(objects[1], {"spec": {"minAvailable": "100%"}}).new]
+            return [apply_merge_patch(objects[1], {"spec": {"minAvailable": "100%"}})]
         case "grace-too-short":
-            return [patched_pod_spec(first, {"terminationGracePeriodSeconds": 0}).new]
+            return [edit_pod_spec(first, {"terminationGracePeriodSeconds": 0}).new]
         case "set-as-deployment":
             return [
-                patched_pod_spec(
-                    first, {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "a"}}]}
-                ).new
+                edit_pod_spec(first, {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "a"}}]}).new
             ]
         case "max-unavailable-ignored":
             applied = json.dumps(first, sort_keys=True, separators=(",", ":"))
             annotations = {"kubectl.kubernetes.io/last-applied-configuration": applied}
-            return [patched(first, {"metadata": {"annotations": annotations}}).new]
+            return [apply_merge_patch(first, {"metadata": {"annotations": annotations}})]
     return objects
 
 
@@ -108,20 +107,20 @@ def test_expressions_of_selectors(api: Api, operator: str, key: str, values: lis
     term = {"weight": 1, "podAffinityTerm": {"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}}
     affinity = {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [term]}}
     expected = set() if selects else {"spread-selects-nothing"}
-    assert warned(api, [patched_pod_spec(etcd(), {"affinity": affinity}).new]) == expected
+    assert warned(api, [edit_pod_spec(etcd(), {"affinity": affinity}).new]) == expected
 
 
 def test_only_the_name_of_the_image_tells_the_software(api: Api) -> None:
-    four = patched(etcd(), {"spec": {"replicas": 4}}).new
+    four = apply_merge_patch(etcd(), {"spec": {"replicas": 4}})
     images = {"host:5000/a/etcd@sha256:0a": True, "etcd": True, "etcd-backup:1": False, "etcd/app:1": False}
     for image, is_voter in images.items():
-        assert ("members-even" in warned(api, [patched_container(four, "etcd", {"image": image}).new])) == is_voter
+        assert ("members-even" in warned(api, [edit_container(four, "etcd", {"image": image}).new])) == is_voter
 
 
 def test_a_role_without_data_may_delete_its_claims(api: Api) -> None:
-    deleting = patched(etcd(), {"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}}).new
+    deleting = apply_merge_patch(etcd(), {"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}})
     for image, is_found in (("etcd", True), ("grafana/loki:3", False)):
-        obj = patched_container(deleting, "etcd", {"image": image, "args": ["-target=backend"]}).new
+        obj = edit_container(deleting, "etcd", {"image": image, "args": ["-target=backend"]}).new
         assert ("retention-deletes" in warned(api, [obj])) == is_found
 
 
@@ -132,7 +131,7 @@ CREATIONS = {
     "true is no reason": (etcd(annotations={IGNORE: "True"}), 422),
     "a reason": (etcd(annotations={IGNORE: "one node"}), 201),
     "a reason in the template": (
-        patched(etcd(), {"spec": {"template": {"metadata": {"annotations": {IGNORE: "a"}}}}}).new,
+        apply_merge_patch(etcd(), {"spec": {"template": {"metadata": {"annotations": {IGNORE: "a"}}}}}),
         201,
     ),
     "an operator": (etcd(ownerReferences=[OWNER]), 201),
@@ -154,14 +153,14 @@ def test_system_namespaces_are_left_alone(api: Api) -> None:
 
 def test_a_set_that_has_the_mistake_can_be_scaled_and_changed(api: Api) -> None:
     path = path_of(etcd(), "prod")
-    assert api("POST", path, patched(etcd("old"), {"spec": {"replicas": 0}}).new)["_code"] == 201
+    assert api("POST", path, apply_merge_patch(etcd("old"), {"spec": {"replicas": 0}}))["_code"] == 201
     for patch in ({"replicas": 3}, {"template": {"metadata": {"labels": {"a": "b"}}}}):
         answer = api("PATCH", f"{path}/old", {"spec": patch}, MERGE, dryRun="All")
         assert (answer["_code"], answer["_warnings"]) == (200, [])
 
 
 def test_an_update_that_makes_the_mistake_passes_only_as_a_repair(api: Api, monkeypatch: pytest.MonkeyPatch) -> None:
-    spread = patched(example("spread-missing", "silent")[0], {"metadata": {"name": "new"}}).new
+    spread = apply_merge_patch(example("spread-missing", "silent")[0], {"metadata": {"name": "new"}})
     path, undo = f"{path_of(spread, 'prod')}/new", {"spec": {"template": {"spec": {"affinity": None}}}}
     monkeypatch.setattr(type(api.world), "settle", lambda world: None)  # no controller overwrites the status
     assert api("POST", path_of(spread, "prod"), spread)["_code"] == 201

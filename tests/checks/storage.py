@@ -4,12 +4,12 @@ from copy import deepcopy
 
 from tests.audit.auditing import cluster, example_file, manifests
 
-from quorate.audit.finding import Finding, Undecided
 from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
 from quorate.kube import go_yaml
 from quorate.kube.clock import DAY, EPOCH
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
 from quorate.simulator.runtime.plan import Obj
 
 NOW = EPOCH + 59 * DAY
@@ -56,11 +56,11 @@ class Example(list[Obj]):
 
     def findings(self) -> list[Finding]:
         found = detected(self.input, self.check)
-        assert not any(isinstance(f, Undecided) for f in found)
-        return list({f.key: f for f in found if isinstance(f, Finding)}.values())
+        assert not any(f.is_undecided for f in found)
+        return list({f.key: f for f in found if not f.is_undecided}.values())
 
 
-def detected(given: Evidence, check: str) -> list[Finding | Undecided]:
+def detected(given: Evidence, check: str) -> list[Finding]:
     return [found for scope in scopes_of(given) for found in check_named(check).detect(scope)]
 
 

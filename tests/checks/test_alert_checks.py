@@ -8,6 +8,7 @@ from tests.audit.backup_objects import alert, database, prometheus_rule, routes
 from tests.programs import program
 
 from quorate.audit.monitoring import delivery
+from quorate.audit.report.report import advice_text
 from quorate.model.measurements import Monitoring
 from quorate.monitoring.alerting import rule_groups, rules
 from quorate.simulator.runtime.plan import Obj
@@ -62,7 +63,7 @@ def test_monitoring_out_of_reach_is_said_once() -> None:
     elsewhere = database()
     elsewhere["metadata"]["namespace"] = "web"
     result = audited(cluster([database(), database(name="db-b"), elsewhere]), "alert-missing")
-    assert not result.findings and [u.advice for u in result.undecided] == ["add --prometheus URL"]
+    assert not result.findings and [advice_text(u.fix) for u in result.undecided] == ["add --prometheus URL"]
     assert not detected("alert-missing", manifests([database(), prometheus_rule(alert("redis_up == 0"))]))
 
 

@@ -4,7 +4,7 @@ from copy import deepcopy
 from dataclasses import replace
 
 import pytest
-from tests.audit.auditing import audited, cluster, detected, manifests
+from tests.audit.auditing import audited, cluster, commands, detected, manifests
 from tests.audit.backup_objects import (
     NOW,
     cron_job,
@@ -18,7 +18,6 @@ from tests.audit.backup_objects import (
     volumes,
 )
 
-from quorate.audit.finding import Undecided
 from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
 from quorate.checks.no_volume_snapshot_class import SnapshotAttempt
@@ -32,9 +31,9 @@ CACHE = database("redis:8", args=["--save", ""])
 def test_without_a_backup_the_fix_takes_one_now() -> None:
     (finding,) = detected("backup-missing", cluster([database(), *volumes(), snapshot_class()], NOW))
     assert finding.message == "its data has no backup"
-    assert finding.fix.commands == ("quorate claims backup data-db-0 -n shop",)
+    assert commands(finding) == ("quorate claims backup data-db-0 -n shop",)
     (finding,) = detected("backup-missing", cluster([database(), *volumes()], NOW))
-    assert not finding.fix.commands, "no VolumeSnapshot can be taken"
+    assert not commands(finding), "no VolumeSnapshot can be taken"
 
 
 def test_a_suspended_schedule_is_named() -> None:
@@ -54,7 +53,7 @@ def test_an_unknown_tool_is_not_a_missing_backup() -> None:
     marked = database()
     marked["spec"]["template"]["metadata"]["annotations"] = {"k8up.io/backupcommand": "pg_dumpall"}
     (undecided,) = detected("backup-missing", cluster([marked], NOW))
-    assert isinstance(undecided, Undecided) and undecided.reason.startswith("k8up.io/backupcommand")
+    assert undecided.is_undecided and undecided.proof.text.startswith("k8up.io/backupcommand")
 
 
 def test_the_definitions_in_a_dump_tell_that_there_is_no_velero() -> None:
@@ -62,7 +61,7 @@ def test_the_definitions_in_a_dump_tell_that_there_is_no_velero() -> None:
     for more, is_known in (([], False), ([definition], True)):
         evidence = Evidence(collect([database(), *more]), NOW, read=frozenset({"cronjobs.batch"}))
         (found,) = detected("backup-missing", replace(cluster([]), kind="dump", evidence=evidence))
-        assert isinstance(found, Undecided) != is_known
+        assert found.is_undecided != is_known
 
 
 def with_log_volume() -> Obj:
@@ -106,8 +105,8 @@ def test_no_volume_snapshot_class_is_needed(objects: list[Obj]) -> None:
 
 def test_the_new_class_is_played() -> None:
     (finding,) = audited(cluster([database(), *volumes()], NOW), "no-volume-snapshot-class").findings
-    assert finding.has_played_fix and "cannot find default snapshot class" in finding.proven.detail
-    attempt = SnapshotAttempt("disk.example.org", (finding.fix.changes[0].new,))
+    assert finding.has_simulated_fix and "cannot find default snapshot class" in finding.proof.detail
+    attempt = SnapshotAttempt("disk.example.org", (finding.fix.edits[0].new,))
     assert attempt(Trial(WorldSimulator(), (), "", ())).kind == "refuted"
 
 
@@ -130,4 +129,4 @@ def test_a_restore_is_untested_only_if_a_drill_could_restore_a_recent_backup(obj
 def test_a_record_of_restores_that_was_not_read_is_not_missing() -> None:
     objects = collect([database(), volume_snapshot(HOUR)])
     given = Evidence(objects, NOW, read=frozenset(objects.resources()))
-    assert [u.reason for u in detected("restore-untested", given)] == ["configmaps: not read"]
+    assert [u.proof.text for u in detected("restore-untested", given)] == ["configmaps: not read"]

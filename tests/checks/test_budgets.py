@@ -3,15 +3,15 @@
 from typing import Any
 
 import pytest
-from tests.audit.auditing import audited, cluster, example, manifests
+from tests.audit.auditing import audited, cluster, commands, example, manifests
 
-from quorate.audit.changes import with_changes
-from quorate.audit.finding import Finding
 from quorate.audit.scope import scopes_of
 from quorate.checks import load
 from quorate.kube.clock import EPOCH, HOUR, MINUTE
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
+from quorate.model.fix import apply_actions
 from quorate.simulator.runtime.plan import Obj
 
 OWNER = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "1", "controller": True}
@@ -82,12 +82,12 @@ def suspected(given: Evidence | list[Obj]) -> list[Finding]:
     """What the checks of budgets find before anything is played."""
     scopes = scopes_of(manifests(given) if isinstance(given, list) else given)
     found = (f for scope in scopes for check in load() if check.id.startswith("budget") for f in check.detect(scope))
-    return [f for f in found if isinstance(f, Finding)]
+    return [f for f in found if not f.is_undecided]
 
 
 def fixed(objects: list[Obj], finding: Finding) -> list[Obj]:
     objects = [{**o, "metadata": {"namespace": "default", **o["metadata"]}} for o in objects]
-    return list(with_changes(objects, finding.fix.changes))
+    return list(apply_actions(objects, finding.fix.edits))
 
 
 def two_sets() -> list[Obj]:
@@ -190,7 +190,7 @@ def test_one_mistake_is_one_finding_and_its_fix_makes_no_other(case: str) -> Non
 def test_it_is_played(case: str) -> None:
     check, objects = FOUND[case]
     (finding,) = audited(manifests(objects), check).findings
-    assert finding.proven.kind == "played" and finding.has_played_fix
+    assert finding.proof.kind == "played" and finding.has_simulated_fix
 
 
 def test_members_on_nodes_of_their_own_are_drained_from_as_many_as_it_takes() -> None:
@@ -200,7 +200,7 @@ def test_members_on_nodes_of_their_own_are_drained_from_as_many_as_it_takes() ->
         "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [rule]}
     }
     (finding,) = audited(manifests([spread, budget(minAvailable=2)]), "budget-too-loose").findings
-    assert finding.severity == "error" and finding.proven.text.startswith("a drain of 3 nodes at once stops writes")
+    assert finding.severity == "error" and finding.proof.text.startswith("a drain of 3 nodes at once stops writes")
 
 
 def test_members_that_need_a_person_after_a_restart_need_a_budget_all_the_more() -> None:
@@ -209,7 +209,7 @@ def test_members_that_need_a_person_after_a_restart_need_a_budget_all_the_more()
     container["env"] = [{"name": "VAULT_LOCAL_CONFIG", "value": 'storage "raft" {}'}]
     container["readinessProbe"] = {"exec": {"command": ["vault status"]}}
     (finding,) = audited(manifests([vault]), "budget-missing").findings
-    assert finding.severity == "error" and finding.proven.text.endswith("until a person steps in")
+    assert finding.severity == "error" and finding.proof.text.endswith("until a person steps in")
 
 
 def test_software_without_data_is_no_error() -> None:
@@ -228,23 +228,21 @@ def test_the_quorum_of_unknown_software_is_that_of_its_annotation() -> None:
 def test_a_majority_of_one_or_two_is_all(replicas: int, remedy: str) -> None:
     (finding,) = suspected([members(replicas), budget(minAvailable=replicas // 2 + 1)])
     assert (
-        "floor(n/2)+1" in finding.evidence[-1]
-        and "costs an outage" in finding.fix.caveat
-        and remedy in finding.fix.caveat
+        "floor(n/2)+1" in finding.evidence[-1] and "costs an outage" in finding.fix.risk and remedy in finding.fix.risk
     )
 
 
 def test_of_two_equal_budgets_a_person_deletes_the_one_that_blocks() -> None:
     given = cluster([members(), budget("strict", minAvailable=3), budget(maxUnavailable=1)])
     (finding,) = audited(given, "budgets-overlap").findings
-    assert finding.fix.commands == ("kubectl delete pdb strict -n default",) and not finding.fix.changes
+    assert commands(finding) == ("kubectl delete pdb strict -n default",) and not finding.fix.edits
 
 
 def test_budgets_overlap_by_a_label_that_only_a_running_pod_has() -> None:
     budgets = [budget(maxUnavailable=1), budget("primary", {"role": "primary"}, minAvailable=1)]
     given = cluster([members(), pod(0), pod(1, role="primary"), pod(2), *budgets])
     (finding,) = audited(given, "budgets-overlap").findings
-    assert finding.object.name == "primary" and finding.proven.before == "500"
+    assert finding.subject.name == "primary" and finding.proof.before == "500"
 
 
 def test_one_broken_member_of_three_is_no_finding() -> None:
@@ -256,7 +254,7 @@ def test_a_single_member_that_is_broken_now_is_kept() -> None:
     objects = [members(1), budget(maxUnavailable=1), pod(0, ready=False)]
     assert not suspected(cluster(objects, EPOCH + MINUTE)) and not suspected(cluster(objects, EPOCH + HOUR, "v1.30.2"))
     (finding,) = audited(cluster(objects, EPOCH + HOUR), "budget-keeps-broken-pods").findings
-    assert finding.has_played_fix and "the drain still waits" in finding.proven.detail
+    assert finding.has_simulated_fix and "the drain still waits" in finding.proof.detail
 
 
 def test_broken_pods_are_not_reported_if_the_drain_ends() -> None:
@@ -278,7 +276,7 @@ def set_per_zone(replicas: int, zones: str) -> list[Obj]:
 def test_budgets_that_each_allow_one_eviction_may_break_one_quorum_together(replicas: int, away: int) -> None:
     (finding,) = audited(manifests(set_per_zone(replicas, "abc")), "budget-too-loose").findings
     assert f"together let {away} members go" in finding.message and finding.severity == "error"
-    assert finding.proven.after != "fail" and not finding.fix.changes
+    assert finding.proof.after != "fail" and not finding.fix.edits
 
 
 def test_budgets_that_together_leave_the_quorum_are_not_too_loose() -> None:

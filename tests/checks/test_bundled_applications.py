@@ -4,10 +4,10 @@ from copy import deepcopy
 
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.audit.finding import Finding
 from quorate.audit.scope import Scope
 from quorate.checks import check_named
 from quorate.checks._assumptions import Assuming
+from quorate.model.finding import Finding
 from quorate.simulator.runtime.plan import Obj
 
 
@@ -30,7 +30,7 @@ def env(values: dict[str, str]) -> list[Obj]:
 
 
 def detected(check: str, *objects: Obj) -> list[Finding]:
-    return [f for f in check_named(check).detect(Scope(manifests(objects), "default")) if isinstance(f, Finding)]
+    return [f for f in check_named(check).detect(Scope(manifests(objects), "default")) if not f.is_undecided]
 
 
 def blog() -> tuple[Obj, Obj]:
@@ -50,7 +50,7 @@ def test_recreate_is_not_advised_while_another_workload_has_the_volume() -> None
     worker["metadata"]["name"] = "worker"
     worker["spec"]["selector"]["matchLabels"] = worker["spec"]["template"]["metadata"]["labels"] = {"app": "worker"}
     (finding,) = audited(manifests([claim, web, worker]), "shared-claim", "set-as-deployment").findings
-    assert (finding.check, finding.proven.kind, finding.fix.changes) == ("shared-claim", "played", ())
+    assert (finding.check, finding.proof.kind, finding.fix.edits) == ("shared-claim", "played", ())
     term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": web["spec"]["selector"]}
     affinity = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
     worker["spec"]["template"]["spec"]["affinity"] = affinity
@@ -63,7 +63,9 @@ def test_two_voters_do_not_hide_the_members_with_data() -> None:
         members(role, "elasticsearch:9.1.2", 2, env=env({**cluster, "node.roles": role})) for role in ("data", "master")
     ]
     conditions = {
-        f.object.name: f.proof.condition for f in detected("spread-missing", *sets) if isinstance(f.proof, Assuming)
+        f.subject.name: f.simulation.condition
+        for f in detected("spread-missing", *sets)
+        if isinstance(f.simulation, Assuming)
     }
     assert conditions == {"data": "if a third voter is added", "master": ""}
 
@@ -77,4 +79,4 @@ def test_two_members_are_too_few_for_three_copies() -> None:
 def test_a_proof_says_that_it_has_left_out_large_requests() -> None:
     large = members("etcd", "quay.io/coreos/etcd:v3.6.4", 3, resources={"requests": {"memory": "64Gi"}})
     (finding,) = audited(manifests([large]), "spread-missing").findings
-    assert finding.proven.text.endswith("(if their requests fit there)")
+    assert finding.proof.text.endswith("(if their requests fit there)")

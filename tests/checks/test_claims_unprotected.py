@@ -5,7 +5,7 @@ from pathlib import Path
 import yaml
 from tests.audit.auditing import audited, cluster, example, input_of_file, manifests
 
-from quorate.audit.finding import Finding
+from quorate.model.finding import Finding
 from quorate.simulator.runtime.plan import Obj
 
 CHECK = "claims-unprotected"
@@ -29,7 +29,7 @@ def test_the_role_of_an_administrator_counts_only_if_the_script_deletes_claims()
     stateful_set, job, _, binding = objects()
     binding["roleRef"] |= {"kind": "ClusterRole", "name": "edit"}
     (finding,) = found(stateful_set, job, binding)
-    assert finding.has_played_fix and 'ClusterRole "edit"' in finding.proven.detail
+    assert finding.has_simulated_fix and 'ClusterRole "edit"' in finding.proof.detail
     job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]["args"] = ["delete", "pods", "--all"]
     assert not found(stateful_set, job, binding)
 
@@ -44,7 +44,7 @@ def test_a_job_of_another_namespace_is_found() -> None:
     stateful_set, job, role, binding = objects()
     job["metadata"]["namespace"] = binding["subjects"][0]["namespace"] = "tools"
     (finding,) = found(stateful_set, job, role, binding)
-    assert finding.message == "it may delete the claims of etcd in prod" and finding.has_played_fix
+    assert finding.message == "it may delete the claims of etcd in prod" and finding.has_simulated_fix
 
 
 def test_the_policy_covers_a_claim_that_lacks_the_labels_of_the_set() -> None:
@@ -55,7 +55,7 @@ def test_the_policy_covers_a_claim_that_lacks_the_labels_of_the_set() -> None:
         "spec": {},
     }
     (finding,) = audited(cluster([*objects(), claim]), CHECK).findings
-    assert finding.has_played_fix and "objectSelector" not in finding.fix.changes[1].new["spec"]["matchResources"]
+    assert finding.has_simulated_fix and "objectSelector" not in finding.fix.edits[1].new["spec"]["matchResources"]
 
 
 def test_without_the_roles_it_cannot_tell(tmp_path: Path) -> None:

@@ -4,14 +4,18 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from tests.audit.auditing import audited, cluster, example, manifests
+from tests.audit.auditing import audited, cluster, commands, example, manifests
+from tests.audit.results import result
 
-from quorate.audit.finding import AuditProof, Finding
+from quorate.audit.report.fix_steps import as_text
+from quorate.audit.report.report import Report
 from quorate.audit.scope import Scope
 from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
 from quorate.checks import check_named
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
+from quorate.model.kubectl import shell_lines
 from quorate.simulator.runtime.plan import Obj
 
 MISSING, NOT_HEADLESS = "headless-service-missing", "service-not-headless"
@@ -56,7 +60,7 @@ def live(objects: list[Obj]) -> Evidence:
 
 def detected(check: str, objects: list[Obj] | Evidence) -> list[Finding]:
     given = objects if isinstance(objects, Evidence) else manifests(objects)
-    return [f for f in check_named(check).detect(Scope(given, "default")) if isinstance(f, Finding)]
+    return [f for f in check_named(check).detect(Scope(given, "default")) if not f.is_undecided]
 
 
 def severities(check: str, objects: list[Obj] | Evidence) -> list[str]:
@@ -117,35 +121,37 @@ def test_a_set_may_lack_its_service(workload: Obj) -> None:
 
 def test_sets_that_share_a_missing_service_get_one_for_all() -> None:
     (finding,) = detected(MISSING, [stateful_set(), stateful_set("copy", script="follow copy-0.db")])
-    assert finding.object.name == "copy" and finding.fix.changes[0].new["spec"]["selector"] == {"tier": "store"}
+    assert finding.subject.name == "copy" and finding.fix.edits[0].new["spec"]["selector"] == {"tier": "store"}
 
 
 def test_a_wrong_service_name_is_corrected_rather_than_created() -> None:
     objects = [stateful_set(script="follow db-0.db-peers"), service("db-peers", clusterIP="None")]
     (finding,) = audited(live(objects), MISSING).findings
-    assert finding.severity == "error" and finding.has_played_fix and finding.fix.immutable == "spec.serviceName"
-    assert finding.fix.commands[0].endswith("kubectl replace --force --cascade=orphan -f -")
+    assert finding.severity == "error" and finding.has_simulated_fix and finding.fix.immutable == "spec.serviceName"
+    assert shell_lines(finding.fix.steps)[0].endswith("kubectl replace --force --cascade=orphan -f -")
     objects[0]["status"] = {"readyReplicas": 3}
     (finding,) = detected(MISSING, live(objects))
-    assert finding.fix.commands == ("quorate resize statefulset/db -n default --set serviceName=db-peers",)
+    assert as_text(finding, Report(result(finding, kind="dump"))).endswith(
+        "quorate resize statefulset/db -n default --set serviceName=db-peers"
+    )
 
 
 def test_a_cluster_ip_leaves_the_names_of_members_to_the_lenience_of_coredns() -> None:
     (finding,) = audited(manifests([stateful_set(script="follow db-0.db"), service()]), NOT_HEADLESS).findings
-    assert finding.severity == "error" and "NXDOMAIN for db-0.db (CoreDNS is more lenient)" in finding.proven.text
-    assert finding.has_played_fix and finding.fix.immutable == "spec.clusterIP"
+    assert finding.severity == "error" and "NXDOMAIN for db-0.db (CoreDNS is more lenient)" in finding.proof.text
+    assert finding.has_simulated_fix and finding.fix.immutable == "spec.clusterIP"
 
 
 def test_without_names_in_use_the_service_stays_and_a_headless_one_is_added() -> None:
     (finding,) = audited(manifests([stateful_set(), service()]), NOT_HEADLESS).findings
-    assert finding.severity == "note" and finding.has_played_fix and finding.fix.immutable == "spec.serviceName"
-    assert finding.fix.changes[0].new["metadata"]["name"] == finding.fix.changes[1].new["spec"]["serviceName"]
+    assert finding.severity == "note" and finding.has_simulated_fix and finding.fix.immutable == "spec.serviceName"
+    assert finding.fix.edits[0].new["metadata"]["name"] == finding.fix.edits[1].new["spec"]["serviceName"]
 
 
 @pytest.mark.parametrize("spec", [{"type": "LoadBalancer"}, {"ports": [{"port": 80, "targetPort": "sql"}]}])
 def test_a_service_is_not_made_headless_if_its_clients_would_be_cut_off(spec: Obj) -> None:
     (finding,) = detected(NOT_HEADLESS, live([stateful_set(script="follow db-0.db"), service(**spec)]))
-    assert not finding.fix.changes and not finding.fix.commands
+    assert not finding.fix.edits and not commands(finding)
 
 
 @pytest.mark.parametrize(
@@ -185,7 +191,7 @@ def test_a_service_may_select_other_pods_unless_members_need_its_names() -> None
     others = [service(selector={"app": "pooler"}), stateful_set("pooler", serviceName="pooler")]
     assert not detected(MISMATCH, [stateful_set(), *others])
     (finding,) = detected(MISMATCH, [stateful_set(script="follow db-0.db"), *others])
-    assert not finding.fix.changes and "statefulset/pooler" in finding.fix.caveat
+    assert not finding.fix.edits and "statefulset/pooler" in finding.fix.risk
 
 
 def test_no_selector_is_wrong_for_an_operator_or_a_set_at_zero() -> None:
@@ -197,14 +203,14 @@ def test_a_misspelt_service_for_one_pod_goes_on_selecting_that_pod() -> None:
     one = {"statefulset.kubernetes.io/pod-name": "db-1"}
     objects = [stateful_set(), service("second", selector={"app": "db", "tier": "stores", **one})]
     (finding,) = audited(manifests(objects), MISMATCH).findings
-    assert finding.fix.changes[0].new["spec"]["selector"] == {"app": "db", **one} and finding.proven.after == "1 ready"
+    assert finding.fix.edits[0].new["spec"]["selector"] == {"app": "db", **one} and finding.proof.after == "1 ready"
 
 
 def test_members_that_start_together_need_names_before_they_are_ready() -> None:
     peers, etcd = example(DEADLOCK)
     etcd["spec"]["podManagementPolicy"] = "Parallel"
     (finding,) = detected(DEADLOCK, [peers, etcd])
-    assert [c.new["kind"] for c in finding.fix.changes] == ["Service"] and not finding.fix.immutable
+    assert [c.new["kind"] for c in finding.fix.edits] == ["Service"] and not finding.fix.immutable
 
 
 def test_a_group_that_its_first_member_founds_is_stuck_after_a_restart_of_all() -> None:
@@ -212,7 +218,7 @@ def test_a_group_that_its_first_member_founds_is_stuck_after_a_restart_of_all() 
     etcd["spec"]["podManagementPolicy"] = "Parallel"
     container(etcd)["args"] = ["--initial-cluster=etcd-0=http://etcd-0.etcd:2380"]
     (finding,) = audited(manifests([peers, etcd]), DEADLOCK).findings
-    assert finding.proven.drill == "restart-all" and finding.has_played_fix
+    assert finding.proof.drill == "restart-all" and finding.has_simulated_fix
     del etcd["spec"]["podManagementPolicy"]
     assert not detected(DEADLOCK, [peers, etcd])
 
@@ -251,7 +257,7 @@ def test_the_play_refutes_the_finding_for_objects_without_the_mistake(check: str
     given = manifests(example(check))
     (finding,), (workload,) = detected(check, given), Scope(given, "default").workloads
     objects = [o for resource in given.objects.resources() for o in given.objects.list(resource)]
-    trial = Trial(WorldSimulator(), tuple(objects), workload.title, finding.fix.changes)
+    trial = Trial(WorldSimulator(), tuple(objects), workload.title, finding.fix.edits)
     ordered = {**workload.obj, "spec": {**workload.obj["spec"], "podManagementPolicy": "OrderedReady"}}
-    assert not isinstance(finding.proof, AuditProof)
-    assert finding.proof(replace(trial, objects=trial.fixed if trial.changes else (ordered,))).kind == "refuted"
+    assert finding.simulation is not None
+    assert finding.simulation(replace(trial, objects=trial.fixed if trial.changes else (ordered,))).kind == "refuted"

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from tests.audit.auditing import audited, cluster, detected, example, input_of_file, manifests
 
-from quorate.audit.finding import Finding, Undecided
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
 from quorate.simulator.runtime.plan import Obj
 
 SHARED, DEPLOYMENT = "shared-claim", "set-as-deployment"
@@ -60,13 +60,13 @@ def test_one_member_or_an_unknown_claim_is_no_finding() -> None:
 def test_claims_that_were_not_read_are_no_pass() -> None:
     given = live(example(SHARED)[1])
     unread = Evidence(given.objects, 0, read=frozenset({"statefulsets.apps"}))
-    assert [type(f) for f in detected(SHARED, replace(given, evidence=unread))] == [Undecided]
+    assert [type(f) for f in detected(SHARED, replace(given, evidence=unread))] == [Finding]
 
 
 def test_a_cluster_can_show_that_several_nodes_mount_the_volume() -> None:
     claim, db = example(SHARED)
     (finding,) = detected(SHARED, live(claim, db))
-    assert isinstance(finding, Finding) and not finding.fix.changes  # the data would stay behind
+    assert not finding.is_undecided and not finding.fix.edits  # the data would stay behind
     owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "StatefulSetdb", "controller": True}
     pods = [
         {
@@ -91,15 +91,15 @@ def test_a_cluster_can_show_that_several_nodes_mount_the_volume() -> None:
 
 def test_the_update_of_a_single_server_never_ends() -> None:
     (finding,) = audited(input_of_file(STORIES / "postgres-deployment.yaml"), DEPLOYMENT).findings
-    assert finding.severity == "error" and "cannot attach the volume" in finding.proven.text
-    assert finding.has_played_fix and finding.fix.changes[0].new["spec"]["strategy"] == {"type": "Recreate"}
+    assert finding.severity == "error" and "cannot attach the volume" in finding.proof.text
+    assert finding.has_simulated_fix and finding.fix.edits[0].new["spec"]["strategy"] == {"type": "Recreate"}
 
 
 def test_several_pods_on_one_claim_get_advice_but_no_change() -> None:
     claim, db = example(DEPLOYMENT, "silent")
     db["spec"]["replicas"] = 2
     (finding,) = audited(manifests([claim, db]), DEPLOYMENT).findings
-    assert finding.severity == "error" and finding.proven.fix_helps and not finding.fix.changes
+    assert finding.severity == "error" and finding.fix_helps and not finding.fix.edits
 
 
 def test_a_deployment_without_a_surge_or_with_a_claim_for_many_is_fine() -> None:
@@ -142,4 +142,4 @@ def test_the_writes_that_a_deployment_loses_are_not_blamed_on_its_placement() ->
 
 def test_claim_templates_are_never_written_for_members_that_may_have_data() -> None:
     (finding,) = detected(SHARED, example(SHARED))
-    assert isinstance(finding, Finding) and finding.fix.written == "never"
+    assert not finding.is_undecided and finding.fix.written == "never"

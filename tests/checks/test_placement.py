@@ -6,10 +6,8 @@ from typing import Any
 
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
-from tests.audit.auditing import audited, cluster, example, example_file, input_of_file, manifests
+from tests.audit.auditing import audited, cluster, commands, example, example_file, input_of_file, manifests
 
-from quorate.audit.changes import with_changes
-from quorate.audit.finding import Finding
 from quorate.audit.placement.spread_rules import CONSTRAINTS, PREFERRED, REQUIRED
 from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
@@ -18,6 +16,8 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
+from quorate.model.fix import Evict, Patch, apply_actions
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import WorldConfig
 
@@ -92,12 +92,12 @@ def detected(given: Evidence | Obj, check: str) -> list[Finding]:
     """Return what a check suspects, without playing it."""
     scopes = scopes_of(given if isinstance(given, Evidence) else manifests([given]))
     found = [f for scope in scopes for f in check_named(check).detect(scope)]
-    assert all(isinstance(f, Finding) for f in found)
-    return [f for f in found if isinstance(f, Finding)]
+    assert all(not f.is_undecided for f in found)
+    return [f for f in found if not f.is_undecided]
 
 
 def pod_spec(finding: Finding) -> Obj:
-    spec: Obj = finding.fix.changes[0].new["spec"]["template"]["spec"]
+    spec: Obj = finding.fix.edits[0].new["spec"]["template"]["spec"]
     return spec
 
 
@@ -162,14 +162,14 @@ def test_a_preferred_rule_is_called_so_and_large_requests_do_not_hide_it() -> No
     given = manifests([members(image="ghcr.io/zalando/spilo-16:3.3", container=large, **apart(required=False))])
     (finding,) = audited(given, SPREAD).findings
     assert (finding.severity, finding.message) == ("warning", "keeping its 3 members apart is only preferred")
-    assert finding.has_played_fix and "Pending with fewer than 3 nodes" in finding.fix.caveat
+    assert finding.has_simulated_fix and "Pending with fewer than 3 nodes" in finding.fix.risk
     assert set(pod_spec(finding)["affinity"]["podAntiAffinity"]) == {REQUIRED, PREFERRED}
 
 
 def test_members_that_need_a_person_after_any_restart_are_judged_by_the_outage() -> None:
     vault = members(image="hashicorp/vault:1.20", container={"args": ['storage "raft" {}']})
     (finding,) = audited(manifests([vault]), SPREAD).findings
-    assert finding.has_played_fix and finding.proven.text.endswith("stops writes until a person steps in")
+    assert finding.has_simulated_fix and finding.proof.text.endswith("stops writes until a person steps in")
 
 
 def test_a_constraint_over_zones_keeps_members_apart_only_if_there_are_zones() -> None:
@@ -188,14 +188,14 @@ def test_the_sets_of_an_application_get_one_finding_and_rules_that_see_each_othe
     for obj in sets:
         obj["spec"]["serviceName"] = "etcd"
     (finding,) = detected(manifests(sets), SPREAD)
-    assert len(finding.fix.changes) == 2
-    assert not detected(manifests(with_changes(sets, finding.fix.changes)), SPREAD)
+    assert len(finding.fix.edits) == 2
+    assert not detected(manifests(apply_actions(sets, finding.fix.edits)), SPREAD)
 
 
 def test_the_fixes_for_nodes_and_zones_compose() -> None:
     obj = members(nodeSelector={ZONE: "a"})
-    changes = [c for check in (SPREAD, ZONES) for f in detected(obj, check) for c in f.fix.changes]
-    (fixed,) = with_changes([obj], changes)
+    changes = [c for check in (SPREAD, ZONES) for f in detected(obj, check) for c in f.fix.edits]
+    (fixed,) = apply_actions([obj], changes)
     assert {k: v for k, v in fixed["spec"]["template"]["spec"].items() if k != "containers"} == apart() | spread()
 
 
@@ -228,8 +228,8 @@ def test_a_fix_for_a_cluster_changes_only_what_its_nodes_and_volumes_allow(
     objects = live(*given)
     for _ in range(2):  # the first trial leaves nothing behind
         (finding,) = detected(objects, check)
-        assert finding.fix.title.startswith(title) and bool(finding.fix.changes) == has_changes
-        assert not any("eviction" in command for command in finding.fix.commands)
+        assert finding.fix.title.startswith(title) and bool(finding.fix.edits) == has_changes
+        assert not any("eviction" in command for command in commands(finding))
 
 
 @pytest.mark.parametrize(("check", "obj"), [(SPREAD, members()), (ZONES, members(**apart()))], ids=[SPREAD, ZONES])
@@ -240,7 +240,7 @@ def test_members_that_their_volumes_keep_apart_get_a_note(check: str, obj: Obj) 
 
 def test_a_rule_is_not_written_for_a_cluster_whose_volumes_were_not_read() -> None:
     (finding,) = detected(input_of_file(example_file(TOGETHER, "found")), SPREAD)
-    assert not finding.fix.changes and finding.fix.caveat.startswith("the volumes were not read")
+    assert not finding.fix.edits and finding.fix.risk.startswith("the volumes were not read")
 
 
 def test_how_much_is_said_about_zones_depends_on_what_the_manifests_show() -> None:
@@ -257,8 +257,8 @@ def test_an_autoscaler_makes_too_few_nodes_a_warning() -> None:
     on = nodes("aa")
     on[0]["metadata"]["labels"]["karpenter.sh/nodepool"] = "default"
     (finding,) = audited(cluster(running(members(**apart()), on, "01")), IMPOSSIBLE).findings
-    assert (finding.severity, finding.proven.text) == ("warning", "etcd-2 stays Pending, even on empty nodes")
-    assert "didn't match pod anti-affinity rules" in finding.proven.detail
+    assert (finding.severity, finding.proof.text) == ("warning", "etcd-2 stays Pending, even on empty nodes")
+    assert "didn't match pod anti-affinity rules" in finding.proof.detail
 
 
 def test_manifests_that_name_too_few_zones_are_impossible() -> None:
@@ -266,7 +266,7 @@ def test_manifests_that_name_too_few_zones_are_impossible() -> None:
     term = {"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["a", "b"]}]}
     obj["spec"]["template"]["spec"]["affinity"]["nodeAffinity"] = {REQUIRED: {"nodeSelectorTerms": [term]}}
     (finding,) = audited(manifests([obj]), IMPOSSIBLE).findings
-    assert finding.severity == "error" and finding.has_played_fix
+    assert finding.severity == "error" and finding.has_simulated_fix
     assert pod_spec(finding)["affinity"]["podAntiAffinity"] == apart()["affinity"]["podAntiAffinity"]
 
 
@@ -276,7 +276,7 @@ def test_manifests_that_name_too_few_zones_are_impossible() -> None:
 def test_other_kinds_of_rules_that_select_nothing_are_played_and_corrected(rule: Obj) -> None:
     obj = members(**rule)
     (finding,) = audited(manifests([obj]), IDLE).findings
-    assert finding.has_played_fix and not detected(with_changes([obj], finding.fix.changes)[0], IDLE)
+    assert finding.has_simulated_fix and not detected(apply_actions([obj], finding.fix.edits)[0], IDLE)
 
 
 def test_a_majority_in_one_zone_is_played_from_where_it_is() -> None:
@@ -284,14 +284,14 @@ def test_a_majority_in_one_zone_is_played_from_where_it_is() -> None:
     obj = members(container={"envFrom": [{"configMapRef": {"name": "etcd"}}]})
     (finding,) = audited(cluster([settings, *running(obj, nodes("abbc"), "012", ZONE)]), TOGETHER).findings
     assert finding.message == "2 of its 3 members run in zone b"
-    assert (finding.proven.drill, finding.proven.before, finding.proven.after) == ("zone-loss", "fail", "pass")
+    assert (finding.proof.drill, finding.proof.before, finding.proof.after) == ("zone-loss", "fail", "pass")
 
 
 def test_no_eviction_is_offered_while_a_member_is_not_ready() -> None:
     objects = running(members(), nodes("abc"), "001")
     next(o for o in objects if o["kind"] == "Pod")["status"]["conditions"] = []
     (finding,) = detected(cluster(objects), TOGETHER)
-    assert not finding.fix.commands and "etcd-0 must be ready" in finding.fix.caveat
+    assert not commands(finding) and "etcd-0 must be ready" in finding.fix.risk
 
 
 @pytest.mark.parametrize("check", [SPREAD, TOGETHER])
@@ -308,10 +308,11 @@ def test_following_the_fix_in_a_world_moves_the_members_apart(check: str) -> Non
     world.run(MINUTE)
     (finding,) = detected(cluster(world.objects()), check)
     if check == SPREAD:
-        world.client.patch("statefulsets.apps", NAMESPACE, "etcd", {"spec": finding.fix.changes[0].new["spec"]})
+        world.client.patch("statefulsets.apps", NAMESPACE, "etcd", {"spec": finding.fix.edits[0].new["spec"]})
     else:
-        cordon(finding.fix.commands[0].split()[2:], True)
-        world.client.evict(NAMESPACE, finding.fix.commands[1].partition("/pods/")[2].partition("/")[0])
+        cordoned = (a for a in finding.fix.actions if isinstance(a, Patch) and a.body["spec"]["unschedulable"])
+        cordon([patch.ref.name for patch in cordoned], True)
+        world.client.evict(NAMESPACE, next(a.ref.name for a in finding.fix.actions if isinstance(a, Evict)))
     world.run(3 * MINUTE)
     assert len({p["spec"]["nodeName"] for p in world.pods("etcd") if is_ready(p)}) == 3
 
@@ -319,4 +320,4 @@ def test_following_the_fix_in_a_world_moves_the_members_apart(check: str) -> Non
 @pytest.mark.parametrize("obj", [members(2), members(4, "mariadb-galera:11")], ids=["etcd", "galera"])
 def test_an_even_number_of_voters_is_found_but_not_changed(obj: Obj) -> None:
     (finding,) = detected(obj, EVEN)
-    assert not finding.fix.changes and finding.fix.title.startswith(f"run {obj['spec']['replicas'] + 1} members")
+    assert not finding.fix.edits and finding.fix.title.startswith(f"run {obj['spec']['replicas'] + 1} members")

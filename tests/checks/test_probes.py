@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, detected, example, manifests
 
-from quorate.audit.finding import Finding, Undecided
 from quorate.kube.clock import EPOCH, HOUR, SECOND
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence, collect
+from quorate.model.finding import Finding
 from quorate.simulator.runtime.plan import Obj
 
 READINESS, LIVENESS, GRACE = "readiness-probe-missing", "liveness-probe-wrong", "grace-too-short"
@@ -119,26 +119,26 @@ def test_it_keeps_silent(case: str) -> None:
 
 @pytest.mark.parametrize("check", [LIVENESS, GRACE])
 def test_the_fix_of_the_example_is_played(check: str) -> None:
-    assert played(check, variant(check)).has_played_fix
+    assert played(check, variant(check)).has_simulated_fix
 
 
 @pytest.mark.parametrize("check", [LIVENESS, GRACE])
 def test_without_the_pods_it_cannot_tell(check: str) -> None:
     evidence = Evidence(collect(running(variant(check, notes={}))[:1]), EPOCH, read=frozenset({"statefulsets.apps"}))
     found = detected(check, replace(evidence, kind="dump"))
-    assert isinstance(found[0], Undecided) and found[0].reason == "pods: not in the dump"
+    assert found[0].is_undecided and found[0].proof.text == "pods: not in the dump"
 
 
 def test_a_readiness_probe_that_only_the_user_can_write_is_not_written() -> None:
     finding = played(READINESS, variant(READINESS, {"image": "example/store:1"}))
-    assert finding.proven.drill == "bad-update" and not finding.fix.changes and not finding.proven.fix_helps
+    assert finding.proof.drill == "bad-update" and not finding.fix.edits and not finding.fix_helps
 
 
 def test_where_a_bad_update_fails_anyway_the_broken_members_are_counted() -> None:
     finding = played(
         READINESS, variant(READINESS, {"image": "qdrant/qdrant:v1.13.0", "ports": [{"containerPort": 6333}]})
     )
-    assert (finding.severity, finding.proven.before, finding.proven.after) == ("warning", "3 broken", "1 broken")
+    assert (finding.severity, finding.proof.before, finding.proof.after) == ("warning", "3 broken", "1 broken")
 
 
 def test_the_setting_start_counts_as_a_declared_start() -> None:
@@ -157,10 +157,9 @@ def test_a_short_startup_probe_is_prolonged_and_sidecars_do_not_count() -> None:
     obj = variant(LIVENESS, {"startupProbe": {**TCP, "periodSeconds": 5}})
     obj["spec"]["template"]["spec"]["containers"].append({"name": "metrics", "image": "exporter", "livenessProbe": TCP})
     finding = played(LIVENESS, obj)
-    assert finding.field.endswith("[db].startupProbe") and finding.has_played_fix
+    assert finding.field.endswith("[db].startupProbe") and finding.has_simulated_fix
     assert (
-        finding.fix.changes[0].new["spec"]["template"]["spec"]["containers"][0]["startupProbe"]["failureThreshold"]
-        == 120
+        finding.fix.edits[0].new["spec"]["template"]["spec"]["containers"][0]["startupProbe"]["failureThreshold"] == 120
     )
 
 
@@ -188,7 +187,7 @@ def etcd(path: str, replicas: int = 3) -> Obj:
 
 def test_a_liveness_probe_of_the_quorum_kills_the_member_that_is_left() -> None:
     finding = played(LIVENESS, etcd("/health"))
-    assert (finding.proven.before, finding.proven.after, finding.has_played_fix) == ("killed", "runs on", True)
+    assert (finding.proof.before, finding.proof.after, finding.has_simulated_fix) == ("killed", "runs on", True)
     for harmless in (etcd("/livez"), etcd("/health?serializable=true"), etcd("/health", replicas=1)):
         assert not detected(LIVENESS, manifests([harmless]))
 
@@ -196,12 +195,12 @@ def test_a_liveness_probe_of_the_quorum_kills_the_member_that_is_left() -> None:
 def test_a_liveness_probe_of_the_leader_kills_a_follower() -> None:
     probe = {"httpGet": {"path": "/primary", "port": 8008}}
     finding = played(LIVENESS, variant(READINESS, {"image": "example/patroni:4", "livenessProbe": probe}))
-    assert finding.proven.text.endswith("is killed because it does not lead")
+    assert finding.proof.text.endswith("is killed because it does not lead")
 
 
 def test_a_sleep_that_takes_the_whole_grace_period() -> None:
     finding = played(GRACE, variant(GRACE, pre_stop("/bin/sh", "-c", "sleep 30 && pg_ctl stop"), notes={}))
-    assert finding.proven.kind == "played" and finding.has_played_fix and "preStop" in finding.message
+    assert finding.proof.kind == "played" and finding.has_simulated_fix and "preStop" in finding.message
 
 
 def test_the_sleep_counts_within_the_grace_period_but_not_that_of_a_sidecar() -> None:
@@ -251,8 +250,8 @@ def with_sidecar(image: str, probe: Obj) -> Obj:
 
 def test_the_probe_of_an_exporter_does_not_make_an_update_wait() -> None:
     finding = played(READINESS, with_sidecar("etcd-exporter:1", {"httpGet": {"port": 9100}}))
-    assert finding.severity == "error" and "only its sidecar beside" in finding.message and finding.has_played_fix
-    assert not detected(READINESS, manifests([finding.fix.changes[0].new]))
+    assert finding.severity == "error" and "only its sidecar beside" in finding.message and finding.has_simulated_fix
+    assert not detected(READINESS, manifests([finding.fix.edits[0].new]))
 
 
 @pytest.mark.parametrize(

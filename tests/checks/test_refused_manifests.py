@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, example, manifests
 
-from quorate.audit.finding import Finding
 from quorate.kube.patch.merge import apply_merge_patch
+from quorate.model.finding import Finding
 from quorate.simulator.runtime.plan import Obj
 
 
@@ -65,9 +65,9 @@ def found(objects: list[Obj], version: str = "") -> tuple[Finding, ...]:
 def test_a_slip_has_a_played_fix(objects: list[Obj], field: str, fix: str) -> None:
     (finding,) = found(objects)
     assert (finding.severity, finding.field, finding.place) == ("error", field, "test.yaml:1")
-    assert finding.fix.title.startswith(fix) and finding.has_played_fix
-    (change,) = finding.fix.changes
-    assert change.patch and not found([change.new])
+    assert finding.fix.title.startswith(fix) and finding.has_simulated_fix
+    (change,) = finding.fix.edits
+    assert change.body and not found([change.new])
 
 
 @pytest.mark.parametrize(
@@ -91,7 +91,7 @@ def test_a_slip_has_a_played_fix(objects: list[Obj], field: str, fix: str) -> No
 )
 def test_only_a_person_can_correct_it(objects: list[Obj], message: str) -> None:
     (finding,) = found(objects)
-    assert finding.severity == "error" and message in finding.message and not finding.fix.changes
+    assert finding.severity == "error" and message in finding.message and not finding.fix.edits
 
 
 @pytest.mark.parametrize(
@@ -142,8 +142,8 @@ def test_the_next_version_counts() -> None:
 
 def test_a_converted_set_keeps_its_strategy() -> None:
     (finding,) = found([{**etcd(selector=None), "apiVersion": "apps/v1beta1"}])
-    spec = finding.fix.changes[0].new["spec"]
-    assert finding.has_played_fix and spec["selector"] and spec["updateStrategy"] == {"type": "OnDelete"}
+    spec = finding.fix.edits[0].new["spec"]
+    assert finding.has_simulated_fix and spec["selector"] and spec["updateStrategy"] == {"type": "OnDelete"}
 
 
 def test_the_metrics_of_an_autoscaler_are_converted() -> None:
@@ -154,7 +154,7 @@ def test_the_metrics_of_an_autoscaler_are_converted() -> None:
         "metrics": metrics,
     }
     (finding,) = found([plain("autoscaling/v2beta1", "HorizontalPodAutoscaler", spec=spec)])
-    assert finding.fix.changes[0].new["spec"]["metrics"][0]["resource"]["target"]["averageUtilization"] == 80
+    assert finding.fix.edits[0].new["spec"]["metrics"][0]["resource"]["target"]["averageUtilization"] == 80
 
 
 @pytest.mark.parametrize(
@@ -162,4 +162,4 @@ def test_the_metrics_of_an_autoscaler_are_converted() -> None:
 )
 def test_some_kinds_cannot_be_converted(obj: Obj) -> None:
     (finding,) = found([obj])
-    assert finding.check == "api-removed" and finding.severity == "error" and not finding.fix.changes
+    assert finding.check == "api-removed" and finding.severity == "error" and not finding.fix.edits

@@ -3,10 +3,10 @@
 from dataclasses import replace
 
 import pytest
-from tests.audit.auditing import audited
+from tests.audit.auditing import audited, commands
 from tests.checks.storage import Example, detected, live_database
 
-from quorate.audit.finding import Finding, Undecided
+from quorate.model.finding import Finding
 from quorate.model.measurements import VolumeStats, stats_of_summary
 from quorate.simulator.runtime.plan import Obj
 
@@ -19,15 +19,15 @@ def test_a_template_that_is_larger_than_its_claims_has_enlarged_nothing() -> Non
     objects = Example("template-differs-from-claims")
     objects.template["resources"]["requests"]["storage"] = "50Gi"
     (finding,) = objects.findings()
-    assert finding.proven.kind == "observed" and "data-db-0 would grow" in finding.fix.caveat
-    assert finding.fix.commands == ("quorate resize statefulset/db -n prod --storage data=50Gi",)
+    assert finding.proof.kind == "observed" and "data-db-0 would grow" in finding.fix.risk
+    assert commands(finding) == ("quorate resize statefulset/db -n prod --storage data=50Gi",)
 
 
 def test_sizes_may_differ_while_they_are_changed_and_an_operator_gets_no_command() -> None:
     objects = Example("template-differs-from-claims")
     objects.the("StatefulSet")["metadata"]["ownerReferences"] = OPERATOR
     (finding,) = objects.findings()
-    assert finding.severity == "note" and not finding.fix.commands
+    assert finding.severity == "note" and not commands(finding)
     meta = {"name": "quorate-change-db", "namespace": "prod", "uid": "record"}
     objects.append({"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta})
     assert not objects.findings()
@@ -45,9 +45,7 @@ def test_a_recent_backup_makes_up_for_the_reclaim_policy(taken: str, findings: i
             "status": {"readyToUse": True, "creationTime": taken},
         }
     )
-    assert [f.fix.commands[0].split()[:4] for f in objects.findings()] == [
-        ["kubectl", "patch", "pv", "pv-0"]
-    ] * findings
+    assert [commands(f)[0].split()[:4] for f in objects.findings()] == [["kubectl", "patch", "pv", "pv-0"]] * findings
 
 
 @pytest.mark.parametrize(("namespace", "findings"), [("shop-pr-123", 0), ("ci", 0), ("devices", 1), ("latest", 1)])
@@ -61,8 +59,8 @@ def test_the_retention_policy_speaks_for_the_reclaim_policy_unless_the_volumes_a
     objects = live_database("reclaim-deletes")
     objects.the("StatefulSet")["spec"][RETENTION] = {"whenDeleted": "Delete"}
     (finding,) = audited(objects.input, "reclaim-deletes", "retention-deletes").findings
-    assert (finding.check, finding.severity, finding.has_played_fix) == ("retention-deletes", "warning", True)
-    assert finding.proven.text == "deleting the set deletes the volumes with all data"
+    assert (finding.check, finding.severity, finding.has_simulated_fix) == ("retention-deletes", "warning", True)
+    assert finding.proof.text == "deleting the set deletes the volumes with all data"
     objects.the("PersistentVolume")["spec"]["persistentVolumeReclaimPolicy"] = "Retain"
     assert not audited(objects.input, "reclaim-deletes", "retention-deletes").findings
 
@@ -72,7 +70,7 @@ def test_a_member_that_gets_its_data_back_from_the_others_is_only_a_warning() ->
     objects.the("StatefulSet")["spec"]["replicas"] = 3
     objects.pod_spec["containers"][0]["image"] = "registry.k8s.io/etcd:3.6.6-0"
     (finding,) = audited(objects.input, objects.check).findings
-    assert finding.severity == "warning" and finding.proven.text.startswith("scaling it to 0")
+    assert finding.severity == "warning" and finding.proof.text.startswith("scaling it to 0")
 
 
 def test_any_scale_down_of_a_single_member_loses_its_data() -> None:
@@ -93,7 +91,7 @@ def test_a_claim_of_no_set_is_unused_only_by_its_condition_and_never_if_a_cron_j
     objects = Example("claim-unused")
     claim = objects.the("PersistentVolumeClaim", 1)
     claim["metadata"]["name"] = "reports"
-    assert [f.object.name for f in objects.findings()] == ["reports"]
+    assert [f.subject.name for f in objects.findings()] == ["reports"]
     pod = {"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "reports"}}]}}
     objects.append(
         {
@@ -133,7 +131,7 @@ def test_released_volumes_are_one_finding_for_a_class_and_only_of_the_audited_na
 
 def with_stats(objects: Example, stats: VolumeStats) -> list[Finding]:
     found = detected(replace(objects.input, volume_stats={("prod", "data-db-0"): stats}), "volume-full")
-    return [f for f in found if isinstance(f, Finding)]
+    return [f for f in found if not f.is_undecided]
 
 
 @pytest.mark.parametrize(
@@ -147,12 +145,12 @@ def with_stats(objects: Example, stats: VolumeStats) -> list[Finding]:
 )
 def test_how_a_volume_fills_up(stats: VolumeStats, severity: str, words: str) -> None:
     (finding,) = with_stats(Example("volume-full"), stats)
-    assert finding.severity == severity and words in f"{finding.message} {finding.proven.text} {finding.fix.title}"
+    assert finding.severity == severity and words in f"{finding.message} {finding.proof.text} {finding.fix.title}"
 
 
 def test_no_resize_is_proposed_that_the_class_refuses() -> None:
     (finding,) = with_stats(live_database(), VolumeStats(8 * GI, 0, 8 * GI))
-    assert not finding.fix.commands and "class fast has to allow" in finding.fix.caveat
+    assert not commands(finding) and "class fast has to allow" in finding.fix.risk
 
 
 def test_volumes_without_statistics_are_unknown_once_in_a_namespace() -> None:
@@ -161,9 +159,7 @@ def test_volumes_without_statistics_are_unknown_once_in_a_namespace() -> None:
     objects.copied("PersistentVolumeClaim", "data-db-1")
     objects.copied("Pod", "db-1")["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"] = "data-db-1"
     (found,) = detected(objects.input, objects.check)
-    assert (
-        isinstance(found, Undecided) and found.reason == "the usage of volumes is unknown: their driver reports nothing"
-    )
+    assert found.is_undecided and found.proof.text == "the usage of volumes is unknown: their driver reports nothing"
 
 
 @pytest.mark.parametrize(
@@ -178,7 +174,7 @@ def test_a_finalizer_whose_controller_is_gone_is_not_to_be_removed() -> None:
     objects.remove(objects.the("Deployment"))
     (finding,) = objects.findings()
     assert "bring it back" in finding.fix.title and "by hand" not in finding.fix.title
-    assert not any("patch" in command for command in finding.fix.commands)
+    assert not any("patch" in command for command in commands(finding))
     objects.the("PersistentVolumeClaim", 1)["metadata"]["deletionTimestamp"] = "2026-02-28T23:30:00Z"
     assert not objects.findings()
 
@@ -192,4 +188,4 @@ def test_a_deleted_volume_may_wait_while_it_is_bound() -> None:
     }
     assert not objects.findings()
     volume["status"]["phase"] = "Released"
-    assert [f.object.name for f in objects.findings()] == ["pv-0"]
+    assert [f.subject.name for f in objects.findings()] == ["pv-0"]

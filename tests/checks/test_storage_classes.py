@@ -1,7 +1,7 @@
 """Classes that are missing, unnamed, bind too early or cannot grow; nodes that cannot attach more volumes."""
 
 import pytest
-from tests.audit.auditing import audited
+from tests.audit.auditing import audited, commands
 from tests.checks.storage import Example, live_database
 
 from quorate.kube.claims import DEFAULT_CLASS, PROVISIONED_BY, STORAGE_PROVISIONER
@@ -45,8 +45,8 @@ def test_of_two_default_classes_the_newest_counts() -> None:
     objects = Example("storage-class-unset", "silent")
     objects.copied("StorageClass", "newer")["metadata"]["creationTimestamp"] = "2026-02-01T00:00:00Z"
     (finding,) = objects.findings()
-    assert finding.severity == "warning" and "get newer" in finding.proven.text
-    assert finding.fix.commands == (f"kubectl annotate storageclass fast {DEFAULT_CLASS}=false --overwrite",)
+    assert finding.severity == "warning" and "get newer" in finding.proof.text
+    assert commands(finding) == (f"kubectl annotate storageclass fast {DEFAULT_CLASS}=false --overwrite",)
 
 
 def test_a_free_volume_without_a_class_needs_no_default() -> None:
@@ -84,7 +84,7 @@ def test_members_that_are_spread_over_the_zones_start_as_the_driver_takes_them_i
         }
     ]
     (finding,) = audited(objects.input, objects.check).findings
-    assert (finding.severity, finding.proven.kind) == ("note", "refuted")
+    assert (finding.severity, finding.proof.kind) == ("note", "refuted")
 
 
 def test_a_pool_of_live_nodes_that_lacks_a_zone() -> None:
@@ -98,7 +98,7 @@ def test_a_pool_of_live_nodes_that_lacks_a_zone() -> None:
     affinity = {"required": {"nodeSelectorTerms": [{"matchExpressions": [rule]}]}}
     objects.the("PersistentVolume")["spec"]["nodeAffinity"] = affinity
     (finding,) = audited(objects.input, objects.check).findings
-    assert finding.severity == "warning" and "lands in b " in finding.proven.text and finding.has_played_fix
+    assert finding.severity == "warning" and "lands in b " in finding.proof.text and finding.has_simulated_fix
     objects.the("Node", 1)["metadata"]["labels"][ZONE] = "a"
     assert not objects.findings()
 
@@ -118,7 +118,7 @@ def test_the_pods_of_a_lost_node_compete_for_the_last_attachment() -> None:
     objects.copied("PersistentVolumeClaim", "other")["spec"]["volumeName"] = "pv-other"
     objects.copied("PersistentVolume", "pv-other")["spec"]["csi"]["volumeHandle"] = "vol-1"
     (finding,) = audited(objects.input, objects.check).findings
-    assert "exceed max volume count" in finding.proven.detail
+    assert "exceed max volume count" in finding.proof.detail
 
 
 def test_a_volume_that_is_not_known_to_move_refutes_the_finding() -> None:
@@ -131,14 +131,14 @@ def test_a_class_that_cannot_grow_is_one_finding_for_all_its_sets() -> None:
     objects = Example("class-cannot-grow")
     objects.copied("StatefulSet", "other")
     (finding,) = objects.findings()
-    assert finding.object.kind == "StorageClass" and finding.evidence[0].endswith("db and other")
+    assert finding.subject.kind == "StorageClass" and finding.evidence[0].endswith("db and other")
 
 
 def test_expansion_is_not_switched_on_for_a_driver_that_is_not_known_to_expand() -> None:
     objects = Example("class-cannot-grow")
     objects.the("StorageClass")["provisioner"] = "disks.example.com"
     (finding,) = objects.findings()
-    assert not finding.fix.changes and "move the data" in finding.fix.title
+    assert not finding.fix.edits and "move the data" in finding.fix.title
 
 
 @pytest.mark.parametrize("check", ["class-cannot-grow", "reclaim-deletes"])

@@ -43,20 +43,20 @@ def test_helm_install_may_write_another_version_than_helm_template(chart: Chart 
     budget = {"apiVersion": "policy/v1beta1", "kind": "PodDisruptionBudget", "metadata": {"name": "db"}, "spec": {}}
     document = Manifest("db.yaml:1", budget, template="db/templates/budget.yaml", chart=chart)
     (finding,) = audited(evidence_of([document], "db.yaml"), "api-removed").findings
-    assert (finding.severity, finding.has_played_fix) == (severity, chart is not None)
+    assert (finding.severity, finding.has_simulated_fix) == (severity, chart is not None)
 
 
 def test_many_members_do_not_need_a_node_each() -> None:
     minio = members("minio", "minio/minio", 8, "server http://minio-{0...7}.minio/data")
     (finding,) = audited(manifests([minio, service("minio", clusterIP="None")]), "spread-missing").findings
     assert (finding.severity, finding.fix.title) == ("warning", "add a spread constraint per node")
-    assert finding.has_played_fix
+    assert finding.has_simulated_fix
 
 
 def test_a_new_readiness_probe_does_not_take_the_names_from_members_that_start() -> None:
     managers = members("om", "apache/ozone", command="ozone om --peer om-1.om")
     (finding,) = detected("readiness-probe-missing", managers, service("om", clusterIP="None"))
-    assert finding.fix.changes[1].new["spec"]["publishNotReadyAddresses"] is True
+    assert finding.fix.edits[1].new["spec"]["publishNotReadyAddresses"] is True
 
 
 @pytest.mark.parametrize(("policy", "written"), [("OrderedReady", "never"), ("Parallel", "always")])
@@ -72,7 +72,7 @@ def test_a_trial_keeps_the_copies_that_another_application_sets() -> None:
     alpha = members("alpha", "dgraph/dgraph", command="dgraph alpha", readinessProbe=probe)
     zero = members("zero", "dgraph/dgraph", 1, "dgraph zero --replicas 3")
     (finding,) = audited(manifests([alpha, zero, service("alpha", clusterIP="None")]), "budget-missing").findings
-    assert (finding.object.name, finding.severity) == ("alpha", "error")
+    assert (finding.subject.name, finding.severity) == ("alpha", "error")
 
 
 def test_sets_of_one_member_are_a_group_and_their_services_need_not_be_headless() -> None:

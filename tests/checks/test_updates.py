@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from scenarios.cluster import ScenarioCluster
-from tests.audit.auditing import audited, cluster, detected, example, example_file, manifests
+from tests.audit.auditing import audited, cluster, commands, detected, example, example_file, manifests
 
 from quorate.kube import go_yaml
 from quorate.kube.clock import HOUR, MINUTE
@@ -59,7 +59,7 @@ def test_old_pods_are_left_to_an_operator_and_to_a_rollout_of_ours(check: str) -
 @pytest.mark.parametrize("unread", ["pods", "configmaps"])
 def test_without_pods_or_the_record_of_a_rollout_it_cannot_tell(check: str, unread: str) -> None:
     evidence = Evidence(collect(dumped(check)), LATER, read=frozenset({SETS, "pods", "configmaps"} - {unread}))
-    assert [u.reason for u in detected(check, replace(evidence, kind="dump"))] == [f"{unread}: not in the dump"]
+    assert [u.proof.text for u in detected(check, replace(evidence, kind="dump"))] == [f"{unread}: not in the dump"]
 
 
 @pytest.mark.parametrize("check", [PARTITION, ON_DELETE])
@@ -67,7 +67,7 @@ def test_no_member_is_restarted_while_another_is_not_ready(check: str) -> None:
     objects = dumped(check)
     make_unready(objects[3])
     (finding,) = detected(check, cluster(objects, LATER))
-    assert finding.fix.commands == ("quorate diagnose statefulset/etcd -n prod",)
+    assert commands(finding) == ("quorate diagnose statefulset/etcd -n prod",)
 
 
 def test_a_partition_younger_than_a_day_is_a_canary() -> None:
@@ -98,15 +98,15 @@ def test_a_partition_in_a_manifest_is_played(partition: int) -> None:
     (obj,) = example(PARTITION, "silent")
     obj["spec"]["updateStrategy"]["rollingUpdate"]["partition"] = partition
     (finding,) = audited(manifests([obj]), PARTITION).findings
-    assert (finding.severity, finding.proven.before, finding.has_played_fix) == ("note", f"{partition} old", True)
+    assert (finding.severity, finding.proof.before, finding.has_simulated_fix) == ("note", f"{partition} old", True)
 
 
 def test_a_broken_pod_is_deleted_first_and_the_leader_last() -> None:
     objects = dumped(ON_DELETE)
     objects[2]["metadata"]["labels"]["role"] = "leader"
-    assert detected(ON_DELETE, cluster(objects, LATER))[0].fix.commands == ("kubectl delete pod etcd-0 -n prod",)
+    assert commands(detected(ON_DELETE, cluster(objects, LATER))[0]) == ("kubectl delete pod etcd-0 -n prod",)
     make_unready(objects[2])
-    assert detected(ON_DELETE, cluster(objects, LATER))[0].fix.commands == ("kubectl delete pod etcd-1 -n prod",)
+    assert commands(detected(ON_DELETE, cluster(objects, LATER))[0]) == ("kubectl delete pod etcd-1 -n prod",)
 
 
 @pytest.mark.parametrize(
@@ -169,7 +169,7 @@ def test_the_pod_that_blocks_a_revert_is_named_and_its_deletion_ends_that() -> N
     assert not found_after(6)  # deleted now, it would come back as bad
     live.edit(SETS, name, lambda obj: obj["spec"].update(template=good))
     (finding,) = found_after(1)
-    _, _, _, pod, _, namespace = finding.fix.commands[0].split()
+    _, _, _, pod, _, namespace = commands(finding)[0].split()
     live.client.delete("pods", namespace, pod)
     assert not found_after(1) and live.get(SETS, name)["status"]["readyReplicas"] == 3
 

@@ -10,8 +10,8 @@ import yaml
 from tests.audit.results import CHECK, budget, stateful_set
 
 from quorate.audit import engine
-from quorate.audit.finding import AuditProof
 from quorate.cli.main import main
+from quorate.model.finding import Simulated
 from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.changed_files import ChangedFiles
 
@@ -31,9 +31,7 @@ def audit(tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytes
     monkeypatch.chdir(tmp_path)
     for name in ("COLUMNS", "FORCE_COLOR"):
         monkeypatch.delenv(name, raising=False)
-    monkeypatch.setattr(
-        engine, "play_all", lambda found, *_: {s.finding.key: AuditProof("played", "harm") for s in found}
-    )
+    monkeypatch.setattr(engine, "play_all", lambda found, *_: {s.finding.key: Simulated("harm") for s in found})
     Path(".git").mkdir()
     write("k8s/db.yaml", stateful_set())
 

@@ -1,4 +1,4 @@
 """The audit: known mistakes of stateful workloads, each proven by playing it.
 
-manifests | cluster | dump -> AuditInput -> a Scope per namespace -> checks -> findings -> trials -> AuditResult
+manifests | cluster | dump -> Evidence -> a Scope per namespace -> checks -> findings -> trials -> AuditResult
 """

@@ -3,11 +3,11 @@
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, cast
 
-from quorate.audit.changes import ObjectRef
 from quorate.diagnose.external_owners import Owner, owner_of_object
 from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube.owners import controller_of
 from quorate.model.application import Application, applications_of
+from quorate.model.fix import ObjectRef
 from quorate.model.workload import Workload
 from quorate.simulator.runtime.plan import Obj
 

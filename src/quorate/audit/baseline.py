@@ -10,9 +10,9 @@ from typing import Annotated
 
 from msgspec import Meta
 
-from quorate.audit.finding import Finding, Severity, is_at_least
 from quorate.audit.result import AuditResult
 from quorate.kube.config import document
+from quorate.model.finding import Finding, Severity, is_at_least
 
 Baseline = Mapping[str, Severity]
 """The key of a finding -> its severity."""
@@ -51,7 +51,7 @@ def with_baseline(result: AuditResult, baseline: Baseline, namespaces: Collectio
         return finding.key in baseline and is_at_least(baseline[finding.key], finding.severity)
 
     new = tuple(f for f in result.findings if not is_known(f))
-    found = {f.key for f in (*result.findings, *(i.what for i in result.ignored)) if isinstance(f, Finding)}
+    found = {f.key for f in (*result.findings, *(i.what for i in result.ignored)) if not f.is_undecided}
     return replace(
         result,
         findings=new,
@@ -65,8 +65,8 @@ def _was_looked_for(key: str, result: AuditResult, namespaces: Collection[str] |
     check, kind, namespace, name, _ = key.split("/", 4)
     is_undecided = any(
         u.check == check
-        and namespace in ("", u.namespace)
-        and (u.object is None or (u.object.kind, u.object.name) == (kind, name))
+        and namespace in ("", u.subject.namespace)
+        and (u.subject.kind, u.subject.name) in (("", ""), (kind, name))
         for u in result.undecided
     )
     return check in result.checks and not is_undecided and (namespaces is None or namespace in namespaces)

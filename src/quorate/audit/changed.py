@@ -6,14 +6,14 @@ from functools import partial
 from pathlib import Path
 
 from quorate.audit.auditing import run_audit
-from quorate.audit.changes import ObjectRef
 from quorate.audit.configuration import Configuration
-from quorate.audit.finding import Finding, Undecided
 from quorate.audit.ignoring import configured
 from quorate.audit.report.places import file_of
 from quorate.audit.result import AuditResult, combined
 from quorate.audit.scope import Scope
-from quorate.checks import Check
+from quorate.checks.check import Check
+from quorate.model.finding import Finding
+from quorate.model.fix import ObjectRef
 from quorate.sources.manifests.changed_files import ChangedFiles
 from quorate.sources.manifests.reader import evidence_of
 from quorate.system.repository import folders_up_to_root
@@ -36,7 +36,7 @@ def audit_changed(
             result = run_audit(given, checks, on_progress=on_progress)
         else:
             near = {ref for ref, place in given.places.items() if Path(file_of(place)).parent in unit.folders}
-            narrowed = [replace(check, detect=partial(_detect_near, check, near)) for check in checks]
+            narrowed = [replace(check, function=partial(_detect_near, check, near)) for check in checks]
             result = run_audit(given, narrowed, on_progress=on_progress)
             concerned = near | {f.workload for f in result.findings}
             result = replace(result, workloads=tuple(w for w in result.workloads if w in concerned))
@@ -46,13 +46,13 @@ def audit_changed(
     return replace(result, warnings=(*changed.warnings, *result.warnings))
 
 
-def _detect_near(check: Check, near: Collection[ObjectRef], scope: Scope) -> Iterator[Finding | Undecided]:
+def _detect_near(check: Check, near: Collection[ObjectRef], scope: Scope) -> Iterator[Finding]:
     """Yield what concerns these objects, or a workload that one of them belongs to. The rest is not even played."""
     for found in check.detect(scope):
-        workload = scope.workload(found.workload if isinstance(found, Finding) else found.object)
-        refs = [found.object]
+        workload = scope.workload(found.subject if found.is_undecided else found.workload)
+        refs = [found.subject]
         if workload is not None:
             related = (*workload.budgets, *workload.services, *workload.configuration)
             refs += [*(peer.ref for peer in workload.peers), *map(ObjectRef.of, related)]
-        if any(ref is None or ref in near for ref in refs):
+        if any(not ref.kind or ref in near for ref in refs):
             yield found

@@ -3,6 +3,8 @@
 A list without objects does not say what was asked for. So the command notes that beside the objects, if kubectl has succeeded.
 """
 
+from quorate.model.command import Command, Syntax
+from quorate.model.fix import Fix
 from quorate.sources.dump.reader import LISTED
 
 RESOURCES = (
@@ -45,3 +47,6 @@ STATS_COMMAND = (
     'while read -r n; do kubectl get --raw "/api/v1/nodes/$n/proxy/stats/summary" > "dump/stats-$n.json"; done'
 )
 """Adds how full the volumes are."""
+
+
+DUMP_AGAIN, DUMP_STATS = (Fix("", (Command((Syntax(script),)),)) for script in (DUMP_COMMAND, STATS_COMMAND))

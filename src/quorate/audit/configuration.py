@@ -8,10 +8,10 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import Severity
 from quorate.checks import load, no_such_check
 from quorate.kube.config import Field, Section, Texts, document, listed
+from quorate.model.finding import Severity
+from quorate.model.fix import ObjectRef
 
 FILE_NAME = ".quorate.yaml"
 

@@ -3,8 +3,6 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
-from quorate.audit.changes import Change, ObjectRef, patched
-from quorate.audit.finding import SEVERITIES, AuditProof, Finding, Undecided, mildest
 from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
 from quorate.audit.resources import SETS
 from quorate.audit.restarts import restart_risk
@@ -12,10 +10,14 @@ from quorate.audit.result import AuditResult
 from quorate.audit.scope import Scope, scopes_of
 from quorate.audit.trial import Simulator
 from quorate.audit.unjudged import unjudged
-from quorate.checks import Check, check_named
+from quorate.checks import check_named
+from quorate.checks.check import Check
 from quorate.drills.ports import Mapper
 from quorate.drills.verdict import without_counts
+from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.evidence import Evidence
+from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, mildest, undecided
+from quorate.model.fix import Create, Edit, ObjectRef, Patch
 from quorate.model.workload import REHEARSED
 from quorate.simulator.runtime.plan import Obj
 
@@ -42,27 +44,27 @@ def audit(
     checks = [c for c in checks if c.id not in skipped]
     scopes = scopes_of(given)
     suspicions: dict[str, Suspicion] = {}
-    undecided: list[Undecided] = []
+    unknown: list[Finding] = []
     for number, scope in enumerate(scopes):
         on_progress(f"{number} of {len(scopes) - 1} namespaces checked")
         for found in (f for check in checks for f in _detect(check, scope)):
-            if isinstance(found, Undecided):
-                undecided.append(found)
+            if found.is_undecided:
+                unknown.append(found)
             else:
                 suspicions.setdefault(found.key, Suspicion(_playable(found, scope), scope))
     proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
     findings = [f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None]
-    explained = {(check, f.workload) for f in findings if f.proven.kind == "played" for check in f.explains}
+    explained = {(check, f.workload) for f in findings if f.proof.kind == "played" for check in f.explains}
     findings = [f for f in findings if (f.check, f.workload) not in explained]
-    undecided += unjudged(scopes, checks, findings)
-    undecided += [u for f in findings if (u := _unproven(suspicions[f.key], f.proven)) is not None]
-    silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in undecided}
+    unknown += unjudged(scopes, checks, findings)
+    unknown += [u for f in findings if (u := _unproven(suspicions[f.key], f.proof)) is not None]
+    silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in unknown}
     skipped |= {c.id: NEEDS_CLUSTER for c in checks if c.passes_live and c.id in silent and not given.is_live}
     return AuditResult(
         given.kind,
         given.source,
         tuple(sorted(findings, key=_worst_first)),
-        tuple(dict.fromkeys(undecided)),
+        tuple(dict.fromkeys(unknown)),
         tuple(c.id for c in checks if c.id not in skipped),
         skipped,
         tuple(w.ref for s in scopes for w in s.workloads),
@@ -70,77 +72,74 @@ def audit(
     )
 
 
-def _detect(check: Check, scope: Scope) -> Iterator[Finding | Undecided]:
+def _detect(check: Check, scope: Scope) -> Iterator[Finding]:
     if scope.is_live and (unread := [r for r in check.needs if not scope.was_read(r)]):
         if scope.namespace and (scope.workloads or not scope.was_read(SETS)):
-            yield scope.unread(check.id, unread[0])
+            yield replace(scope.unread(unread[0]), check=check.id)
         return
     try:
         yield from check.detect(scope)
     except MALFORMED_ERRORS as error:
-        yield Undecided(check.id, scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})")
+        yield undecided(scope.namespace, f"{MALFORMED} ({type(error).__name__}: {error})", check=check.id)
 
 
-def _unproven(suspicion: Suspicion, proof: AuditProof) -> Undecided | None:
-    """A finding whose play has failed is no error, but it may well be one."""
+def _unproven(suspicion: Suspicion, proof: Proof) -> Finding | None:
+    """A finding whose simulation has failed is no error, but it may well be one."""
     finding, workload = suspicion.finding, suspicion.scope.workload(suspicion.finding.workload)
-    has_failed = proof.kind == "not played" and not isinstance(finding.proof, AuditProof)
-    is_capped = mildest(finding.severity, check_named(finding.check).severity) != "error" or (
-        workload and workload.operator
-    )
-    if not has_failed or is_capped:
+    has_failed = isinstance(proof, Unknown) and finding.simulation is not None
+    may_be_error = finding.severity == check_named(finding.check).severity == "error"
+    if not has_failed or not may_be_error or (workload is not None and workload.operator):
         return None
-    reason = f"whether the finding in {finding.object.label} is an error, as it could not be played"
-    return Undecided(finding.check, finding.object.namespace, reason, object=finding.object)
+    reason = f"whether the finding in {finding.subject.argument} is an error, as it could not be played"
+    return undecided(finding.subject, reason, check=finding.check)
 
 
 def _playable(finding: Finding, scope: Scope) -> Finding:
     workload = scope.workload(finding.workload)
     members = sum(peer.replicas for peer in workload.peers) if workload is not None else 0
-    if members <= MOST_PLAYED or isinstance(finding.proof, AuditProof):
+    if members <= MOST_PLAYED or finding.simulation is None:
         return finding
-    proof = AuditProof("not played", f"more than {MOST_PLAYED} members take too long")
-    return replace(finding, proof=proof)
+    return replace(finding, proof=Unknown(f"more than {MOST_PLAYED} members take too long"), simulation=None)
 
 
-def _judged(suspicion: Suspicion, proof: AuditProof) -> Finding | None:
+def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
     """Give a finding the severity that its proof supports; None if it does no harm."""
     finding, scope = suspicion.finding, suspicion.scope
-    if proof.kind == "refuted" and finding.if_refuted is None:
-        return None
-    severity = mildest(
-        finding.severity,
-        check_named(finding.check).severity,
-        proof.at_most,
-        "error" if proof.kind == "played" else "note" if proof.kind == "refuted" else "warning",
-    )
-    proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
+    supported: Severity = "warning"
+    if isinstance(proof, Simulated):
+        if proof.is_harmless and finding.if_refuted is None:
+            return None
+        supported = "note" if proof.is_harmless else proof.at_most
+        proof = replace(proof, text=without_counts(proof.text), detail=without_counts(proof.detail))
+    severity = mildest(finding.severity, check_named(finding.check).severity, supported)
     given, workload = scope.evidence, scope.workload(finding.workload)
-    place = given.places.get(finding.object) or given.places.get(finding.workload or finding.object, "")
-    fix = replace(finding.fix, changes=tuple(_as_written(c, finding, place, given) for c in finding.fix.changes))
-    if risk := restart_risk(scope, finding.fix.changes):
-        fix = replace(
-            fix,
-            caveat=". ".join(filter(None, (risk, fix.caveat[:1].upper() + fix.caveat[1:]))),
-            commands=(),
-            is_risky=True,
-        )
+    place = given.places.get(finding.subject) or given.places.get(finding.workload or finding.subject, "")
+    edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
+    fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
+    if risk := restart_risk(scope, finding.fix.edits):
+        risk = ". ".join(filter(None, (risk, fix.risk[:1].upper() + fix.risk[1:])))
+        fix = replace(fix, steps=fix.edits, risk=risk, withheld=True)
     if workload is not None and workload.operator:
         # What an operator does in a failure is not simulated, and it takes back what others write.
         severity = mildest(severity, "warning")
-        if any(c.old is not None and ObjectRef.of(c.old) == workload.ref for c in finding.fix.changes):
-            caveat = f"an operator writes this workload: make the change in {workload.operator}. {fix.caveat}".rstrip()
-            fix, proof = replace(fix, caveat=caveat, commands=()), replace(proof, fix_helps=False)
-    return replace(finding, proof=proof, severity=severity, fix=fix, place=place)
+        if any(change.ref == workload.ref for change in finding.fix.edits):
+            risk = f"an operator writes this workload: make the change in {workload.operator}. {fix.risk}".rstrip()
+            fix = replace(fix, steps=fix.edits, risk=risk)
+            proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) else proof
+    return replace(finding, proof=proof, simulation=None, severity=severity, fix=fix, place=place)
 
 
-def _as_written(change: Change, finding: Finding, place: str, given: Evidence) -> Change:
+def _as_written(change: Edit, finding: Finding, place: str, given: Evidence) -> Edit:
     """Return the change without what the audit has added to the objects."""
-    ref = ObjectRef.of(change.old) if change.old is not None else finding.workload or finding.object
-    old, new = (o and _without_additions(o, ref in given.implicit) for o in (change.old, change.new))
-    if old and new and ref in given.autoscaled and old["spec"]["replicas"] == new["spec"].get("replicas"):
-        old, new = (patched(o, {"spec": {"replicas": None}}).new for o in (old, new))
-    return Change(old, new or change.new, given.places.get(ref, place) if old is not None else place)
+    if isinstance(change, Create):
+        is_implicit = (finding.workload or finding.subject) in given.implicit
+        return replace(Create.of(_without_additions(change.new, is_implicit)), place=place)
+    assert change.old is not None
+    ref = ObjectRef.of(change.old)
+    old, new = (_without_additions(obj, ref in given.implicit) for obj in (change.old, change.new))
+    if ref in given.autoscaled and old["spec"]["replicas"] == new["spec"].get("replicas"):
+        old, new = (apply_merge_patch(obj, {"spec": {"replicas": None}}) for obj in (old, new))
+    return replace(Patch.between(old, new), recreate=change.recreate, place=given.places.get(ref, place))
 
 
 def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
@@ -152,5 +151,5 @@ def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
 
 
 def _worst_first(finding: Finding) -> tuple[int, bool, str, str, str]:
-    ref = finding.workload or finding.object
-    return SEVERITIES.index(finding.severity), finding.proven.kind != "played", ref.namespace, ref.name, finding.key
+    ref = finding.workload or finding.subject
+    return SEVERITIES.index(finding.severity), finding.proof.kind != "played", ref.namespace, ref.name, finding.key

@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from quorate.audit.changes import ObjectRef
 from quorate.audit.configuration import Configuration, IgnoreRule
-from quorate.audit.finding import Finding, Severity, Undecided, mildest
 from quorate.audit.resources import SETS
-from quorate.audit.result import AuditResult, Ignored, by_severity
+from quorate.audit.result import AuditResult, Ignored
 from quorate.checks import load, no_such_check
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding, Severity, by_severity, mildest
+from quorate.model.fix import ObjectRef
 from quorate.simulator.runtime.plan import Obj
 
 ANNOTATION = "audit.quorate.dev/ignore."
@@ -30,9 +30,9 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
     objects = objects_by_ref(given)
     findings = by_severity([_with_severity(f, configuration.severities) for f in result.findings])
     rules = _Rules(objects, configuration.rules)
-    of_findings = [rules.about(f, f.object, f.workload) for f in findings]
+    of_findings = [rules.about(f, f.subject, f.workload) for f in findings]
     of_undecided = [
-        rules.about(u, u.object) if u.object is not None else rules.about_namespace(u, _workloads(u, result, given))
+        rules.about(u, u.subject) if u.subject.kind else rules.about_namespace(u, _workloads(u, result, given))
         for u in result.undecided
     ]
     return replace(
@@ -48,20 +48,20 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
 def _with_severity(finding: Finding, severities: Mapping[str, Severity]) -> Finding:
     """What was played and does no harm never becomes worse."""
     wanted = severities.get(finding.check, finding.severity)
-    return replace(finding, severity=mildest(wanted, finding.severity) if finding.proven.kind == "refuted" else wanted)
+    return replace(finding, severity=mildest(wanted, finding.severity) if finding.proof.kind == "refuted" else wanted)
 
 
-def _workloads(undecided: Undecided, result: AuditResult, given: Evidence) -> list[ObjectRef]:
+def _workloads(undecided: Finding, result: AuditResult, given: Evidence) -> list[ObjectRef]:
     """Return the workloads of its namespace; none if there may be unknown ones."""
-    is_complete = not given.is_live or given.was_read(SETS, undecided.namespace or None)
-    return [w for w in result.workloads if w.namespace == undecided.namespace and is_complete]
+    is_complete = not given.is_live or given.was_read(SETS, undecided.subject.namespace or None)
+    return [w for w in result.workloads if w.namespace == undecided.subject.namespace and is_complete]
 
 
 class _Rules:
     def __init__(self, objects: Mapping[ObjectRef, Obj], rules: Sequence[IgnoreRule]) -> None:
         self.objects, self.rules = objects, rules
 
-    def about(self, what: Finding | Undecided, *refs: ObjectRef | None) -> Ignored | None:
+    def about(self, what: Finding, *refs: ObjectRef | None) -> Ignored | None:
         """Return the first annotation or rule that ignores the check for one of these objects."""
         for ref in filter(None, refs):
             obj = self.objects.get(ref, {})
@@ -72,10 +72,10 @@ class _Rules:
                     return Ignored(what, rule.reason, rule.place)
         return None
 
-    def about_namespace(self, what: Undecided, workloads: Sequence[ObjectRef]) -> Ignored | None:
+    def about_namespace(self, what: Finding, workloads: Sequence[ObjectRef]) -> Ignored | None:
         """A check is ignored for a namespace by a rule for all of it, or if it is ignored for each of its workloads."""
         for rule in self.rules:
-            if rule.covers_namespace(what.check, what.namespace):
+            if rule.covers_namespace(what.check, what.subject.namespace):
                 return Ignored(what, rule.reason, rule.place)
         each = [self.about(what, workload) for workload in workloads]
         return each[0] if each and all(each) else None

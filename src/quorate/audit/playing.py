@@ -3,14 +3,14 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
-from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.equal_trials import fingerprinter
-from quorate.audit.finding import AuditProof, Finding, Play
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Simulator, Trial
+from quorate.audit.trial import Simulation, Simulator, Trial
 from quorate.audit.trial_objects import trial_objects
 from quorate.drills.ports import Mapper, RehearsalError
 from quorate.kube.errors import StatusError
+from quorate.model.finding import Finding, Proof, Unknown
+from quorate.model.fix import Edit, ObjectRef
 from quorate.simulator.runtime.plan import Obj
 
 MALFORMED = "an object is not as the API defines it"
@@ -36,8 +36,8 @@ class Task:
 
     new_simulator: Callable[[], Simulator]
     objects: tuple[Obj, ...]
-    changes: tuple[tuple[Change, ...], ...]
-    plays: tuple[tuple[int, Play, str], ...]
+    changes: tuple[tuple[Edit, ...], ...]
+    plays: tuple[tuple[int, Simulation, str], ...]
 
 
 def play_all(
@@ -45,9 +45,9 @@ def play_all(
     new_simulator: Callable[[], Simulator],
     mapper: Mapper,
     on_progress: Callable[[str], None],
-) -> dict[str, AuditProof]:
+) -> dict[str, Proof]:
     """Return the proof of each finding, by its key. Of trials that differ in names only, the first stands for all."""
-    proofs = {s.finding.key: s.finding.proof for s in suspicions if isinstance(s.finding.proof, AuditProof)}
+    proofs = {s.finding.key: s.finding.proof for s in suspicions if s.finding.simulation is None}
     first: dict[str, Finding] = {}
     represented: dict[str, Finding] = {}
     tasks: list[Task] = []
@@ -80,11 +80,11 @@ def _by_application(suspicions: Sequence[Suspicion]) -> list[list[Suspicion]]:
 
 def _task(group: Sequence[Suspicion], new_simulator: Callable[[], Simulator]) -> Task:
     workloads = [s.scope.workload(s.finding.workload) for s in group]
-    changes = tuple(s.finding.fix.changes for s in group)
+    changes = tuple(s.finding.fix.edits for s in group)
     plays = tuple(
-        (position, s.finding.proof, w.title if w is not None else "")
+        (position, s.finding.simulation, w.title if w is not None else "")
         for position, (s, w) in enumerate(zip(group, workloads, strict=True))
-        if not isinstance(s.finding.proof, AuditProof)
+        if s.finding.simulation is not None
     )
     objects = trial_objects(workloads[0], (c for own in changes for c in own)) if workloads[0] is not None else ()
     return Task(new_simulator, objects, changes, plays)
@@ -100,14 +100,14 @@ def _fingerprints(group: Sequence[Suspicion], task: Task) -> list[str]:
     return [shared + fingerprint(play) for play in task.plays]
 
 
-def play_task(task: Task) -> list[AuditProof]:
-    simulator, proofs = task.new_simulator(), []
+def play_task(task: Task) -> list[Proof]:
+    simulator, proofs = task.new_simulator(), list[Proof]()
     for position, play, workload in task.plays:
         others = tuple(c for i, own in enumerate(task.changes) if i != position and workload for c in own)
         try:
             proofs.append(play(Trial(simulator, task.objects, workload, task.changes[position], others)))
         except (RehearsalError, StatusError) as error:
-            proofs.append(AuditProof("not played", str(error)))
+            proofs.append(Unknown(str(error)))
         except MALFORMED_ERRORS as error:
-            proofs.append(AuditProof("not played", f"{MALFORMED} ({type(error).__name__}: {error})"))
+            proofs.append(Unknown(f"{MALFORMED} ({type(error).__name__}: {error})"))
     return proofs

@@ -3,25 +3,21 @@
 from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, with_changes
 from quorate.audit.resources import PODS
 from quorate.audit.scope import Scope
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import who_must_serve
+from quorate.model.disruption import restarts_pods
+from quorate.model.fix import Edit, apply_actions
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
 
-def restarts_pods(change: Change) -> bool:
-    old, new = (change.old or change.new).get("spec") or {}, change.new.get("spec") or {}
-    return old.get("template") != new.get("template") and (new.get("updateStrategy") or {}).get("type") != "OnDelete"
-
-
-def restart_risk(scope: Scope, changes: Sequence[Change]) -> str:
+def restart_risk(scope: Scope, changes: Sequence[Edit]) -> str:
     """Return why these changes must not simply be applied now; "" if they may."""
-    refs = dict.fromkeys(ObjectRef.of(c.new) for c in changes if scope.is_live and restarts_pods(c))
+    refs = dict.fromkeys(c.ref for c in changes if scope.is_live and restarts_pods(c, c.new))
     workloads = (w for ref in refs if (w := scope.workload(ref)) is not None and not w.operator)
-    return next((risk for w in workloads for risk in _risks(w, with_changes([w.obj], changes)[0]["spec"])), "")
+    return next((risk for w in workloads for risk in _risks(w, apply_actions([w.obj], changes)[0]["spec"])), "")
 
 
 def _risks(workload: AuditedWorkload, spec: Obj) -> Iterator[str]:

@@ -5,9 +5,9 @@ from dataclasses import dataclass, field
 from itertools import chain
 from typing import Literal
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided, is_at_least
 from quorate.checks import check_named
+from quorate.model.finding import Finding, Severity, by_severity, is_at_least
+from quorate.model.fix import ObjectRef
 
 Status = Literal["found", "could not tell", "ignored", "passed", "skipped"]
 
@@ -19,7 +19,7 @@ class Ignored:
     by   the annotated object, or the place of the rule in the configuration file
     """
 
-    what: Finding | Undecided
+    what: Finding
     reason: str
     by: ObjectRef | str
 
@@ -44,7 +44,7 @@ class AuditResult:
     kind: str
     source: str
     findings: tuple[Finding, ...]
-    undecided: tuple[Undecided, ...] = ()
+    undecided: tuple[Finding, ...] = ()
     checks: tuple[str, ...] = ()
     skipped: Mapping[str, str] = field(default_factory=dict)
     workloads: tuple[ObjectRef, ...] = ()
@@ -76,11 +76,6 @@ class AuditResult:
         if any(is_at_least(f.severity, fail_on) for f in self.findings):
             return 1
         return 2 if self.unread or any(self.could_fail(u.check, fail_on) for u in self.undecided) else 0
-
-
-def by_severity(findings: Sequence[Finding]) -> tuple[Finding, ...]:
-    """Sort the worst first; keep the order of the rest."""
-    return tuple(sorted(findings, key=lambda f: SEVERITIES.index(f.severity)))
 
 
 def combined(results: Sequence[AuditResult], source: str, unread: Sequence[str] = ()) -> AuditResult:

@@ -5,13 +5,14 @@ from functools import cached_property
 from typing import TypeVar
 
 from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
-from quorate.audit.changes import ObjectRef
-from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
-from quorate.audit.finding import Undecided
+from quorate.audit.complete_dump import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.audit.resources import VOLUMES
 from quorate.kube.clock import Instant
+from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace
 from quorate.model.evidence import Evidence, is_namespaced
+from quorate.model.finding import Finding, undecided
+from quorate.model.fix import Fix, ObjectRef
 from quorate.simulator.runtime.plan import Obj
 
 T = TypeVar("T")
@@ -49,14 +50,13 @@ class Scope:
             return is_namespaced(resource)
         return self.evidence.was_read(resource, self._namespace_of(resource) or None)
 
-    def unread(self, check: str, resource: str) -> Undecided:
+    def unread(self, resource: str) -> Finding:
         """Return that a check could not tell, as this resource was not read: why not, and what to do."""
-        where = f" -n {self.namespace}" if is_namespaced(resource) else ""
         if self.evidence.kind == "dump":
-            return Undecided(check, self.namespace, f"{resource}: {NOT_IN_DUMP}", DUMP_COMMAND)
+            return undecided(self.namespace, f"{resource}: {NOT_IN_DUMP}", DUMP_AGAIN)
         message = self.evidence.why_unread(resource) or "not read"
-        advice = f"kubectl auth can-i list {resource}{where}" if message == "forbidden" else ""
-        return Undecided(check, self.namespace, f"{resource}: {message}", advice)
+        can_i = kubectl("auth", "can-i", "list", resource, n=self._namespace_of(resource))
+        return undecided(self.namespace, f"{resource}: {message}", Fix("", (can_i,) if message == "forbidden" else ()))
 
     def cached(self, key: str, compute: Callable[[], T]) -> T:
         """Return what `compute` returns. It runs once for a key in the whole audit, whichever namespace asks."""
@@ -100,3 +100,18 @@ def scopes_of(given: Evidence) -> list[Scope]:
     objects = given.objects
     present = {o["metadata"].get("namespace") or "" for resource in objects.resources() for o in objects.list(resource)}
     return [Scope(given, namespace) for namespace in (*(given.namespaces or sorted(present - {""})), "")]
+
+
+def diagnose_command(ref: ObjectRef) -> Command:
+    return quorate("diagnose", ref.argument, n=ref.namespace)
+
+
+def sources_of(given: Evidence) -> list[str]:
+    """Return the paths of manifests, as they were given; none for a cluster or a dump."""
+    return [] if given.is_live else given.source.split(" ")
+
+
+def rehearse_command(scope: Scope, *options: str) -> Command:
+    """Return the command that rehearses what the scope was read from."""
+    command = quorate("rehearse", from_cluster=scope.is_live, n=scope.is_live and scope.namespace)
+    return command.followed_by(*sources_of(scope.evidence), *options)

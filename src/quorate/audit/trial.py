@@ -5,8 +5,6 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Protocol
 
-from quorate.audit.changes import Change, with_changes
-from quorate.audit.finding import AuditProof, Severity
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill import Drill, drill_named
 from quorate.drills.ports import RehearsalError, World
@@ -14,6 +12,8 @@ from quorate.drills.severity import severity, verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.kube.clock import Instant
 from quorate.model.application import Application
+from quorate.model.finding import Proof, Severity, Simulated, refuted
+from quorate.model.fix import Edit, apply_actions
 from quorate.model.wording import short_duration
 from quorate.rehearse.alerts.report import Alert
 from quorate.simulator.runtime.plan import Obj
@@ -52,7 +52,7 @@ class Simulator(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Trial:
-    """What a Play gets.
+    """What a Simulation gets.
 
     objects         the workloads of the application with their budgets, Services, configuration, claims and classes, as manifests.
                     Empty if the finding has no workload
@@ -64,12 +64,12 @@ class Trial:
     simulator: Simulator
     objects: tuple[Obj, ...]
     workload: str
-    changes: tuple[Change, ...]
-    other_changes: tuple[Change, ...] = ()
+    changes: tuple[Edit, ...]
+    other_changes: tuple[Edit, ...] = ()
 
     @property
     def fixed(self) -> tuple[Obj, ...]:
-        return with_changes(self.objects, self.changes)
+        return apply_actions(self.objects, self.changes)
 
     def application(self, objects: Sequence[Obj]) -> Application:
         """Return the workload's application as it is deployed. Raises RehearsalError."""
@@ -77,19 +77,24 @@ class Trial:
         return next(s for s in specs if any(w.title == self.workload for w in s.workloads))
 
 
+Simulation = Callable[[Trial], Proof]
+"""Proves a finding. It runs in another process, so it must be picklable: a module's function, a partial of one, or a
+dataclass. Raises RehearsalError if it cannot be simulated."""
+
+
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """A Play: the finding matters if one of these drills has a worse verdict without the fix than with it.
+    """A Simulation: the finding matters if one of these drills has a worse verdict without the fix than with it.
 
     drills   (drill or its name, what happens in it: "a drain of two nodes at once"), the most telling first
     setup    changes for both sides, such as a slow start
     """
 
     drills: tuple[tuple[Drill | str, str], ...]
-    setup: tuple[Change, ...] = ()
+    setup: tuple[Edit, ...] = ()
 
-    def __call__(self, trial: Trial) -> AuditProof:
-        objects = with_changes(trial.objects, self.setup)
+    def __call__(self, trial: Trial) -> Simulated:
+        objects = apply_actions(trial.objects, self.setup)
         try:
             return again_with_others_fixed(self._compare, trial, objects)
         except RehearsalError:
@@ -97,8 +102,8 @@ class Comparison:
                 return self._compare(trial, objects)
             raise
 
-    def _compare(self, trial: Trial, objects: Sequence[Obj]) -> AuditProof:
-        fixed, worst = with_changes(objects, trial.changes), "pass"
+    def _compare(self, trial: Trial, objects: Sequence[Obj]) -> Simulated:
+        fixed, worst = apply_actions(objects, trial.changes), "pass"
         for given, situation in self.drills:
             drill = built_in_drill(given) if isinstance(given, str) else given
             before = trial.simulator.outcome(objects, trial.workload, drill)
@@ -108,8 +113,7 @@ class Comparison:
             after = trial.simulator.outcome(fixed, trial.workload, drill)
             if severity(after) < severity(before):
                 application = trial.application(objects)
-                return AuditProof(
-                    "played",
+                return Simulated(
                     f"{situation} {consequence(before, application)}",
                     drill.name,
                     *verdict_texts(before, after),
@@ -124,25 +128,25 @@ class Comparison:
             if worst == "pass"
             else f"it matters little, as the fix is not enough for {drills}"
         )
-        return AuditProof("refuted", text, names[0], worst, worst)
+        return refuted(text, names[0], worst, worst)
 
 
 def again_with_others_fixed(
-    compare: Callable[[Trial, Sequence[Obj]], AuditProof], trial: Trial, objects: Sequence[Obj]
-) -> AuditProof:
+    compare: Callable[[Trial, Sequence[Obj]], Simulated], trial: Trial, objects: Sequence[Obj]
+) -> Simulated:
     """Compare these objects; if they do not start, or the fix does not end the harm, again with the other findings fixed.
 
     One mistake can hide another. A proof whose `before` is "pass" shows no harm to hide. Raises RehearsalError.
     """
-    others_fixed = with_changes(objects, trial.other_changes)
+    others_fixed = apply_actions(objects, trial.other_changes)
     if others_fixed == tuple(objects):
         return compare(trial, objects)
     with suppress(RehearsalError):
         proof = compare(trial, objects)
-        if proof.kind == "played" or proof.before == "pass":
+        if not proof.is_harmless or proof.before == "pass":
             return proof
     proof = compare(trial, others_fixed)
-    return replace(proof, text=f"with the other findings fixed, {proof.text}") if proof.kind == "played" else proof
+    return replace(proof, text=f"with the other findings fixed, {proof.text}") if not proof.is_harmless else proof
 
 
 def built_in_drill(name: str) -> Drill:

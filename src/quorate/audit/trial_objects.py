@@ -4,10 +4,11 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, patched, patched_pod_spec
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube.claims import storage_class_name
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.model.fix import Create, Edit, ObjectRef, Patch, edit_pod_spec
 from quorate.model.manifests import Manifest
 from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
 from quorate.rehearse.fixes import Fix as RehearsedFix
@@ -17,7 +18,7 @@ from quorate.simulator.runtime.plan import Obj
 Proposer = Callable[[tuple[Manifest, ...], int], RehearsedFix | None]
 
 
-def trial_objects(workload: AuditedWorkload, changes: Iterable[Change] = ()) -> tuple[Obj, ...]:
+def trial_objects(workload: AuditedWorkload, changes: Iterable[Edit] = ()) -> tuple[Obj, ...]:
     """Return the application of a workload as manifests, with all objects that these changes concern."""
     workloads = _sharing_a_budget(workload)
     objects = [
@@ -70,7 +71,7 @@ def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
     if not settings:
         return obj
     given = (obj["metadata"].get("annotations") or {}).get(SETTINGS, "")
-    return patched(obj, {"metadata": {"annotations": {SETTINGS: ",".join([*settings, given]).rstrip(",")}}}).new
+    return apply_merge_patch(obj, {"metadata": {"annotations": {SETTINGS: ",".join([*settings, given]).rstrip(",")}}})
 
 
 def _with_valid_images(obj: Obj) -> Obj:
@@ -79,7 +80,7 @@ def _with_valid_images(obj: Obj) -> Obj:
     fields = [f for f in ("containers", "initContainers") if any(map(_has_invalid_image, spec.get(f) or ()))]
     if not fields:
         return obj
-    return patched_pod_spec(obj, {f: list(map(_with_valid_image, spec[f])) for f in fields}).new
+    return edit_pod_spec(obj, {f: list(map(_with_valid_image, spec[f])) for f in fields}).new
 
 
 def _has_invalid_image(container: Obj) -> bool:
@@ -92,10 +93,10 @@ def _with_valid_image(container: Obj) -> Obj:
     return {**container, "image": re.sub(r"[^a-z0-9./:-]+", "x", container["image"].partition("@")[0].lower())}
 
 
-def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Change, ...]:
+def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Edit, ...]:
     """Return the changes that a module of quorate.rehearse.fixes proposes; none if it has no fix. It sees only the application."""
     own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer, as_rehearsed(peer.obj))}
     objects = list(own.values())
     fix = propose(tuple(Manifest("", o) for o in objects), list(own).index(workload.ref))
     changes = fix.changes if fix is not None else ()
-    return tuple(Change(None if c.position is None else objects[c.position], c.new) for c in changes)
+    return tuple(Create.of(c.new) if c.position is None else Patch.between(objects[c.position], c.new) for c in changes)

@@ -2,26 +2,26 @@
 
 from collections.abc import Iterator, Sequence
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import Finding, Undecided
 from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
-from quorate.checks import Check
+from quorate.checks.check import Check
 from quorate.kube.names import dns1123_label_errors
 from quorate.model.discovery import MOST_MEMBERS
+from quorate.model.finding import Finding, undecided
+from quorate.model.fix import Fix, ObjectRef
 
 CORRECT_IT = "correct the manifest, or audit it with its placeholders filled in"
 
 
-def unjudged(scopes: Sequence[Scope], checks: Sequence[Check], findings: Sequence[Finding]) -> Iterator[Undecided]:
+def unjudged(scopes: Sequence[Scope], checks: Sequence[Check], findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield "could not tell" for each check of workloads, unless an error already says that the API server refuses the object."""
-    refusals = {f.object: f for f in findings if f.check == "schema" and f.proven.kind == "played"}
-    unplayed = {f.workload for f in findings if f.proven.kind == "not played"}
+    refusals = {f.subject: f for f in findings if f.check == "schema" and f.proof.kind == "played"}
+    unplayed = {f.workload for f in findings if f.proof.kind == "not played"}
     refused = {ref for ref in unplayed if ref is not None and (ref in refusals or _has_invalid_name(ref))}
     for scope in (s for s in scopes if s.namespace):
         for ref, reason, advice in _obstacles(scope, refused):
             if ref not in refusals or refusals[ref].severity != "error":
-                yield from (Undecided(c.id, scope.namespace, reason, advice, ref) for c in checks if SETS in c.needs)
+                yield from (undecided(ref, reason, Fix(advice), check=c.id) for c in checks if SETS in c.needs)
 
 
 def _has_invalid_name(ref: ObjectRef) -> bool:

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 
-from quorate.audit.finding import AuditProof
 from quorate.audit.placement.spread_rules import REQUIRED
 from quorate.audit.resources import CLAIMS, NODES, PODS
 from quorate.audit.scope import Scope
@@ -27,6 +26,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.pod import claim_names, is_finished, is_ready
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import untolerated
+from quorate.model.finding import Simulated, refuted
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.reasons import TOO_MANY_VOLUMES
@@ -103,7 +103,7 @@ class Attachments:
 
 @dataclass(frozen=True, slots=True)
 class NodeLoss:
-    """A Play: the pods of a lost node look for another one, the member last. Only their volumes take room.
+    """A Simulation: the pods of a lost node look for another one, the member last. Only their volumes take room.
 
     node    the lost node; "" if the member has none
     pods    (pod, its volumes of the driver)
@@ -116,7 +116,7 @@ class NodeLoss:
     pods: tuple[tuple[Obj, tuple[Obj, ...]], ...]
     nodes: tuple[tuple[Obj, int], ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         # Nodes without room are all alike.
         nodes = [*(n for n in self.nodes if n[1]), *[n for n in self.nodes if not n[1]][:3]]
         world = with_classes(with_nodes(trial, (node for node, _ in nodes)), [new_class("disks", as_default=True)])
@@ -129,11 +129,11 @@ class NodeLoss:
             _create(world, f"pod-{number}", pod, len(volumes))
         member = world.client().get(PODS, NAMESPACE, f"pod-{len(self.pods) - 1}")
         if member["spec"].get("nodeName"):
-            return AuditProof("refuted", f"{self.member} finds another node", "node-crash", "pass", "pass")
+            return refuted(f"{self.member} finds another node", "node-crash", "pass", "pass")
         if TOO_MANY_VOLUMES not in scheduler_message(member):
             raise RehearsalError(f"{self.member} finds no node for another reason: {scheduler_message(member)}")
         text = f"{f'after the loss of {self.node}' if self.node else 'on these nodes'} it stays Pending"
-        return AuditProof("played", text, "node-crash", "fail", detail=scheduler_message(member))
+        return Simulated(text, "node-crash", "fail", detail=scheduler_message(member))
 
 
 def _csi_node(name: str, free: int) -> Obj:

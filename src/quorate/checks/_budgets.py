@@ -5,13 +5,13 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.selectors import matches, selector
+from quorate.model.fix import Edit, ObjectRef, edit
 from quorate.model.workload import pod_labels
 from quorate.simulator.runtime.plan import Obj
 
@@ -109,8 +109,8 @@ def template_labels(workload: Obj) -> Mapping[str, str]:
     return pod_labels((workload.get("spec") or {}).get("jobTemplate") or workload)
 
 
-def one_at_a_time(budget: Obj) -> Change:
-    return patched(budget, {"spec": {"minAvailable": None, "maxUnavailable": 1}})
+def one_at_a_time(budget: Obj) -> Edit:
+    return edit(budget, {"spec": {"minAvailable": None, "maxUnavailable": 1}})
 
 
 def is_covered(workload: AuditedWorkload) -> bool:

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import Any
 
-from quorate.audit.changes import ObjectRef
 from quorate.audit.scope import Scope
 from quorate.kube.api_resources import by_kind
 from quorate.kube.schema import Type, type_of
+from quorate.model.fix import ObjectRef
 from quorate.model.manifests import name_of
 from quorate.simulator.runtime.plan import Obj
 

@@ -4,8 +4,6 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from quorate.audit.changes import Change, patched_pod_spec, with_changes
-from quorate.audit.finding import AuditProof
 from quorate.audit.trial import Trial, again_with_others_fixed, built_in_drill, consequence, supported_severity
 from quorate.drills.cluster_size import CPU, MEMORY
 from quorate.drills.conditions import DOWN
@@ -16,6 +14,8 @@ from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import quantity
 from quorate.kube.pod_resources import totals
 from quorate.model.application import Application
+from quorate.model.finding import Simulated, refuted
+from quorate.model.fix import Edit, apply_actions, edit_pod_spec
 from quorate.model.workload import is_rehearsed
 from quorate.simulator.runtime.plan import Obj
 
@@ -79,7 +79,7 @@ def power_off(run: DrillRunner, node: str) -> None:
 
 @dataclass(frozen=True, slots=True)
 class DomainLoss:
-    """A Play: a drill with the worst placement that the rules allow, without and with a stricter rule.
+    """A Simulation: a drill with the worst placement that the rules allow, without and with a stricter rule.
 
     situation   what happens: "with all on one node, its loss"
     rule        the changes that are played; the fix lacks them where the live cluster could not schedule them
@@ -88,33 +88,32 @@ class DomainLoss:
 
     drill: Drill | str
     situation: str
-    rule: tuple[Change, ...]
+    rule: tuple[Edit, ...]
     harmless: str = ""
-    setup: tuple[Change, ...] = ()
+    setup: tuple[Edit, ...] = ()
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         drill = built_in_drill(self.drill) if isinstance(self.drill, str) else self.drill
-        objects = with_changes(trial.objects, self.setup)
+        objects = apply_actions(trial.objects, self.setup)
         workloads = [o for o in objects if is_rehearsed(o)]
         too_large = _too_large(workloads)
         smaller = _without_requests(workloads) if too_large else []
-        proof = again_with_others_fixed(partial(self._compare, drill), trial, with_changes(objects, smaller))
-        if proof.kind == "played":
+        proof = again_with_others_fixed(partial(self._compare, drill), trial, apply_actions(objects, smaller))
+        if not proof.is_harmless:
             return (
                 replace(proof, text=f"{proof.text} (if their requests fit there)") if too_large & ROOM.keys() else proof
             )
-        return AuditProof("refuted", self.harmless or f"{drill.name} went no worse than with the rule", drill.name)
+        return refuted(self.harmless or f"{drill.name} went no worse than with the rule", drill.name)
 
-    def _compare(self, drill: Drill, trial: Trial, objects: Sequence[Obj]) -> AuditProof:
+    def _compare(self, drill: Drill, trial: Trial, objects: Sequence[Obj]) -> Simulated:
         before = trial.simulator.outcome(objects, trial.workload, drill)
         if not severity(before):
-            return AuditProof("refuted", "", before="pass")
-        after = trial.simulator.outcome(with_changes(objects, self.rule), trial.workload, drill)
+            return refuted("", before="pass")
+        after = trial.simulator.outcome(apply_actions(objects, self.rule), trial.workload, drill)
         if not is_less_harm(before, after):
-            return AuditProof("refuted", "")
+            return refuted("")
         application = trial.application(objects)
-        return AuditProof(
-            "played",
+        return Simulated(
             f"{self.situation} {harm(before, application)}",
             drill.name,
             *verdict_texts(before, after),
@@ -135,11 +134,11 @@ def _too_large(workloads: list[Obj]) -> set[str]:
     return {name for name, need in needs.items() if need > quantity.milli(ROOM.get(name, "0"))}
 
 
-def _without_requests(workloads: list[Obj]) -> list[Change]:
+def _without_requests(workloads: list[Obj]) -> list[Edit]:
     """Requests keep pods apart on the small simulated nodes, but real nodes may have room for all of them."""
     specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
     return [
-        patched_pod_spec(
+        edit_pod_spec(
             w, {f: list(map(_without_resources, spec[f])) for f in ("containers", "initContainers") if spec.get(f)}
         )
         for w, spec in specs

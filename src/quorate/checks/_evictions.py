@@ -3,8 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from quorate.audit.changes import Change, with_changes
-from quorate.audit.finding import AuditProof
 from quorate.audit.resources import BUDGETS, PODS, SETS
 from quorate.audit.trial import Comparison, Trial, built_in_drill
 from quorate.checks._budgets import PodGroup
@@ -16,6 +14,8 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_ready
 from quorate.model.application import Application
+from quorate.model.finding import Simulated, refuted
+from quorate.model.fix import Edit, apply_actions
 from quorate.model.wording import short_duration
 from quorate.simulator.runtime.plan import Obj
 
@@ -79,7 +79,7 @@ def _stateful_set(name: str, group: PodGroup) -> Obj:
 
 @dataclass(frozen=True, slots=True)
 class Eviction:
-    """A Play: the finding matters if the API server refuses to evict a pod of the first group while all pods are ready.
+    """A Simulation: the finding matters if the API server refuses to evict a pod of the first group while all pods are ready.
 
     fixed   the budgets after the fix
     """
@@ -88,16 +88,15 @@ class Eviction:
     budgets: tuple[Obj, ...]
     fixed: tuple[Obj, ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         pods = HealthyPods(trial, self.groups)
         pods.set_budgets(self.budgets)
         refusal = pods.evict()
         if refusal is None:
-            return AuditProof("refuted", "a member was evicted", "eviction", "evicted")
+            return refuted("a member was evicted", "eviction", "evicted")
         pods.set_budgets(self.fixed)
         after = pods.evict()
-        return AuditProof(
-            "played",
+        return Simulated(
             f"with all pods ready, an eviction answers {refusal.code}, so a drain never ends",
             "eviction",
             str(refusal.code),
@@ -122,7 +121,7 @@ def fewest_that_stop(application: Application) -> int:
 
 @dataclass(frozen=True, slots=True)
 class Drains:
-    """A Play: the drill node-drain. If two nodes at once do no harm, it is played with more.
+    """A Simulation: the drill node-drain. If two nodes at once do no harm, it is played with more.
 
     nodes           how many are drained then
     is_far_fetched  whether harm that needs so many is only a warning
@@ -131,25 +130,25 @@ class Drains:
 
     nodes: int
     is_far_fetched: bool = True
-    setup: tuple[Change, ...] = ()
+    setup: tuple[Edit, ...] = ()
     harmless: str = ""
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         proof = self._play(trial)
-        return replace(proof, text=self.harmless) if proof.kind == "refuted" and self.harmless else proof
+        return replace(proof, text=self.harmless) if proof.is_harmless and self.harmless else proof
 
-    def _play(self, trial: Trial) -> AuditProof:
+    def _play(self, trial: Trial) -> Simulated:
         proof = Comparison((("node-drain", "a drain of two nodes at once"),), self.setup)(trial)
-        if proof.kind == "refuted" and proof.before == "fail":
-            proof = _lasting_outage(replace(trial, objects=with_changes(trial.objects, self.setup))) or proof
-        if proof.kind == "played" or self.nodes <= 2:
+        if proof.is_harmless and proof.before == "fail":
+            proof = _lasting_outage(replace(trial, objects=apply_actions(trial.objects, self.setup))) or proof
+        if not proof.is_harmless or self.nodes <= 2:
             return proof
         drill = drill_with("node-drain", "drain", nodes=self.nodes)
         proof = Comparison(((drill, f"a drain of {self.nodes} nodes at once"),), self.setup)(trial)
         return replace(proof, at_most="warning") if self.is_far_fetched else proof
 
 
-def _lasting_outage(trial: Trial) -> AuditProof | None:
+def _lasting_outage(trial: Trial) -> Simulated | None:
     """If each restarted member needs a person, the drill fails with any budget. But a good one stops the drain, not the writes."""
     drill = drill_with("node-drain", "drain")
     try:
@@ -161,13 +160,13 @@ def _lasting_outage(trial: Trial) -> AuditProof | None:
     if before.recovery is not None or not before.longest_outage > MAX_UNPLANNED_OUTAGE >= after.longest_outage:
         return None
     text = "a drain of two nodes at once stops writes until a person steps in"
-    return AuditProof("played", text, drill.name, "never recovers", "the drain waits", before.why, fix_helps=True)
+    return Simulated(text, drill.name, "never recovers", "the drain waits", before.why, fix_helps=True)
 
 
-def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> AuditProof | None:
+def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> Simulated | None:
     """A slow takeover fails the drill with any budget, too. But with a good one there is only that takeover."""
     if before.longest_outage < 1.5 * after.longest_outage or after.lost_writes or not after.longest_outage:
         return None
     without, with_it = (short_duration(o.longest_outage) for o in (before, after))
     text = f"a drain of two nodes at once stops writes for {without} instead of {with_it}"
-    return AuditProof("played", text, drill.name, *verdict_texts(before, after), before.why, True, "warning")
+    return Simulated(text, drill.name, *verdict_texts(before, after), before.why, True, "warning")

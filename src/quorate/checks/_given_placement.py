@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from quorate.audit.changes import patched_pod_spec
 from quorate.audit.placement.live_nodes import SCHEDULING
 from quorate.audit.resources import NODES, PODS
 from quorate.audit.trial import Trial
@@ -13,6 +12,7 @@ from quorate.drills.ports import World
 from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.model.fix import edit_pod_spec
 from quorate.model.manifests import Manifest
 from quorate.simulator.runtime.plan import Obj
 
@@ -39,7 +39,7 @@ def _gated(obj: Obj) -> Obj:
         return obj
     spec = obj["spec"]["template"]["spec"]
     containers = {f: [{**c, "resources": {}} for c in spec[f]] for f in ("containers", "initContainers") if spec.get(f)}
-    return patched_pod_spec(obj, {**dict.fromkeys(SCHEDULING), **containers, "schedulingGates": [{"name": GATE}]}).new
+    return edit_pod_spec(obj, {**dict.fromkeys(SCHEDULING), **containers, "schedulingGates": [{"name": GATE}]}).new
 
 
 def _assign_nodes(world: World, places: Places) -> dict[str, str]:

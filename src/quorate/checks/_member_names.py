@@ -1,20 +1,18 @@
 """Which DNS names of a StatefulSet are in use, and the headless Service that provides them."""
 
-import json
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import SEVERITIES, Finding
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
-from quorate.diagnose.commands import patch_command, quoted
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.strings import strings_in
+from quorate.model.finding import SEVERITIES, Finding
+from quorate.model.fix import ObjectRef, Patch, edit
 from quorate.model.workload import pod_labels
 from quorate.simulator.controllers.statefulset.names import pod_name
 from quorate.simulator.runtime.plan import Obj
@@ -152,22 +150,11 @@ def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:
     yield from kept.values()
 
 
-def create_command(obj: Obj) -> str:
-    return f"echo {quoted(json.dumps(obj))} | kubectl create -f -"
-
-
-def replace_command(ref: ObjectRef, spec: Obj, options: str = "") -> str:
-    """Return the command that deletes an object, and creates it again with these fields."""
-    patch = patch_command(ref.label, ref.namespace, {"spec": spec})
-    return f"{patch} --dry-run=client -o yaml | kubectl replace --force{options} -f -"
-
-
 def is_running_well(workload: AuditedWorkload) -> bool:
     return bool((workload.obj.get("status") or {}).get("readyReplicas", 0) >= workload.replicas)
 
 
-def set_command(workload: AuditedWorkload, field: str, value: str) -> str:
-    """Return the command that changes an immutable field of a StatefulSet. quorate resize requires that all members are ready."""
-    if is_running_well(workload):
-        return f"quorate resize {workload.ref.label} -n {workload.ref.namespace} --set {field}={value}"
-    return replace_command(workload.ref, {field: value}, " --cascade=orphan")
+def set_immutable(workload: AuditedWorkload, field: str, value: str) -> Patch:
+    """Return the edit of an immutable field. quorate resize makes it only while all members are ready."""
+    change = edit(workload.obj, {"spec": {field: value}})
+    return replace(change, recreate="orphan") if workload.scope.is_live and not is_running_well(workload) else change

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from quorate.audit.changes import patched
 from quorate.audit.trial import Trial
 from quorate.drills.deploy import create_manifest
 from quorate.drills.manifest_checks import in_creation_order
@@ -10,6 +9,7 @@ from quorate.drills.ports import RehearsalError
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.indexer import Indexer
+from quorate.kube.patch.merge import apply_merge_patch
 from quorate.kube.pod import is_ready
 from quorate.model.manifests import Manifest
 from quorate.model.references import DRIVER
@@ -45,7 +45,7 @@ class NewCluster:
             driver = {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": DRIVER}}
             self.world.client().create(CSI_DRIVERS, driver)
         annotations = {f"sim.quorate.dev/{name}": value for name, value in (behaviour or {}).items()}
-        own = patched(self.workload, {"spec": {"template": {"metadata": {"annotations": annotations}}}}).new
+        own = apply_merge_patch(self.workload, {"spec": {"template": {"metadata": {"annotations": annotations}}}})
         manifests = [
             Manifest(f"{o['kind']} {o['metadata']['name']}", own if o is self.workload else o) for o in prepared
         ]

@@ -4,8 +4,6 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import AuditProof, Undecided
 from quorate.audit.placement.live_nodes import has_nodes, usable_nodes
 from quorate.audit.placement.spread_rules import REQUIRED
 from quorate.audit.resources import CLAIMS, CLASSES
@@ -17,6 +15,8 @@ from quorate.kube.claims import storage_class_name
 from quorate.kube.node_labels import HOSTNAME
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import matches
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Edit, ObjectRef
 from quorate.model.workload import named_claims
 from quorate.simulator.runtime.plan import Obj
 
@@ -41,10 +41,10 @@ def one_node_claims(workload: AuditedWorkload) -> dict[str, Obj]:
     return found
 
 
-def unread_claims(check: str, workload: AuditedWorkload) -> Iterator[Undecided]:
+def unread_claims(workload: AuditedWorkload) -> Iterator[Finding]:
     scope = workload.scope
     if any(named_claims(workload.obj)) and not scope.was_read(CLAIMS):
-        yield replace(scope.unread(check, CLAIMS), object=workload.ref)
+        yield replace(scope.unread(CLAIMS), subject=workload.ref)
 
 
 def access_mode(claim: Obj) -> str:
@@ -110,18 +110,18 @@ def with_claim_templates(stateful_set: Obj, claims: Mapping[str, Obj]) -> Obj:
     return {**stateful_set, "spec": {**spec, **fields}}
 
 
-def replaced_objects(trial: Trial, change: Change) -> tuple[Obj, ...]:
+def replaced_objects(trial: Trial, change: Edit) -> tuple[Obj, ...]:
     """Return the objects with a change that may put a StatefulSet in the place of a Deployment."""
     assert change.old is not None
     return tuple(change.new if ObjectRef.of(o) == ObjectRef.of(change.old) else o for o in trial.objects)
 
 
-def play_first_start(change: Change, trial: Trial) -> AuditProof:
+def play_first_start(change: Edit, trial: Trial) -> Simulated:
     """Start the pods on volumes that one node attaches at a time; then with the change, which gives each a volume of its own."""
     before = NewCluster(trial, trial.objects, attaches=True)
     waiting = {p["metadata"]["name"] for p in before.pods if not is_ready(p)}
     if before.ready == before.replicas:
-        return AuditProof("refuted", "all members start", "first-start", "pass", "pass")
+        return refuted("all members start", "first-start", "pass", "pass")
     events = before.world.reader.list("events", before.namespace)
     warnings = (e["message"] for e in events if e["type"] == "Warning" and e["involvedObject"]["name"] in waiting)
     reason = next((m for m in warnings if "Multi-Attach" in m or "ReadWriteOncePod" in m), "")
@@ -130,4 +130,4 @@ def play_first_start(change: Change, trial: Trial) -> AuditProof:
         after.require_ready()
     helps = after.ready == after.replicas
     text = f"{before.ready} of {before.replicas} start: the next cannot attach the volume"
-    return AuditProof("played", text, "first-start", "never ends", "pass" if helps else "never ends", reason, helps)
+    return Simulated(text, "first-start", "never ends", "pass" if helps else "never ends", reason, helps)

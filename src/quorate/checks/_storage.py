@@ -5,12 +5,13 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, patched
 from quorate.audit.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
 from quorate.kube.claims import default_class, has_class, storage_class_name
 from quorate.kube.pod import claim_names
+from quorate.model.command import quorate
+from quorate.model.fix import Manual, ObjectRef, Patch
 from quorate.model.workload import named_claims, title_of
 from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.runtime.plan import Obj
@@ -46,14 +47,6 @@ class ClaimSource:
     def field(self, path: str) -> str:
         """Return the path of a field of its spec in the holder."""
         return f"spec.volumeClaimTemplates[{self.name}].spec.{path}" if self.is_template else f"spec.{path}"
-
-    def changed(self, spec: Obj) -> Change:
-        """Return the change that merges these fields into its spec."""
-        if not self.is_template:
-            return patched(self.holder, {"spec": spec})
-        templates = self.holder["spec"]["volumeClaimTemplates"]
-        new = [patched(t, {"spec": spec}).new if t is self.obj else t for t in templates]
-        return patched(self.holder, {"spec": {"volumeClaimTemplates": new}})
 
 
 def claim_sources(workload: AuditedWorkload) -> list[ClaimSource]:
@@ -114,9 +107,14 @@ def names_in(objects: Iterable[Obj]) -> list[str]:
     return [o["metadata"]["name"] for o in objects]
 
 
-def resize_command(ref: ObjectRef, sizes: Sequence[tuple[str, str]]) -> str:
-    """Return the command that gives these claim templates, and their claims, these sizes. It asks before it writes."""
-    return f"quorate resize {ref.label} -n {ref.namespace} " + " ".join(f"--storage {t}={size}" for t, size in sizes)
+def resize(ref: ObjectRef, sizes: Sequence[tuple[str, str]]) -> Manual:
+    """Return the step that gives these claim templates, and their claims, these sizes. It asks before it writes."""
+    options = (word for template, size in sizes for word in ("--storage", f"{template}={size}"))
+    return Manual(quorate("resize", ref.argument, n=ref.namespace).followed_by(*options), ref)
+
+
+def retain_volume(volume: Obj) -> Patch:
+    return Patch(ObjectRef.of(volume), {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "strategic")
 
 
 def size_text(size: Fraction | float) -> str:

@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 
-from quorate.audit.finding import AuditProof
 from quorate.audit.trial import Trial
 from quorate.checks._storage_trial import FIRST_START, first_start, scheduler_message, with_classes
 from quorate.drills.ports import RehearsalError
+from quorate.model.finding import Simulated, refuted
 from quorate.simulator.runtime.plan import Obj
 
 
@@ -17,11 +17,11 @@ class NeverBound:
     classes: tuple[Obj, ...]
     repaired: tuple[Obj, ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         pod = first_start(with_classes(trial.simulator.empty(1), self.classes), self.stateful_set)
         if pod is None:
-            return AuditProof("refuted", "a new member gets its volume", FIRST_START, "pass", "pass")
+            return refuted("a new member gets its volume", FIRST_START, "pass", "pass")
         if first_start(with_classes(trial.simulator.empty(1), self.repaired), self.stateful_set) is not None:
             raise RehearsalError("a new member does not start with a working class either")
         text = "a new member gets no volume, and stays Pending"
-        return AuditProof("played", text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)
+        return Simulated(text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)

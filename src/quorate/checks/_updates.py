@@ -8,6 +8,7 @@ from quorate.diagnose.unfinished_change import change_of_set
 from quorate.drills.members import revision_hash
 from quorate.kube.clock import Duration
 from quorate.kube.pod import is_ready, is_terminating
+from quorate.model.command import Command, Option, quorate
 from quorate.model.events import instant
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
@@ -83,19 +84,17 @@ def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
     return f"the newest revision is {newest}, which {pod_names(outdated)} lack{'s' * (len(outdated) == 1)}"
 
 
-def target_of(workload: AuditedWorkload) -> str:
-    """Return how a command names it: "statefulset/db -n prod"."""
+def rollout_command(workload: AuditedWorkload, *verb: str, **options: Option) -> Command:
+    """Return `quorate rollout` for it; without a namespace if its manifest names none."""
     is_implicit = workload.ref in workload.scope.evidence.implicit
-    return workload.ref.label if is_implicit else f"{workload.ref.label} -n {workload.ref.namespace}"
+    return quorate("rollout", *verb, workload.ref.argument, n=not is_implicit and workload.ref.namespace, **options)
 
 
 def restart_caveat(workload: AuditedWorkload) -> str:
     """Return what a change of the pod template costs, and the careful way."""
     if workload.ref.kind != "StatefulSet" or workload.replicas < 2 or workload.operator:
         return "the change restarts the pods"
-    return (
-        f"the change restarts the members; `quorate rollout {target_of(workload)} -f FILE` judges each before the next"
-    )
+    return f"the change restarts the members; `{rollout_command(workload, f='FILE')}` judges each before the next"
 
 
 def container_field(container: Obj, field: str) -> str:

@@ -1,35 +1,37 @@
-"""A manifest has an apiVersion that this version of Kubernetes, or the next one, no longer serves."""
+"""api-removed"""
 
 from collections.abc import Iterator
 from dataclasses import replace
 
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.scope import Scope
 from quorate.checks._api_server import BareServer
 from quorate.checks._documents import documents
+from quorate.checks.check import check
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.errors import StatusError
 from quorate.kube.versions import minor_version, own_minor_version
+from quorate.model.finding import Finding, Simulated
+from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.manifests import Manifest
 from quorate.model.retired_versions import read_as_successors, removed_in
 from quorate.simulator.runtime.plan import Obj
 
-ID = "api-removed"
-TITLE = "A manifest has an API version that is no longer served"
-SEVERITY = "error"
-SOURCES = ()
-EVIDENCE = "apiVersion and kind of the manifests; --kubernetes-version, else the version of the simulated API server"
-PROOF = "the simulated API server refuses it, and accepts the converted manifest; a warning in the output of helm template, which may differ from what helm installs"
-FIX = "the converted manifest"
-SILENT = "a version that this and the next version of Kubernetes serve; objects of a cluster, which it converts itself"
-NEEDS = ()
-MANIFESTS = True
-
 ON_DELETE_BY_DEFAULT = (("apps/v1beta1", "StatefulSet"), ("extensions/v1beta1", "DaemonSet"))
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "api-removed",
+    "A manifest has an API version that is no longer served",
+    severity="error",
+    reads="apiVersion and kind of the manifests; --kubernetes-version, else the version of the simulated API server",
+    proof="the simulated API server refuses it, and accepts the converted manifest; a warning in the output of helm template, which may differ from what helm installs",
+    fix="the converted manifest",
+    silent="a version that this and the next version of Kubernetes serve; objects of a cluster, which it converts itself",
+    needs=(),
+    only_manifests=True,
+)
+def api_removed(scope: Scope) -> Iterator[Finding]:
+    """A manifest has an apiVersion that this version of Kubernetes, or the next one, no longer serves."""
     target = minor_version(scope.evidence.version) or own_minor_version()
     for ref, obj in documents(scope):
         removed = removed_in(obj)
@@ -53,25 +55,25 @@ def _finding(ref: ObjectRef, obj: Obj, removed: str, *, is_next: bool) -> Findin
     server, new = BareServer(), _converted(obj)
     before, after = _answer(server, obj), _answer(server, new)
     if not after:
-        fix = Fix(f"write apiVersion: {new['apiVersion']}{_other_changes(obj, new)}", (Change(obj, new),))
+        fix = Fix(f"write apiVersion: {new['apiVersion']}{_other_changes(obj, new)}", (Patch.between(obj, new),))
     elif obj["kind"] == "PodSecurityPolicy":
         fix = Fix("remove it, and label the namespace for Pod Security admission, which has replaced it")
     else:
         successor = next(r.api_version for r in built_in_resources() if r.kind == obj["kind"])
         caveat = f"the new apiVersion alone is refused: {after}" if new is not obj else ""
-        fix = Fix(f"convert it to {successor}, as the deprecation guide of Kubernetes says", caveat=caveat)
-    proof = AuditProof(
-        "played" if before else "refuted",
-        "the API server does not serve it (404)" if before else "it is accepted",
-        "apply",
-        "404",
-        "" if after else "accepted",
-        before,
-        fix_helps=not after,
-    )
+        fix = Fix(f"convert it to {successor}, as the deprecation guide of Kubernetes says", risk=caveat)
+    text = "the API server does not serve it (404)" if before else "it is accepted"
+    proof = Simulated(text, "apply", "404", "" if after else "accepted", before, not after, is_harmless=not before)
     when = f"ends with the next version, {removed}" if is_next else f"was removed in Kubernetes {removed}"
     evidence = f"{obj['kind']} is served as {obj['apiVersion']} only before {removed}"
-    return Finding(ID, ref, "apiVersion", f"{obj['apiVersion']} {when}", (evidence,), proof, fix)
+    return Finding(
+        subject=ref,
+        field="apiVersion",
+        message=f"{obj['apiVersion']} {when}",
+        evidence=(evidence,),
+        proof=proof,
+        fix=fix,
+    )
 
 
 def _converted(obj: Obj) -> Obj:

@@ -1,39 +1,42 @@
-"""Volumes are copied while the software writes, and no hook stops it. A VolumeSnapshot of a single volume is as after a power
-cut, which databases survive. Files that are copied one by one, or volumes that are copied at different moments, may not fit
-together."""
+"""backup-not-quiesced"""
 
 from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.backups.restore_drills import drill_command
 from quorate.audit.backups.sources import copies_files, is_sharded, pod_annotations
 from quorate.audit.backups.status import BackupStatus, newest_backup, unread_sources
 from quorate.audit.backups.tools import member_claims, other_tool
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
-from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
+from quorate.checks.check import check
 from quorate.kube.selectors import matches
+from quorate.model.finding import Finding, Unknown, undecided
+from quorate.model.fix import Fix
 from quorate.simulator.runtime.plan import Obj
 
-ID = "backup-not-quiesced"
-TITLE = "A backup copies the data while it is written"
-SEVERITY = "note"
-SOURCES = ("a8",)
-EVIDENCE = (
-    "how Velero or VolumeSnapshots copy the volumes; hooks in Velero's objects and in the annotations of the pods"
-)
-PROOF = "it cannot be played: only a restore shows whether the data fits together"
-FIX = "a hook before the backup that dumps the data or stops the writes"
-SILENT = "one snapshot of known software, which survives a crash; a hook, an operator, or a dump beside it"
-NEEDS = (SETS,)
 HOOK = "pre.hook.backup.velero.io/command"
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "backup-not-quiesced",
+    "A backup copies the data while it is written",
+    severity="note",
+    sources=("a8",),
+    reads="how Velero or VolumeSnapshots copy the volumes; hooks in Velero's objects and in the annotations of the pods",
+    proof="it cannot be played: only a restore shows whether the data fits together",
+    fix="a hook before the backup that dumps the data or stops the writes",
+    silent="one snapshot of known software, which survives a crash; a hook, an operator, or a dump beside it",
+)
+def backup_not_quiesced(scope: Scope) -> Iterator[Finding]:
+    """Volumes are copied while the software writes, and no hook stops it. A VolumeSnapshot of a single volume is as
+    after a power cut, which databases survive. Files that are copied one by one, or volumes that are copied at
+    different moments, may not fit together.
+    """
     for workload in (w for w in scope.applications if w.keeps_data):
         status = newest_backup(workload)
         copies = _copies(status)
         if not copies and scope.evidence.kind == "cluster":
-            yield from [Undecided(ID, scope.namespace, *unread) for unread in unread_sources(workload)][:1]
+            yield from [undecided(scope.namespace, *unread) for unread in unread_sources(workload)][:1]
         if not copies or any(s.kind == "CronJob" for s in status.schedules) or other_tool(workload):
             continue
         if _has_hook(workload, [spec for _, spec in copies]):
@@ -41,20 +44,19 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         risks = [_risk(workload, spec) for _, spec in copies]
         if all(risks):
             label, is_set = copies[0][0], workload.ref.kind == "StatefulSet" and scope.is_live
-            drill = f"quorate drill restore {workload.ref.label} -n {scope.namespace}"
+            drill = drill_command(workload)
             yield Finding(
-                ID,
-                workload.ref,
-                "backups",
-                f"{label} copies {risks[0]} while it writes",
-                (f"its pods have no annotation {HOOK}, and no hook of Velero selects them",),
-                AuditProof("not played", "only a restore shows whether the data is usable"),
-                Fix(
+                subject=workload.ref,
+                field="backups",
+                message=f"{label} copies {risks[0]} while it writes",
+                evidence=(f"its pods have no annotation {HOOK}, and no hook of Velero selects them",),
+                proof=Unknown("only a restore shows whether the data is usable"),
+                fix=Fix(
                     "dump the data or stop the writes in a hook before the backup, or use the software's own backup",
-                    commands=(drill,) if is_set and not copies_files(copies[0][1], workload) else (),
-                    caveat="a hook that stops writes needs one after the backup that allows them again",
+                    (drill,) if is_set and not copies_files(copies[0][1], workload) else (),
+                    risk="a hook that stops writes needs one after the backup that allows them again",
                 ),
-                workload.ref,
+                workload=workload.ref,
             )
 
 

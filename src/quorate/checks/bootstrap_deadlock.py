@@ -1,19 +1,13 @@
-"""A member becomes ready only with its peers, but Kubernetes creates or names them only after a member is ready.
-
-OrderedReady creates the second member when the first is ready. A headless Service publishes only ready members, unless it has
-publishNotReadyAddresses. A group that runs meets the same deadlock when all its members restart.
-"""
+"""bootstrap-deadlock"""
 
 import re
 from collections.abc import Iterator
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import patched
-from quorate.audit.finding import AuditProof, Finding, Fix, Play
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial, built_in_drill
+from quorate.audit.trial import Simulation, Trial, built_in_drill
 from quorate.checks._member_names import (
     NameUse,
     discovery_in_use,
@@ -22,30 +16,36 @@ from quorate.checks._member_names import (
     member_name_in_use,
     own_texts,
     running_sets,
-    set_command,
+    set_immutable,
 )
 from quorate.checks._new_cluster import START_TIMEOUT, NewCluster
-from quorate.diagnose.commands import patch_command
+from quorate.checks.check import check
 from quorate.drills.severity import verdict_texts
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Fix, edit
 from quorate.model.wording import short_duration
 from quorate.simulator.runtime.plan import Obj
 
-ID = "bootstrap-deadlock"
-TITLE = "The first member waits for the others"
-SEVERITY = "error"
-SOURCES = ()
-EVIDENCE = "podManagementPolicy, what the readiness probe tells, the names in use, publishNotReadyAddresses"
-PROOF = "the first start never ends; if the first member may start alone, the drill restart-all"
-FIX = "publishNotReadyAddresses on the governing Service, and podManagementPolicy: Parallel"
-SILENT = (
-    "a probe that passes without the peers; members that do not use their names; OrderedReady where the configuration does not "
-    "list the later members; sets of an operator. For a set that is running well it is a warning"
-)
-NEEDS = (SETS, SERVICES)
 PUBLISH = {"spec": {"publishNotReadyAddresses": True}}
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "bootstrap-deadlock",
+    "The first member waits for the others",
+    severity="error",
+    reads="podManagementPolicy, what the readiness probe tells, the names in use, publishNotReadyAddresses",
+    proof="the first start never ends; if the first member may start alone, the drill restart-all",
+    fix="publishNotReadyAddresses on the governing Service, and podManagementPolicy: Parallel",
+    silent="a probe that passes without the peers; members that do not use their names; OrderedReady where the configuration does not "
+    "list the later members; sets of an operator. For a set that is running well it is a warning",
+    needs=(SETS, SERVICES),
+)
+def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
+    """A member becomes ready only with its peers, but Kubernetes creates or names them only after a member is ready.
+
+    OrderedReady creates the second member when the first is ready. A headless Service publishes only ready members,
+    unless it has publishNotReadyAddresses. A group that runs meets the same deadlock when all its members restart.
+    """
     for workload in running_sets(scope):
         rehearsed, service = workload.rehearsed, workload.governing_service
         if rehearsed is None or not rehearsed.needs_peers or workload.replicas < 2 or service is None:
@@ -79,19 +79,18 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
     return next((NameUse(f"{second}.{service}", t.where) for t in own_texts(workload) if listed.search(t.text)), None)
 
 
-def _finding(workload: AuditedWorkload, service: Obj, use: NameUse, play: Play) -> Finding:
+def _finding(workload: AuditedWorkload, service: Obj, use: NameUse, play: Simulation) -> Finding:
     assert workload.application is not None and workload.rehearsed is not None
     name, is_ordered = service["metadata"]["name"], workload.rehearsed.ordered
     evidence = [
         f"its readiness probe passes only when this member of {workload.application.software.name} has peers",
         use.evidence,
     ]
-    steps, changes, commands = [], [], []
+    steps, changes = [], []
     if not service["spec"].get("publishNotReadyAddresses"):
         evidence.append(f"Service {name} lacks publishNotReadyAddresses")
         steps.append(f"publishNotReadyAddresses: true on Service {name}")
-        changes.append(patched(service, PUBLISH))
-        commands.append(patch_command(f"service/{name}", workload.ref.namespace, PUBLISH))
+        changes.append(edit(service, PUBLISH))
     caveat = (
         f"clients of Service {name} then reach unready members, too: give them a Service of their own" if steps else ""
     )
@@ -100,48 +99,43 @@ def _finding(workload: AuditedWorkload, service: Obj, use: NameUse, play: Play) 
         message = f"{member(workload)} needs its peers to become ready, but OrderedReady creates them only then"
         evidence.append("podManagementPolicy is OrderedReady")
         steps.append("podManagementPolicy: Parallel")
-        changes.append(patched(workload.obj, {"spec": {"podManagementPolicy": "Parallel"}}))
-        commands.append(set_command(workload, "podManagementPolicy", "Parallel"))
+        changes.append(set_immutable(workload, "podManagementPolicy", "Parallel"))
     is_running = is_running_well(workload)
     if is_running:
         evidence.append("it runs now, but may not come back after all members were down")
     fix = Fix(
         f"set {', and '.join(steps)}",
         tuple(changes),
-        tuple(commands) if workload.scope.is_live else (),
-        caveat,
-        "spec.podManagementPolicy" if is_ordered else "",
+        risk=caveat,
+        immutable="spec.podManagementPolicy" if is_ordered else "",
     )
     return Finding(
-        ID,
-        workload.ref,
-        "spec.podManagementPolicy" if is_ordered else "spec.serviceName",
-        message,
-        tuple(evidence),
-        play,
-        fix,
-        workload.ref,
-        "warning" if is_running else "error",
+        subject=workload.ref,
+        field="spec.podManagementPolicy" if is_ordered else "spec.serviceName",
+        message=message,
+        evidence=tuple(evidence),
+        simulation=play,
+        fix=fix,
+        workload=workload.ref,
+        severity="warning" if is_running else "error",
     )
 
 
-def _first_start(quorum: int, trial: Trial) -> AuditProof:
+def _first_start(quorum: int, trial: Trial) -> Simulated:
     behaviour = {"needs-peers": str(quorum)}
     before = NewCluster(trial, trial.objects, behaviour)
     if before.ready == before.replicas:
-        return AuditProof("refuted", "all members become ready", "first-start", "pass", "pass")
+        return refuted("all members become ready", "first-start", "pass", "pass")
     NewCluster(trial, trial.fixed, behaviour).require_ready()
     text = f"{before.ready} of {before.replicas} are ready {short_duration(START_TIMEOUT)} after the first start"
-    return AuditProof("played", text, "first-start", "never ends", "pass", fix_helps=True)
+    return Simulated(text, "first-start", "never ends", "pass", fix_helps=True)
 
 
-def _restart_all(trial: Trial) -> AuditProof:
+def _restart_all(trial: Trial) -> Simulated:
     drill = built_in_drill("restart-all")
     before = trial.simulator.outcome(trial.objects, trial.workload, drill)
     after = before if before.recovery is not None else trial.simulator.outcome(trial.fixed, trial.workload, drill)
     if before.recovery is not None or after.recovery is None:
-        return AuditProof(
-            "refuted", "restart-all went no worse than with the fix", drill.name, before.verdict, after.verdict
-        )
+        return refuted("restart-all went no worse than with the fix", drill.name, before.verdict, after.verdict)
     text = "after a restart of all, none comes back"
-    return AuditProof("played", text, drill.name, *verdict_texts(before, after), before.why, fix_helps=True)
+    return Simulated(text, drill.name, *verdict_texts(before, after), before.why, fix_helps=True)

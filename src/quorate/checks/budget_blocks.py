@@ -1,31 +1,35 @@
-"""A PodDisruptionBudget allows no eviction even while all members are ready, so the drain of their nodes, and with it an upgrade, never ends.
-
-Percentages are rounded up: minAvailable: 75% of 3 is 3. A majority, floor(n/2)+1, is all members if there are one or two.
-"""
+"""budget-blocks"""
 
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.finding import Finding, Fix
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.checks._budgets import Budget, budgets_of, one_at_a_time
 from quorate.checks._evictions import Eviction
+from quorate.checks.check import check
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix
 
-ID = "budget-blocks"
-TITLE = "A budget blocks every drain"
-SEVERITY = "warning"
-SOURCES = ("b2",)
-EVIDENCE = "the budget, the replicas of all workloads that it selects, the minimum of their autoscalers"
-PROOF = "an eviction in the simulated API server while all pods are ready: 429"
-FIX = "maxUnavailable: 1; with one or two members a drain then costs an outage"
-SILENT = (
-    "a budget that allows nothing only while a member is not ready; budgets of operators, which move the primary first"
+
+@check(
+    "budget-blocks",
+    "A budget blocks every drain",
+    severity="warning",
+    sources=("b2",),
+    reads="the budget, the replicas of all workloads that it selects, the minimum of their autoscalers",
+    proof="an eviction in the simulated API server while all pods are ready: 429",
+    fix="maxUnavailable: 1; with one or two members a drain then costs an outage",
+    silent="a budget that allows nothing only while a member is not ready; budgets of operators, which move the primary first",
+    needs=(SETS, BUDGETS),
 )
-NEEDS = (SETS, BUDGETS)
+def budget_blocks(scope: Scope) -> Iterator[Finding]:
+    """A PodDisruptionBudget allows no eviction even while all members are ready, so the drain of their nodes, and with
+    it an upgrade, never ends.
 
-
-def detect(scope: Scope) -> Iterator[Finding]:
+    Percentages are rounded up: minAvailable: 75% of 3 is 3. A majority, floor(n/2)+1, is all members if there are one
+    or two.
+    """
     for budget in budgets_of(scope, at_minimum=True):
         workloads = budget.workloads(scope)
         if not workloads or budget.allowed or budget.is_of_operator:
@@ -35,21 +39,20 @@ def detect(scope: Scope) -> Iterator[Finding]:
         pods = f"any of its {budget.pods} pods" if budget.pods > 1 else "its only pod"
         when = " at the autoscaler's minimum" if any(group.autoscaler for group in groups) else ""
         yield Finding(
-            ID,
-            budget.ref,
-            budget.field,
-            f"{budget.limit} allows no eviction of {pods}{when}",
-            tuple(_evidence(budget)),
-            Eviction(groups, (budget.obj,), (change.new,)),
-            Fix("allow one eviction at a time: maxUnavailable: 1", (change,), caveat=_cost(budget, workloads[0])),
-            workloads[0].ref,
+            subject=budget.ref,
+            field=budget.field,
+            message=f"{budget.limit} allows no eviction of {pods}{when}",
+            evidence=tuple(_evidence(budget)),
+            simulation=Eviction(groups, (budget.obj,), (change.new,)),
+            fix=Fix("allow one eviction at a time: maxUnavailable: 1", (change,), risk=_cost(budget, workloads[0])),
+            workload=workloads[0].ref,
         )
 
 
 def _evidence(budget: Budget) -> Iterator[str]:
     for group in budget.groups:
         source = f", the minimum of autoscaler {group.autoscaler}" if group.autoscaler else ""
-        yield f"it selects {group.ref.label} with replicas: {group.replicas}{source}"
+        yield f"it selects {group.ref.argument} with replicas: {group.replicas}{source}"
     wanted = budget.obj["spec"].get("minAvailable")
     if isinstance(wanted, str) and wanted != "100%":
         yield f"percentages are rounded up: {wanted} of {budget.pods} is {budget.pods}"

@@ -1,19 +1,15 @@
-"""A broken member blocks the drain of its node.
-
-By default a budget lets a pod go that is not ready only while it has as many healthy pods as it asks for, and asks for at least one.
-"""
+"""budget-keeps-broken-pods"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import patched
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._budgets import Budget, budgets_of
 from quorate.checks._evictions import drill_with
+from quorate.checks.check import check
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
@@ -21,17 +17,9 @@ from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.kube.versions import minor_version
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Fix, edit
 from quorate.simulator.runtime.plan import Obj
-
-ID = "budget-keeps-broken-pods"
-TITLE = "A broken member blocks the drain of its node"
-SEVERITY = "note"
-SOURCES = ("b2",)
-EVIDENCE = "unhealthyPodEvictionPolicy; what the readiness probe tells; in a cluster, the members that are not ready"
-PROOF = "the drill drain-broken: the drain waits, and with AlwaysAllow it ends without a loss of data"
-FIX = "unhealthyPodEvictionPolicy: AlwaysAllow (from Kubernetes 1.31)"
-SILENT = "without the proof, as with one broken member of three; a single member unless it is broken now; a policy that is set; standbys that are never ready"
-NEEDS = (SETS, BUDGETS)
 
 POLICY = "unhealthyPodEvictionPolicy"
 FIRST_VERSION = (1, 31)
@@ -39,7 +27,23 @@ BROKEN_AFTER = 15 * MINUTE
 """A member that is not ready for less may be starting."""
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "budget-keeps-broken-pods",
+    "A broken member blocks the drain of its node",
+    severity="note",
+    sources=("b2",),
+    reads="unhealthyPodEvictionPolicy; what the readiness probe tells; in a cluster, the members that are not ready",
+    proof="the drill drain-broken: the drain waits, and with AlwaysAllow it ends without a loss of data",
+    fix="unhealthyPodEvictionPolicy: AlwaysAllow (from Kubernetes 1.31)",
+    silent="without the proof, as with one broken member of three; a single member unless it is broken now; a policy that is set; standbys that are never ready",
+    needs=(SETS, BUDGETS),
+)
+def budget_keeps_broken_pods(scope: Scope) -> Iterator[Finding]:
+    """A broken member blocks the drain of its node.
+
+    By default a budget lets a pod go that is not ready only while it has as many healthy pods as it asks for, and asks
+    for at least one.
+    """
     if (minor_version(scope.evidence.version) or FIRST_VERSION) < FIRST_VERSION:
         return
     for budget in budgets_of(scope):
@@ -65,18 +69,17 @@ def _finding(budget: Budget, workload: AuditedWorkload) -> Finding | None:
         return None
     fix = Fix(
         f"set {POLICY}: AlwaysAllow",
-        (patched(budget.obj, {"spec": {POLICY: "AlwaysAllow"}}),),
-        caveat="a drain then also evicts members that are not ready because they start or catch up",
+        (edit(budget.obj, {"spec": {POLICY: "AlwaysAllow"}}),),
+        risk="a drain then also evicts members that are not ready because they start or catch up",
     )
     return Finding(
-        ID,
-        budget.ref,
-        f"spec.{POLICY}",
-        f"it keeps broken members of {workload.ref.name} on their nodes",
-        (f"{budget.limit}, and {POLICY} is IfHealthyBudget by default", reason),
-        BrokenDrain(len(broken) or 1),
-        fix,
-        workload.ref,
+        subject=budget.ref,
+        field=f"spec.{POLICY}",
+        message=f"it keeps broken members of {workload.ref.name} on their nodes",
+        evidence=(f"{budget.limit}, and {POLICY} is IfHealthyBudget by default", reason),
+        simulation=BrokenDrain(len(broken) or 1),
+        fix=fix,
+        workload=workload.ref,
     )
 
 
@@ -89,25 +92,22 @@ def _is_broken(pod: Obj, now: Instant) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class BrokenDrain:
-    """A Play: the drill drain-broken with this many broken members."""
+    """A Simulation: the drill drain-broken with this many broken members."""
 
     broken: int
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         drill = drill_with("drain-broken", "break", of="follower" if self.broken == 1 else self.broken)
         try:
             before = trial.simulator.outcome(trial.objects, trial.workload, drill)
             after = trial.simulator.outcome(trial.fixed, trial.workload, drill) if _waits(before) else before
         except RehearsalError as error:
-            return AuditProof("refuted", f"nothing shows it: {error}", drill.name)
+            return refuted(f"nothing shows it: {error}", drill.name)
         is_harmless = after.recovery is not None and not after.lost_writes and after.lost_newest <= before.lost_newest
         if not _waits(before) or _waits(after) or not is_harmless:
-            return AuditProof(
-                "refuted", "AlwaysAllow ends no drain without harm", drill.name, before.verdict, after.verdict
-            )
+            return refuted("AlwaysAllow ends no drain without harm", drill.name, before.verdict, after.verdict)
         members = "a broken member" if self.broken == 1 else f"{self.broken} broken members"
-        return AuditProof(
-            "played",
+        return Simulated(
             f"with {members} the drain still waits after 10m; with AlwaysAllow it ends",
             drill.name,
             *verdict_texts(before, after),

@@ -1,35 +1,41 @@
-"""No PodDisruptionBudget selects the members, so the drains of a node upgrade may evict several of them at the same time."""
+"""budget-missing"""
 
 from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import Finding, Fix, Play
 from quorate.audit.placement.spread_rules import rules_of
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
+from quorate.audit.trial import Simulation
 from quorate.checks._assumptions import THIRD_VOTER, Assuming, separate_servers, third_voter
 from quorate.checks._budget_selectors import misdirected_budgets, selector_of, with_selector
 from quorate.checks._budgets import is_covered, one_at_a_time
 from quorate.checks._evictions import Drains, fewest_that_stop
+from quorate.checks.check import check
 from quorate.kube.selectors import matches
 from quorate.model.application import Application, who_must_serve
+from quorate.model.finding import Finding
+from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch
 from quorate.rehearse.fixes.budget import API_VERSION
-
-ID = "budget-missing"
-TITLE = "Nothing limits evictions of the members"
-SEVERITY = "error"
-SOURCES = ("b2", "r1")
-EVIDENCE = "the members, the budgets and their selectors"
-PROOF = "the drill node-drain; a warning if it takes more than two nodes at once, if a budget only shortens the outage, or if the software holds no data; a note if a budget changes nothing for a group with data, or for separate servers"
-FIX = "a budget with maxUnavailable: 1; if other sets of the application have one, that one for all"
-SILENT = "one member, also if replicas is absent; an operator makes the budget; caches; a misspelt budget (budget-selects-nothing)"
-NEEDS = (SETS, BUDGETS)
 
 SEPARATE = "with a budget, too, a drain stops writes to each in turn"
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "budget-missing",
+    "Nothing limits evictions of the members",
+    severity="error",
+    sources=("b2", "r1"),
+    reads="the members, the budgets and their selectors",
+    proof="the drill node-drain; a warning if it takes more than two nodes at once, if a budget only shortens the outage, or if the software holds no data; a note if a budget changes nothing for a group with data, or for separate servers",
+    fix="a budget with maxUnavailable: 1; if other sets of the application have one, that one for all",
+    silent="one member, also if replicas is absent; an operator makes the budget; caches; a misspelt budget (budget-selects-nothing)",
+    needs=(SETS, BUDGETS),
+)
+def budget_missing(scope: Scope) -> Iterator[Finding]:
+    """No PodDisruptionBudget selects the members, so the drains of a node upgrade may evict several of them at the same
+    time.
+    """
     misspelt = {peer.ref for _, workload in misdirected_budgets(scope) for peer in workload.peers}
     for first in scope.applications:
         application = first.application
@@ -51,20 +57,19 @@ def detect(scope: Scope) -> Iterator[Finding]:
             evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
         is_separate = application.are_separate_servers
         yield Finding(
-            ID,
-            uncovered[0].ref,
-            "spec.replicas",
-            f"no PodDisruptionBudget covers {which}",
-            tuple(evidence),
-            _drains(peers, application),
-            fix,
-            uncovered[0].ref,
-            "error" if application.holds_data else "warning",
+            subject=uncovered[0].ref,
+            field="spec.replicas",
+            message=f"no PodDisruptionBudget covers {which}",
+            evidence=tuple(evidence),
+            simulation=_drains(peers, application),
+            fix=fix,
+            workload=uncovered[0].ref,
+            severity="error" if application.holds_data else "warning",
             if_refuted="note" if is_separate or (application.holds_data and application.can_take_over) else None,
         )
 
 
-def _drains(peers: Sequence[AuditedWorkload], application: Application) -> Play:
+def _drains(peers: Sequence[AuditedWorkload], application: Application) -> Simulation:
     harmless = f"{separate_servers(application)}: {SEPARATE}" if application.are_separate_servers else ""
     voter = third_voter(peers, application)
     drains = Drains(fewest_that_stop(application), setup=voter, harmless=harmless)
@@ -86,7 +91,7 @@ def _widen(peers: Sequence[AuditedWorkload], uncovered: Sequence[AuditedWorkload
     if not all(matches(common, peer.pod_labels) for peer in peers):
         return None
     new = with_selector(one_at_a_time(budgets[0]).new, common)
-    change = Change(budgets[0], new)
+    change = Patch.between(budgets[0], new)
     return Fix(
         f"let PodDisruptionBudget {ObjectRef.of(new).name} select all members, and allow one eviction at a time",
         (change,),
@@ -95,7 +100,7 @@ def _widen(peers: Sequence[AuditedWorkload], uncovered: Sequence[AuditedWorkload
 
 def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
     """Add a budget for each group of sets that one selector can cover, unless that is a single pod."""
-    scope, changes = uncovered[0].scope, list[Change]()
+    scope, changes = uncovered[0].scope, list[Edit]()
     covered = [w for w in scope.workloads if w.budgets]
     for workload in uncovered:
         if workload in covered:
@@ -113,5 +118,5 @@ def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
             "metadata": {"namespace": scope.namespace, "name": name},
             "spec": {"maxUnavailable": 1, "selector": own},
         }
-        changes.append(Change(None, budget))
+        changes.append(Create.of(budget))
     return Fix("add a PodDisruptionBudget that allows one eviction at a time", tuple(changes)) if changes else None

@@ -1,41 +1,42 @@
-"""A PodDisruptionBudget lets so many members be evicted at the same time that the others have no quorum.
-
-So can several budgets of one application, such as one for the set of each zone: each counts only its own pods.
-"""
+"""budget-too-loose"""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import BUDGETS, DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Comparison, Trial
 from quorate.checks._budgets import Budget, budgets_of, one_at_a_time
 from quorate.checks._evictions import Drains, drill_with
+from quorate.checks.check import check
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
 from quorate.kube.selectors import matches
 from quorate.model.application import Application, who_must_serve
+from quorate.model.finding import Finding, Simulated
+from quorate.model.fix import Create, Edit, Fix, Patch, edit
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
-ID = "budget-too-loose"
-TITLE = "A budget allows the loss of the quorum"
-SEVERITY = "error"
-SOURCES = ("b2",)
-EVIDENCE = (
-    "the budget, the replicas of all workloads that it selects, the software or the annotation quorate.dev/quorum"
+
+@check(
+    "budget-too-loose",
+    "A budget allows the loss of the quorum",
+    severity="error",
+    sources=("b2",),
+    reads="the budget, the replicas of all workloads that it selects, the software or the annotation quorate.dev/quorum",
+    proof="the drill node-drain, with as many nodes as it takes",
+    fix="maxUnavailable: 1, which keeps the quorum at any size; one budget for all sets of an application",
+    silent="caches, sharded stores and other software without a quorum, unless all members with data may go at once; budgets that together leave the quorum",
+    needs=(SETS, BUDGETS),
 )
-PROOF = "the drill node-drain, with as many nodes as it takes"
-FIX = "maxUnavailable: 1, which keeps the quorum at any size; one budget for all sets of an application"
-SILENT = "caches, sharded stores and other software without a quorum, unless all members with data may go at once; budgets that together leave the quorum"
-NEEDS = (SETS, BUDGETS)
+def budget_too_loose(scope: Scope) -> Iterator[Finding]:
+    """A PodDisruptionBudget lets so many members be evicted at the same time that the others have no quorum.
 
-
-def detect(scope: Scope) -> Iterator[Finding]:
+    So can several budgets of one application, such as one for the set of each zone: each counts only its own pods.
+    """
     budgets = budgets_of(scope)
     reported: set[AuditedWorkload] = set()
     for budget in budgets:
@@ -86,21 +87,20 @@ def _finding(budget: Budget, workload: AuditedWorkload, application: Application
     scope = workload.scope
     # The pods of stateless workloads count for the budget, too.
     stateless = (scope.get(DEPLOYMENTS, g.ref.name) for g in budget.groups if scope.workload(g.ref) is None)
-    setup = tuple(Change(None, without_server_fields(obj)) for obj in stateless if obj is not None)
-    evidence = [f"it selects {g.ref.label} with replicas: {g.replicas}" for g in budget.groups]
+    setup = tuple(Create.of(without_server_fields(obj)) for obj in stateless if obj is not None)
+    evidence = [f"it selects {g.ref.argument} with replicas: {g.replicas}" for g in budget.groups]
     if "%" in budget.limit and budget.field == "spec.maxUnavailable":
         evidence.append(f"percentages are rounded up: of {budget.pods} that is {budget.allowed}")
     has_quorum = _has_quorum(application)
     but = f"but {who_must_serve(application)}" if has_quorum else "which is all its members"
     return Finding(
-        ID,
-        budget.ref,
-        budget.field,
-        f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
-        tuple(evidence),
-        Drains(away, is_far_fetched=not has_quorum, setup=setup),
-        Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)),
-        workload.ref,
+        subject=budget.ref,
+        field=budget.field,
+        message=f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
+        evidence=tuple(evidence),
+        simulation=Drains(away, is_far_fetched=not has_quorum, setup=setup),
+        fix=Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)),
+        workload=workload.ref,
     )
 
 
@@ -128,26 +128,28 @@ def _together(budgets: list[Budget], first: AuditedWorkload, application: Applic
     title = f"replace the budgets {old} by one with maxUnavailable: 1 for {join_words(g.ref.name for b in merged for g in b.groups)}"
     caveat = "do it while no node is drained: a pod under two budgets cannot be evicted at all"
     yield Finding(
-        ID,
-        guilty[0].ref,
-        "spec.selector",
-        f"budgets {names} together let {len(away)} members go, but {who_must_serve(application)}",
-        tuple(
-            f"{b.ref.name} has {b.limit}, and counts only {join_words(g.ref.label for g in b.groups)}" for b in guilty
+        subject=guilty[0].ref,
+        field="spec.selector",
+        message=f"budgets {names} together let {len(away)} members go, but {who_must_serve(application)}",
+        evidence=tuple(
+            f"{b.ref.name} has {b.limit}, and counts only {join_words(g.ref.argument for g in b.groups)}"
+            for b in guilty
         ),
-        partial(_drain_together, tuple(away), _as_one(merged, selector if is_usable else None)),
-        Fix(title, caveat=caveat if is_usable else f"their pods need a label in common that no others have; {caveat}"),
-        first.ref,
+        simulation=partial(_drain_together, tuple(away), _as_one(merged, selector if is_usable else None)),
+        fix=Fix(
+            title, risk=caveat if is_usable else f"their pods need a label in common that no others have; {caveat}"
+        ),
+        workload=first.ref,
     )
 
 
-def _as_one(budgets: list[Budget], selector: Obj | None) -> tuple[Change, ...]:
+def _as_one(budgets: list[Budget], selector: Obj | None) -> tuple[Edit, ...]:
     """A change cannot delete an object, so it is only played: the first budget selects all, the others nothing."""
     first, *others = (b.obj for b in budgets)
     spec = {"maxUnavailable": 1, "selector": selector or {}}
-    return (Change(first, {**first, "spec": spec}), *(patched(b, {"spec": {"selector": None}}) for b in others))
+    return (Patch.between(first, {**first, "spec": spec}), *(edit(b, {"spec": {"selector": None}}) for b in others))
 
 
-def _drain_together(members: tuple[str, ...], as_one: tuple[Change, ...], trial: Trial) -> AuditProof:
+def _drain_together(members: tuple[str, ...], as_one: tuple[Edit, ...], trial: Trial) -> Simulated:
     drill = drill_with("node-drain", "drain", nodes=list(members))
     return Comparison(((drill, f"a drain of {len(members)} nodes at once"),))(replace(trial, changes=as_one))

@@ -1,32 +1,37 @@
-"""Two PodDisruptionBudgets select the same pod. The API server then refuses each eviction of it with an error, whatever the budgets allow."""
+"""budgets-overlap"""
 
 from collections.abc import Iterator, Sequence
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import Finding, Fix
 from quorate.audit.resources import BUDGETS, SETS
 from quorate.audit.scope import Scope
 from quorate.checks._budget_selectors import with_selector
 from quorate.checks._budgets import Budget, PodGroup, budgets_of, one_at_a_time
 from quorate.checks._evictions import Eviction
+from quorate.checks.check import check
 from quorate.kube.budgets import allowed_evictions
 from quorate.kube.selectors import matches, selector
+from quorate.model.finding import Finding
+from quorate.model.fix import Delete, Edit, Fix, ObjectRef, Patch
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
 
-ID = "budgets-overlap"
-TITLE = "Two budgets select the same pods"
-SEVERITY = "error"
-SOURCES = ("b2", "r1")
-EVIDENCE = "the selectors of the budgets; the labels of templates and pods"
-PROOF = "an eviction in the simulated API server: 500"
-FIX = "narrow the wider selector; if that would split a quorum, or both select the same pods, delete one budget"
-SILENT = "sets scaled to 0"
-NEEDS = (SETS, BUDGETS)
 
-
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "budgets-overlap",
+    "Two budgets select the same pods",
+    severity="error",
+    sources=("b2", "r1"),
+    reads="the selectors of the budgets; the labels of templates and pods",
+    proof="an eviction in the simulated API server: 500",
+    fix="narrow the wider selector; if that would split a quorum, or both select the same pods, delete one budget",
+    silent="sets scaled to 0",
+    needs=(SETS, BUDGETS),
+)
+def budgets_overlap(scope: Scope) -> Iterator[Finding]:
+    """Two PodDisruptionBudgets select the same pod. The API server then refuses each eviction of it with an error,
+    whatever the budgets allow.
+    """
     valid, reported = {id(b.obj): b for b in budgets_of(scope)}, set()
     for workload in scope.workloads if len(valid) > 1 else ():
         for labels in (workload.pod_labels, *(pod["metadata"].get("labels") or {} for pod in workload.pods)):
@@ -42,31 +47,29 @@ def _finding(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]
     kept, *others = sorted(budgets, key=lambda budget: _unsuitability(budget, workload))
     changes = [_narrowed(other, kept) for other in others]
     narrowed = [change for change in changes if change is not None]
-    deleted = [other.ref.name for other, change in zip(others, changes, strict=True) if change is None]
+    deleted = [other.ref for other, change in zip(others, changes, strict=True) if change is None]
     steps = [f"let budget {ObjectRef.of(c.new).name} leave out these pods" for c in narrowed]
-    steps += [f"delete budget {name}" for name in deleted]
+    steps += [f"delete budget {ref.name}" for ref in deleted]
     is_written = not deleted and not any(other.is_of_operator for other in others)
     fix = Fix(
         f"keep budget {kept.ref.name} for them, and {join_words(steps)}",
-        tuple(narrowed) if is_written else (),
-        tuple(f"kubectl delete pdb {name} -n {own.ref.namespace}" for name in deleted if workload.scope.is_live),
-        "" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
+        tuple(narrowed) if is_written else tuple(Delete(ref) for ref in deleted if workload.scope.is_live),
+        risk="" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
     )
     groups = (own, *(group for group in kept.groups if group.ref != own.ref))
     # A budget that blocks is another mistake.
     remaining = kept.obj if kept.allowed else one_at_a_time(kept.obj).new
     return Finding(
-        ID,
-        others[0].ref,
-        "spec.selector",
-        f"it selects the pods of {workload.ref.label}, as budget {kept.ref.name} does",
-        tuple(
+        subject=others[0].ref,
+        field="spec.selector",
+        message=f"it selects the pods of {workload.ref.argument}, as budget {kept.ref.name} does",
+        evidence=tuple(
             f"{b.ref.name} ({b.limit}) selects {selector(b.obj['spec'].get('selector')).text() or 'all pods'}"
             for b in budgets
         ),
-        Eviction(groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))),
-        fix,
-        workload.ref,
+        simulation=Eviction(groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))),
+        fix=fix,
+        workload=workload.ref,
     )
 
 
@@ -85,7 +88,7 @@ def _unsuitability(budget: Budget, workload: AuditedWorkload) -> tuple[int, ...]
     )
 
 
-def _narrowed(wide: Budget, kept: Budget) -> Change | None:
+def _narrowed(wide: Budget, kept: Budget) -> Edit | None:
     """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label tells them apart."""
     shared = [group for group in wide.groups if group in kept.groups]
     rest = [group for group in wide.groups if group not in kept.groups]
@@ -100,5 +103,5 @@ def _narrowed(wide: Budget, kept: Budget) -> Change | None:
         if all(matches(new, group.labels) == (group in rest) for group in wide.groups):
             budget = with_selector(wide.obj, new)
             blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))
-            return Change(wide.obj, one_at_a_time(budget).new if blocks else budget)
+            return Patch.between(wide.obj, one_at_a_time(budget).new if blocks else budget)
     return None

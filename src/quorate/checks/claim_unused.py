@@ -1,34 +1,22 @@
-"""A claim is left over from a member that was scaled away, or from a set that was deleted. Its volume costs money."""
+"""claim-unused"""
 
 from collections.abc import Iterator
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.change.claims import DELETED, EVENTS, VELERO, WORKLOADS, Claim, Inventory, claims_of
 from quorate.checks._storage import names_in, size_text
+from quorate.checks.check import check
 from quorate.diagnose.case import plural, verb
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import DAY
 from quorate.kube.pod import is_terminating
+from quorate.model.command import quorate
+from quorate.model.finding import Finding, Observed
+from quorate.model.fix import Fix, Manual, ObjectRef
 from quorate.model.wording import join_words
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
-
-ID = "claim-unused"
-TITLE = "Claims are paid for and not used"
-SEVERITY = "note"
-SOURCES = ("b4",)
-EVIDENCE = "claims of a template with an ordinal beyond replicas, claims of a set that is gone, the condition Unused"
-PROOF = "the objects"
-FIX = "quorate claims: mark them, and delete them later with a backup"
-SILENT = (
-    "a set at 0 replicas; autoscaled sets; claims that a CronJob names; unused for less than a day; marked to be kept; "
-    "other claims without the condition Unused, as its absence is no evidence"
-)
-NEEDS = (SETS, PODS, CLAIMS)
-LIVE = True
 
 MIN_AGE = DAY
 REASONS = {
@@ -38,7 +26,21 @@ REASONS = {
 }
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "claim-unused",
+    "Claims are paid for and not used",
+    severity="note",
+    sources=("b4",),
+    reads="claims of a template with an ordinal beyond replicas, claims of a set that is gone, the condition Unused",
+    proof="the objects",
+    fix="quorate claims: mark them, and delete them later with a backup",
+    silent="a set at 0 replicas; autoscaled sets; claims that a CronJob names; unused for less than a day; marked to be kept; "
+    "other claims without the condition Unused, as its absence is no evidence",
+    needs=(SETS, PODS, CLAIMS),
+    live=True,
+)
+def claim_unused(scope: Scope) -> Iterator[Finding]:
+    """A claim is left over from a member that was scaled away, or from a set that was deleted. Its volume costs money."""
     if not scope.namespace or not scope.list(CLAIMS):
         return
     resources = (CLAIMS, PODS, *WORKLOADS, VOLUMES, SNAPSHOTS, *VELERO, EVENTS)
@@ -67,24 +69,22 @@ def _finding(scope: Scope, claims: list[Claim]) -> Finding:
     reason = REASONS.get(claims[0].idle, "Kubernetes reports the condition Unused").format(owner=f"{kind} {name}")
     is_in_doubt = claims[0].idle == "scaled down" and not scope.was_read(AUTOSCALERS)
     doubt = ("the autoscalers were not read: one of them may add these members again",) if is_in_doubt else ()
-    listed = f"{' '.join(names)} -n {scope.namespace}"
     unmarked = names_in(c.obj for c in claims if c.delete_after is None)
-    mark = (f"quorate claims mark {' '.join(unmarked)} -n {scope.namespace} --after 30d",) if unmarked else ()
+    mark = Manual(quorate("claims", "mark", *unmarked, n=scope.namespace).followed_by("--after", "30d"))
     return Finding(
-        ID,
-        workload.ref if workload is not None else ObjectRef.of(claims[0].obj),
-        "spec.replicas" if workload is not None else "spec",
-        f"{plural(len(claims), 'claim')} with {size} {verb(len(claims), 'is')} not used: {join_words(names)}",
-        (*(_state(scope, c) for c in claims[:10]), *doubt),
-        AuditProof("observed", reason),
-        Fix(
+        subject=workload.ref if workload is not None else ObjectRef.of(claims[0].obj),
+        field="spec.replicas" if workload is not None else "spec",
+        message=f"{plural(len(claims), 'claim')} with {size} {verb(len(claims), 'is')} not used: {join_words(names)}",
+        evidence=(*(_state(scope, c) for c in claims[:10]), *doubt),
+        proof=Observed(reason),
+        fix=Fix(
             "if the data is not needed, mark the claims; after that time quorate claims delete backs them up and deletes them",
-            commands=(f"quorate claims {listed}", *mark),
-            caveat="a member that is added again gets its old data back only while its claim exists"
+            (quorate("claims", *names, n=scope.namespace), *([mark] if unmarked else [])),
+            risk="a member that is added again gets its old data back only while its claim exists"
             if claims[0].member
             else "",
         ),
-        workload.ref if workload is not None else None,
+        workload=workload.ref if workload is not None else None,
     )
 
 

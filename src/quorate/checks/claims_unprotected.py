@@ -1,40 +1,29 @@
-"""A CronJob may delete the claims of a stateful workload, and nothing would stop a script that picks the wrong ones.
-
-A claim that a pod uses stays until that pod goes. So the loss shows only with the next restart, long after the script has run.
-"""
+"""claims-unprotected"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef
 from quorate.audit.cron_jobs import pod_template, username_of
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.resources import CLAIMS, CRON_JOBS, POLICIES, POLICY_BINDINGS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.change.view import ordinals
 from quorate.checks._access import Grant, grants_to_delete
 from quorate.checks._api_server import BareServer
+from quorate.checks.check import check
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
+from quorate.model.command import kubectl
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Create, Fix, ObjectRef
 from quorate.model.wording import join_words
 from quorate.model.workload import named_claims
 from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
 from quorate.simulator.apiserver.access.user import User, user_named
 from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.runtime.plan import Obj
-
-ID = "claims-unprotected"
-TITLE = "A script may delete the claims"
-SEVERITY = "note"
-SOURCES = ("a17", "a20")
-EVIDENCE = "CronJobs, their service accounts, roles and bindings; ValidatingAdmissionPolicies"
-PROOF = "an access review and a deletion in the simulated API server, without and with the policy"
-FIX = "a ValidatingAdmissionPolicy (from Kubernetes 1.30): the script deletes claims with the labels of the workload only after a person has released them"
-SILENT = "people, operators and CSI drivers; CronJobs with an administrator's role whose commands delete no claims; a policy refuses it"
-NEEDS = (SETS, CRON_JOBS)
 
 RELEASED = "quorate.dev/may-delete"
 ADMISSION = "admissionregistration.k8s.io"
@@ -51,7 +40,24 @@ class Claim:
     labels: Mapping[str, str]
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "claims-unprotected",
+    "A script may delete the claims",
+    severity="note",
+    sources=("a17", "a20"),
+    reads="CronJobs, their service accounts, roles and bindings; ValidatingAdmissionPolicies",
+    proof="an access review and a deletion in the simulated API server, without and with the policy",
+    fix="a ValidatingAdmissionPolicy (from Kubernetes 1.30): the script deletes claims with the labels of the workload only after a person has released them",
+    silent="people, operators and CSI drivers; CronJobs with an administrator's role whose commands delete no claims; a policy refuses it",
+    needs=(SETS, CRON_JOBS),
+)
+def claims_unprotected(scope: Scope) -> Iterator[Finding]:
+    """A CronJob may delete the claims of a stateful workload, and nothing would stop a script that picks the wrong
+    ones.
+
+    A claim that a pod uses stays until that pod goes. So the loss shows only with the next restart, long after the
+    script has run.
+    """
     jobs = scope.evidence.objects.list(CRON_JOBS)
     claims = [claim for w in scope.workloads if (claim := _claim_of(w)) is not None] if jobs else []
     reported: set[User] = set()
@@ -66,7 +72,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
             exposed = [claim for claim in claims if claim.name in grants]
             yield _finding(scope, ref, user, exposed, grants[exposed[0].name])
         elif not grants and scope.is_live and ref.namespace == scope.namespace:
-            yield from [scope.unread(ID, r) for r in RBAC if not scope.was_read(r)][:1]
+            yield from [scope.unread(r) for r in RBAC if not scope.was_read(r)][:1]
 
 
 def _claim_of(workload: AuditedWorkload) -> Claim | None:
@@ -92,21 +98,21 @@ def _finding(scope: Scope, job: ObjectRef, user: User, claims: Sequence[Claim], 
     evidence = [f"it runs as service account {account}, which has {grant}"]
     if scope.is_live and not all(map(scope.was_read, POLICY_RESOURCES)):
         evidence.append("admission policies were not read: one may refuse it already")
+    release = kubectl("label", "pvc", "NAME", n=scope.namespace).followed_by(f"{RELEASED}=true")
     fix = Fix(
         f"add a ValidatingAdmissionPolicy that lets {account} delete these claims only with the label {RELEASED}=true",
-        tuple(Change(None, obj) for obj in (policy, *bindings)),
-        caveat=f"release a claim with: kubectl label pvc NAME -n {scope.namespace} {RELEASED}=true",
+        tuple(Create.of(obj) for obj in (policy, *bindings)),
+        risk=f"release a claim with: {release}",
     )
     owners = join_words([c.workload.name for c in claims]) if len(claims) <= 3 else f"{len(claims)} workloads"
     where = "" if job.namespace == scope.namespace else f" in {scope.namespace}"
     return Finding(
-        ID,
-        job,
-        f"spec.jobTemplate.spec.template.spec.serviceAccountName{where and f'[{scope.namespace}]'}",
-        f"it may delete the claims of {owners}{where}",
-        tuple(evidence),
-        Deletion(user, claims[0], grant, present),
-        fix,
+        subject=job,
+        field=f"spec.jobTemplate.spec.template.spec.serviceAccountName{where and f'[{scope.namespace}]'}",
+        message=f"it may delete the claims of {owners}{where}",
+        evidence=tuple(evidence),
+        simulation=Deletion(user, claims[0], grant, present),
+        fix=fix,
     )
 
 
@@ -149,14 +155,14 @@ def _binding(policy: str, claim: Claim) -> Obj:
 
 @dataclass(frozen=True, slots=True)
 class Deletion:
-    """A Play: the user asks whether it may delete the claim, and tries. `policies`: those that exist, with their bindings."""
+    """A Simulation: the user asks whether it may delete the claim, and tries. `policies`: those that exist, with their bindings."""
 
     user: User
     claim: Claim
     grant: Grant
     policies: tuple[Obj, ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         server, namespace = BareServer(), self.claim.workload.namespace
         server.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
         released = Claim(self.claim.workload, "released", {**self.claim.labels, RELEASED: "true"})
@@ -166,13 +172,12 @@ class Deletion:
         review = {"spec": {"user": self.user.name, "groups": self.user.groups, "resourceAttributes": attributes}}
         status = server.request("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", review)[1]["status"]
         if not status["allowed"] or self._delete(server, self.claim) >= 400:
-            return AuditProof("refuted", "the deletion is refused", "access-review", "refused")
+            return refuted("the deletion is refused", "access-review", "refused")
         present = set(map(ObjectRef.of, self.policies))
         for obj in (change.new for change in trial.changes if ObjectRef.of(change.new) not in present):
             server.create(obj)
         after, after_release = self._delete(server, self.claim), self._delete(server, released)
-        return AuditProof(
-            "played",
+        return Simulated(
             f"an access review allows it, and nothing refuses the deletion of {self.claim.name}",
             "access-review",
             "deleted",

@@ -1,36 +1,42 @@
-"""A deletion waits for a finalizer that its controller does not remove. A member whose pod or claim is kept so is not replaced."""
+"""finalizer-stuck"""
 
 from collections.abc import Iterator
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import CLAIMS, PODS, SETS, VOLUMES
 from quorate.audit.scope import Scope
+from quorate.checks.check import check
 from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import CLAIM_PROTECTION
 from quorate.kube.clock import HOUR, Duration
+from quorate.model.command import Command
 from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.wording import join_words
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
 from quorate.simulator.runtime.plan import Obj
-
-ID = "finalizer-stuck"
-TITLE = "A deletion waits for a controller"
-SEVERITY = "warning"
-SOURCES = ("a23",)
-EVIDENCE = "StatefulSets, their pods, claims, volumes and VolumeSnapshots that are being deleted; the controllers of their finalizers"
-PROOF = "the objects"
-FIX = "bring the controller back; never remove the finalizer"
-SILENT = "a claim that a pod still uses; a volume that is still bound; deletions that began less than an hour ago"
-NEEDS = (SETS, PODS, CLAIMS)
-LIVE = True
 
 MIN_AGE = HOUR
 RISK = "do not remove the finalizer by hand: that skips the clean-up, and leaves behind what it guards, such as a disk"
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "finalizer-stuck",
+    "A deletion waits for a controller",
+    severity="warning",
+    sources=("a23",),
+    reads="StatefulSets, their pods, claims, volumes and VolumeSnapshots that are being deleted; the controllers of their finalizers",
+    proof="the objects",
+    fix="bring the controller back; never remove the finalizer",
+    silent="a claim that a pod still uses; a volume that is still bound; deletions that began less than an hour ago",
+    needs=(SETS, PODS, CLAIMS),
+    live=True,
+)
+def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
+    """A deletion waits for a finalizer that its controller does not remove. A member whose pod or claim is kept so is
+    not replaced.
+    """
     by_finalizer: dict[str, list[Obj]] = {}
     for obj in _objects(scope):
         if _age(scope, obj) >= MIN_AGE and not _is_in_use(scope, obj):
@@ -79,11 +85,10 @@ def _finding(scope: Scope, finalizer: str, objects: list[Obj]) -> Finding:
         )
     more = f", and that of {len(refs) - 1} more" if len(refs) > 1 else ""
     return Finding(
-        ID,
-        refs[0],
-        "metadata.finalizers",
-        f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
-        (f"being deleted: {join_words(ref.label for ref in refs)}",),
-        AuditProof("observed", state),
-        Fix(title[0].lower() + title[1:], commands=commands, caveat=RISK),
+        subject=refs[0],
+        field="metadata.finalizers",
+        message=f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
+        evidence=(f"being deleted: {join_words(ref.argument for ref in refs)}",),
+        proof=Observed(state),
+        fix=Fix(title[0].lower() + title[1:], tuple(map(Command.from_template, commands)), risk=RISK),
     )

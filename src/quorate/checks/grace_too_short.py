@@ -1,36 +1,28 @@
-"""The grace period ends before a member has stopped cleanly. The kubelet then kills it, and its next start is a crash recovery. A preStop hook runs within that period."""
+"""grace-too-short"""
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import patched_pod_spec
-from quorate.audit.finding import AuditProof, Finding, Fix, Play, Severity, Undecided
-from quorate.audit.resources import PODS, SETS
+from quorate.audit.resources import PODS
 from quorate.audit.scope import Scope
-from quorate.audit.trial import Trial
+from quorate.audit.trial import Simulation, Trial
 from quorate.checks._drill_runs import drill_runner, last_member
 from quorate.checks._slow_starts import declared_duration
 from quorate.checks._updates import restart_caveat
+from quorate.checks.check import check
 from quorate.drills.member_sets import main_container
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.pod import condition, grace_period
 from quorate.kube.times import duration_text
 from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed, Severity, Simulated, Unknown, refuted
+from quorate.model.fix import Fix, edit_pod_spec
 from quorate.model.pod_state import exit_of
 from quorate.simulator.nodes.simulated import hooks
 from quorate.simulator.runtime.plan import Obj
-
-ID = "grace-too-short"
-TITLE = "Members are killed before they have stopped cleanly"
-SEVERITY = "warning"
-SOURCES = ("b5",)
-EVIDENCE = "the grace period; sim.quorate.dev/stop-after; the sleep of a preStop hook; exit code 137 after a deletion; stops that took the whole period"
-PROOF = "a member is deleted, as by an update, and its stop is timed; or a stop in the cluster"
-FIX = "a longer terminationGracePeriodSeconds; preStop counts within it"
-SILENT = "no stop is declared or was seen, unless a database has 5 s or less, or other software with volumes 0 s: a note; hooks of sidecars"
-NEEDS = (SETS,)
 
 STOP_AFTER = "sim.quorate.dev/stop-after"
 FIELD = "spec.template.spec.terminationGracePeriodSeconds"
@@ -42,7 +34,20 @@ BEGINS_WITH_SLEEP = r"(?:\S*sh -\w*c\s+)?(?:\S*/)?sleep\s+\d+[smh]?"
 """A sleep later in a command may follow the signal to stop, or stand in a branch."""
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "grace-too-short",
+    "Members are killed before they have stopped cleanly",
+    severity="warning",
+    sources=("b5",),
+    reads="the grace period; sim.quorate.dev/stop-after; the sleep of a preStop hook; exit code 137 after a deletion; stops that took the whole period",
+    proof="a member is deleted, as by an update, and its stop is timed; or a stop in the cluster",
+    fix="a longer terminationGracePeriodSeconds; preStop counts within it",
+    silent="no stop is declared or was seen, unless a database has 5 s or less, or other software with volumes 0 s: a note; hooks of sidecars",
+)
+def grace_too_short(scope: Scope) -> Iterator[Finding]:
+    """The grace period ends before a member has stopped cleanly. The kubelet then kills it, and its next start is a
+    crash recovery. A preStop hook runs within that period.
+    """
     for workload in scope.workloads:
         application = workload.application
         if application is None:
@@ -55,7 +60,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         if found is not None:
             yield found
         elif workload.keeps_data:
-            yield from (scope.unread(ID, resource) for resource in (PODS, "events") if not scope.was_read(resource))
+            yield from (scope.unread(resource) for resource in (PODS, "events") if not scope.was_read(resource))
 
 
 def _grace_of(workload: AuditedWorkload) -> Duration:
@@ -66,16 +71,25 @@ def _finding(
     workload: AuditedWorkload,
     message: str,
     evidence: Sequence[str],
-    proof: AuditProof | Play,
+    proof: Observed | Unknown | Simulation,
     needed: Duration,
     severity: Severity = "warning",
     caveat: str = "",
 ) -> Finding:
     seconds = max(LEAST_PROPOSED, 2 * needed) // SECOND
-    change = patched_pod_spec(workload.obj, {"terminationGracePeriodSeconds": seconds})
+    change = edit_pod_spec(workload.obj, {"terminationGracePeriodSeconds": seconds})
     caveat = f"{caveat}{restart_caveat(workload)}. The present pods still stop within the old period"
-    fix = Fix(f"set terminationGracePeriodSeconds to {seconds}", (change,), caveat=caveat)
-    return Finding(ID, workload.ref, FIELD, message, tuple(evidence), proof, fix, workload.ref, severity)
+    fix = Fix(f"set terminationGracePeriodSeconds to {seconds}", (change,), risk=caveat)
+    finding = Finding(
+        subject=workload.ref,
+        field=FIELD,
+        message=message,
+        evidence=tuple(evidence),
+        fix=fix,
+        workload=workload.ref,
+        severity=severity,
+    )
+    return replace(finding, simulation=proof) if callable(proof) else replace(finding, proof=proof)
 
 
 def _declared(workload: AuditedWorkload) -> Finding | None:
@@ -102,16 +116,14 @@ def _first_sleep(container: Obj) -> Duration:
     return hooks.duration({"lifecycle": {"preStop": hook}}, "preStop")
 
 
-def _play(grace: Duration, trial: Trial) -> AuditProof:
+def _play(grace: Duration, trial: Trial) -> Simulated:
     member, before, _ = _time_stop(trial, trial.objects)
     _, after, is_clean = _time_stop(trial, trial.fixed)
     if after <= before:
-        return AuditProof("refuted", f"{member} has stopped after {duration_text(before)}", "pod-delete")
+        return refuted(f"{member} has stopped after {duration_text(before)}", "pod-delete")
     took = f"takes {duration_text(after)}" if is_clean else f"takes more than {duration_text(after)}"
     text = f"{member} is killed {duration_text(grace)} after its deletion; a clean stop {took}"
-    return AuditProof(
-        "played", text, "pod-delete", "killed", "stops cleanly" if is_clean else "killed", fix_helps=is_clean
-    )
+    return Simulated(text, "pod-delete", "killed", "stops cleanly" if is_clean else "killed", fix_helps=is_clean)
 
 
 def _time_stop(trial: Trial, objects: Sequence[Obj]) -> tuple[str, Duration, bool]:
@@ -142,7 +154,7 @@ def _seen(workload: AuditedWorkload) -> Finding | None:
     caveat = (
         "see first in its log that the server begins to stop: no period helps if a shell or a sidecar ignores SIGTERM; "
     )
-    return _finding(workload, message, (kill,), AuditProof("observed", kill), 2 * grace, caveat=caveat)
+    return _finding(workload, message, (kill,), Observed(kill), 2 * grace, caveat=caveat)
 
 
 def _killed(pod: Obj, container: str) -> str:
@@ -182,7 +194,7 @@ def _few_seconds(workload: AuditedWorkload) -> Finding | None:
     if grace > FEW_SECONDS or declared_duration(workload, STOP_AFTER) or workload.application is None:
         return None
     message = f"{workload.application.software.name if workload.application.is_known else 'it'} has only {duration_text(grace)} to stop cleanly"
-    proof = AuditProof("not played", f"no stop was measured; annotate the pod template with {STOP_AFTER}")
+    proof = Unknown(f"no stop was measured; annotate the pod template with {STOP_AFTER}")
     return _finding(
         workload,
         message,

@@ -1,20 +1,14 @@
-"""The Service that spec.serviceName names does not exist, so the names of the members do not resolve.
-
-The API server does not check it (kubernetes/kubernetes#69608): only peers and clients notice.
-"""
+"""headless-service-missing"""
 
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._member_names import (
-    create_command,
     discovery_in_use,
     headless_service,
     is_headless,
@@ -23,25 +17,31 @@ from quorate.checks._member_names import (
     member_name_in_use,
     one_for_each_fix,
     running_sets,
-    set_command,
+    set_immutable,
 )
 from quorate.checks._new_cluster import NewCluster
+from quorate.checks.check import check
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Create, Fix
 
-ID = "headless-service-missing"
-TITLE = "The governing Service does not exist"
-SEVERITY = "error"
-SOURCES = ("b3", "p3")
-EVIDENCE = "serviceName, the Services, and the names that pod templates and ConfigMaps use"
-PROOF = "the simulated DNS answers NXDOMAIN for a name in use, and an address with the fix"
-FIX = "create the headless Service; if the names in use are those of another one, name that in serviceName"
-SILENT = (
-    "one member whose name is not used; no serviceName and no names in use; sets of an operator. If no name is used it is a "
-    "note, and a warning for software whose members know each other by name"
+
+@check(
+    "headless-service-missing",
+    "The governing Service does not exist",
+    severity="error",
+    sources=("b3", "p3"),
+    reads="serviceName, the Services, and the names that pod templates and ConfigMaps use",
+    proof="the simulated DNS answers NXDOMAIN for a name in use, and an address with the fix",
+    fix="create the headless Service; if the names in use are those of another one, name that in serviceName",
+    silent="one member whose name is not used; no serviceName and no names in use; sets of an operator. If no name is used it is a "
+    "note, and a warning for software whose members know each other by name",
+    needs=(SETS, SERVICES),
 )
-NEEDS = (SETS, SERVICES)
+def headless_service_missing(scope: Scope) -> Iterator[Finding]:
+    """The Service that spec.serviceName names does not exist, so the names of the members do not resolve.
 
-
-def detect(scope: Scope) -> Iterator[Finding]:
+    The API server does not check it (kubernetes/kubernetes#69608): only peers and clients notice.
+    """
     without = (w for w in running_sets(scope) if w.governing_service is None)
     return one_for_each_fix(filter(None, (_misnamed(w) or _missing(w) for w in without)))
 
@@ -60,20 +60,19 @@ def _missing(workload: AuditedWorkload) -> Finding | None:
         service["spec"]["selector"] = shared
     fix = Fix(f"create the headless Service {name}")
     if service["spec"]["selector"]:
-        fix = Fix(fix.title, (Change(None, service),), (create_command(service),) if workload.scope.is_live else ())
+        fix = Fix(fix.title, (Create.of(service),))
     absent = "does not exist" if workload.scope.is_live else "is not in these manifests"
     finding = Finding(
-        ID,
-        workload.ref,
-        "spec.serviceName",
-        f"its governing Service {name} {absent}",
-        (
+        subject=workload.ref,
+        field="spec.serviceName",
+        message=f"its governing Service {name} {absent}",
+        evidence=(
             f"spec.serviceName is {name}",
             use.evidence if use else "no pod template or ConfigMap uses the name of a member",
         ),
-        partial(_resolve, use.name if use else f"{member(workload)}.{name}"),
-        fix,
-        workload.ref,
+        simulation=partial(_resolve, use.name if use else f"{member(workload)}.{name}"),
+        fix=fix,
+        workload=workload.ref,
     )
     if use is not None:
         # A pod finds its own name in /etc/hosts.
@@ -93,27 +92,25 @@ def _misnamed(workload: AuditedWorkload) -> Finding | None:
         if (use := member_name_in_use(workload, name)) is not None:
             fix = Fix(
                 f"set serviceName to {name}",
-                (patched(workload.obj, {"spec": {"serviceName": name}}),),
-                (set_command(workload, "serviceName", name),) if workload.scope.is_live else (),
-                "a running member gets its name when it restarts",
-                "spec.serviceName",
+                (set_immutable(workload, "serviceName", name),),
+                risk="a running member gets its name when it restarts",
+                immutable="spec.serviceName",
             )
             return Finding(
-                ID,
-                workload.ref,
-                "spec.serviceName",
-                f"serviceName is {given or 'not set'}, but its headless Service is {name}",
-                (use.evidence, "members have names only under the Service that serviceName names"),
-                partial(_resolve, use.name),
-                fix,
-                workload.ref,
+                subject=workload.ref,
+                field="spec.serviceName",
+                message=f"serviceName is {given or 'not set'}, but its headless Service is {name}",
+                evidence=(use.evidence, "members have names only under the Service that serviceName names"),
+                simulation=partial(_resolve, use.name),
+                fix=fix,
+                workload=workload.ref,
             )
     return None
 
 
-def _resolve(name: str, trial: Trial) -> AuditProof:
+def _resolve(name: str, trial: Trial) -> Simulated:
     if NewCluster(trial, trial.objects).require_ready().resolve(name):
-        return AuditProof("refuted", f"{name} resolves", "dns", "an address", "an address")
+        return refuted(f"{name} resolves", "dns", "an address", "an address")
     helps = bool(trial.changes and NewCluster(trial, trial.fixed).resolve(name))
     after = "an address" if helps else "NXDOMAIN"
-    return AuditProof("played", f"DNS answers NXDOMAIN for {name}", "dns", "NXDOMAIN", after, fix_helps=helps)
+    return Simulated(f"DNS answers NXDOMAIN for {name}", "dns", "NXDOMAIN", after, fix_helps=helps)

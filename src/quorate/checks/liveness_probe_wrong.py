@@ -1,13 +1,11 @@
-"""A probe kills members that would recover: it gives up before a slow start ends, or it asks the group, so that the members that are left restart when the quorum is lost."""
+"""liveness-probe-wrong"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import patched, patched_container, with_changes
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
-from quorate.audit.resources import PODS, SETS
+from quorate.audit.resources import PODS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._drill_runs import drill_runner, last_member, restarts
@@ -22,11 +20,15 @@ from quorate.checks._slow_starts import (
     slow_start,
 )
 from quorate.checks._updates import container_field, restart_caveat
+from quorate.checks.check import check
 from quorate.diagnose.case import plural
 from quorate.drills.member_sets import main_container
 from quorate.drills.steps import conditions
 from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.patch.merge import apply_merge_patch
 from quorate.kube.times import duration_text
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Fix, apply_actions, edit_container
 from quorate.model.wording import short_duration
 from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.fixes import startup
@@ -34,20 +36,23 @@ from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Tells
 
-ID = "liveness-probe-wrong"
-TITLE = "A probe kills members that would recover"
-SEVERITY = "warning"
-SOURCES = ("a13", "a24")
-EVIDENCE = f"the probes; a start that is declared ({READY_AFTER}, the setting start) or was cut short; what the software's health checks ask"
-PROOF = "a restart with that slow start; or the loss of the quorum, and who is killed meanwhile"
-FIX = "a startup probe that waits for the slowest start; no liveness probe that asks the group"
-SILENT = "no liveness probe; no startup probe, but no reason to believe in a slow start; a probe that only looks for the process"
-NEEDS = (SETS,)
-
 LIVE_ANNOTATION = "sim.quorate.dev/live"
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "liveness-probe-wrong",
+    "A probe kills members that would recover",
+    severity="warning",
+    sources=("a13", "a24"),
+    reads=f"the probes; a start that is declared ({READY_AFTER}, the setting start) or was cut short; what the software's health checks ask",
+    proof="a restart with that slow start; or the loss of the quorum, and who is killed meanwhile",
+    fix="a startup probe that waits for the slowest start; no liveness probe that asks the group",
+    silent="no liveness probe; no startup probe, but no reason to believe in a slow start; a probe that only looks for the process",
+)
+def liveness_probe_wrong(scope: Scope) -> Iterator[Finding]:
+    """A probe kills members that would recover: it gives up before a slow start ends, or it asks the group, so that the
+    members that are left restart when the quorum is lost.
+    """
     for workload in (w for w in scope.workloads if w.application is not None):
         container = main_container(workload.obj)
         if _liveness_tells(workload, container) in ("group", "leader"):
@@ -55,7 +60,7 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         elif (start := slow_start(workload, container)) is not None:
             yield _gives_up_early(workload, container, start)
         elif first_killing_probe(container) and not scope.was_read(PODS):
-            yield scope.unread(ID, PODS)
+            yield scope.unread(PODS)
 
 
 # -- a slow start
@@ -68,44 +73,41 @@ def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart)
     allowed = max(startup.PERIOD * startup.FAILURES * SECOND, 3 * start.takes)
     timeout = {k: v for k, v in probe.items() if k == "timeoutSeconds"}
     new = probe if field == "startupProbe" else {**handler_of(probe), **timeout, "periodSeconds": startup.PERIOD}
-    change = patched_container(
+    change = edit_container(
         workload.obj, container["name"], {"startupProbe": {**new, "failureThreshold": allowed // period_of(new)}}
     )
     doubt = () if start.is_certain else ("whether the probe passes during such a start is not known",)
     return Finding(
-        ID,
-        workload.ref,
-        container_field(container, field),
-        f"its {kind} probe has killed a start after {patience}"
+        subject=workload.ref,
+        field=container_field(container, field),
+        message=f"its {kind} probe has killed a start after {patience}"
         if start.was_seen
         else f"its {kind} probe may give up on a start after {patience}",
-        (
+        evidence=(
             start.source,
             f"the {kind} probe of container {container['name']} may kill it {patience} after its start",
             *doubt,
         ),
-        partial(_play_slow_start, container["name"], start.takes),
-        Fix(
+        simulation=partial(_play_slow_start, container["name"], start.takes),
+        fix=Fix(
             f"give container {container['name']} a startup probe that waits {short_duration(allowed)}",
             (change,),
-            caveat=restart_caveat(workload),
+            risk=restart_caveat(workload),
         ),
-        workload.ref,
-        "warning" if start.is_certain else "note",
+        workload=workload.ref,
+        severity="warning" if start.is_certain else "note",
     )
 
 
-def _play_slow_start(container: str, takes: Duration, trial: Trial) -> AuditProof:
+def _play_slow_start(container: str, takes: Duration, trial: Trial) -> Simulated:
     objects, within = [_for_slow_start(o, trial.workload, container) for o in trial.objects], takes + 3 * MINUTE
     member, kills, serves = _restart_slowly(trial, objects, takes, within)
     if not kills or serves:
-        return AuditProof("refuted", f"a member that takes {short_duration(takes)} to start came back", "slow-start")
-    _, kills_after, _ = _restart_slowly(trial, with_changes(objects, trial.changes), takes, within)
+        return refuted(f"a member that takes {short_duration(takes)} to start came back", "slow-start")
+    _, kills_after, _ = _restart_slowly(trial, apply_actions(objects, trial.changes), takes, within)
     before = f"killed {plural(kills, 'time')}"
     text = f"with a start of {short_duration(takes)}, {member} is {before} in {short_duration(within)} and never serves"
-    return AuditProof(
-        "played", text, "slow-start", before, f"killed {plural(kills_after, 'time')}", fix_helps=not kills_after
-    )
+    return Simulated(text, "slow-start", before, f"killed {plural(kills_after, 'time')}", fix_helps=not kills_after)
 
 
 def _for_slow_start(obj: Obj, workload: str, container: str) -> Obj:
@@ -121,7 +123,7 @@ def _for_slow_start(obj: Obj, workload: str, container: str) -> Obj:
             c if c["name"] == container else {k: v for k, v in c.items() if k not in KILLING_PROBES} for c in containers
         ]
     template = {"metadata": {"annotations": {READY_AFTER: "1s"}}, "spec": {"containers": containers}}
-    return patched(obj, {"spec": {"template": template}}).new
+    return apply_merge_patch(obj, {"spec": {"template": template}})
 
 
 def _restart_slowly(trial: Trial, objects: Sequence[Obj], takes: Duration, within: Duration) -> tuple[str, int, bool]:
@@ -166,34 +168,33 @@ def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
     ).get("path")
     what = f"asks {asks}, which" if len(str(asks)) <= 80 else "runs a script that"
     return Finding(
-        ID,
-        workload.ref,
-        container_field(container, "livenessProbe"),
-        f"its liveness probe passes {passes}",
-        (
+        subject=workload.ref,
+        field=container_field(container, "livenessProbe"),
+        message=f"its liveness probe passes {passes}",
+        evidence=(
             f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",
         ),
-        partial(_play_failing_group, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
-        Fix(
+        simulation=partial(_play_failing_group, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
+        fix=Fix(
             "remove the liveness probe, or let it ask only the member's own process",
-            (patched_container(workload.obj, container["name"], {"livenessProbe": None}),),
-            caveat=f"without one, nothing restarts a member that hangs; {restart_caveat(workload)}",
+            (edit_container(workload.obj, container["name"], {"livenessProbe": None}),),
+            risk=f"without one, nothing restarts a member that hangs; {restart_caveat(workload)}",
         ),
-        workload.ref,
+        workload=workload.ref,
     )
 
 
-def _play_failing_group(only_leader: bool, lasting: Duration, trial: Trial) -> AuditProof:
+def _play_failing_group(only_leader: bool, lasting: Duration, trial: Trial) -> Simulated:
     killed = _killed_bystander(trial, trial.objects, only_leader, lasting)
     if not killed:
-        return AuditProof("refuted", "no member that was left was killed", "quorum-loss")
+        return refuted("no member that was left was killed", "quorum-loss")
     after = _killed_bystander(trial, trial.fixed, only_leader, lasting)
     text = (
         f"{killed} is killed because it does not lead"
         if only_leader
         else f"while the others are away for {short_duration(lasting)}, the healthy {killed} is killed, too"
     )
-    return AuditProof("played", text, "quorum-loss", "killed", "killed" if after else "runs on", fix_helps=not after)
+    return Simulated(text, "quorum-loss", "killed", "killed" if after else "runs on", fix_helps=not after)
 
 
 def _killed_bystander(trial: Trial, objects: Sequence[Obj], only_leader: bool, lasting: Duration) -> str:

@@ -1,43 +1,42 @@
-"""A group that decides by majority has an even number of voters. It survives no more losses than with one fewer."""
+"""members-even"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import patched, with_changes
-from quorate.audit.finding import AuditProof, Finding, Fix
-from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._domain_loss import harm, is_less_harm, node_crash, power_off
 from quorate.checks._given_placement import outcome_at
+from quorate.checks.check import check
 from quorate.drills.drill import Step
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.model.application import Application
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Fix, apply_actions, edit
 from quorate.model.replication import Member, majority
 from quorate.model.workload import QUORUM, Workload, title_of
 from quorate.simulator.runtime.plan import Obj
-
-ID = "members-even"
-TITLE = "An even number of voters"
-SEVERITY = "note"
-SOURCES = ("a16",)
-EVIDENCE = "the software, its voters and its arbiters"
-PROOF = "the drill node-crash on the nodes of half of the voters, compared with one voter fewer and one more"
-FIX = "an odd number"
-SILENT = (
-    "software that does not vote by majority, such as a primary and a replica with an outside witness; software in which "
-    "further members are room for data, unless it needs both of two; more than six voters"
-)
-NEEDS = (SETS,)
 
 MAX_VOTERS = 6
 """In larger groups usually only some of the members vote."""
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "members-even",
+    "An even number of voters",
+    severity="note",
+    sources=("a16",),
+    reads="the software, its voters and its arbiters",
+    proof="the drill node-crash on the nodes of half of the voters, compared with one voter fewer and one more",
+    fix="an odd number",
+    silent="software that does not vote by majority, such as a primary and a replica with an outside witness; software in which "
+    "further members are room for data, unless it needs both of two; more than six voters",
+)
+def members_even(scope: Scope) -> Iterator[Finding]:
+    """A group that decides by majority has an even number of voters. It survives no more losses than with one fewer."""
     for first in scope.applications:
         application = first.application
         assert application is not None
@@ -57,14 +56,13 @@ def detect(scope: Scope) -> Iterator[Finding]:
         )
         survives = {2: "no loss", 4: "one loss"}.get(count, "two losses")
         yield Finding(
-            ID,
-            workload.ref,
-            "spec.replicas",
-            f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
-            (f"{application.software.name} {why}",),
-            HalfOfTheVoters(application),
-            _fix(workload, application, count),
-            workload.ref,
+            subject=workload.ref,
+            field="spec.replicas",
+            message=f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
+            evidence=(f"{application.software.name} {why}",),
+            simulation=HalfOfTheVoters(application),
+            fix=_fix(workload, application, count),
+            workload=workload.ref,
         )
 
 
@@ -97,26 +95,26 @@ def _fix(workload: AuditedWorkload, application: Application, count: int) -> Fix
     replicas = workload.replicas
     title = f"run {replicas + 1} members" + (f", or {replicas - 1}" if count > 2 and replicas > 1 else "")
     joins = "" if application.grows else "; a higher number of replicas alone does not do it"
-    return Fix(title, caveat=f"add or remove the member as the manual of {application.software.name} says{joins}")
+    return Fix(title, risk=f"add or remove the member as the manual of {application.software.name} says{joins}")
 
 
 @dataclass(frozen=True, slots=True)
 class HalfOfTheVoters:
-    """A Play: each member has its own node, and the nodes of half of the voters lose power."""
+    """A Simulation: each member has its own node, and the nodes of half of the voters lose power."""
 
     application: Application
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         count = len(_voters(self.application))
         as_it_is = _outcome(trial, 0, count // 2)
         larger = _outcome(trial, 1, count // 2)
         if not is_less_harm(as_it_is, larger):
-            return AuditProof("refuted", "one more member does not help", "node-crash")
+            return refuted("one more member does not help", "node-crash")
         is_no_better = _can_shrink(trial) and not is_less_harm(_outcome(trial, -1, count // 2), as_it_is)
         nodes = "one node" if count == 2 else f"{count // 2} nodes"
         text = f"the loss of {nodes} {harm(as_it_is, self.application)}"
         text += f"{f', as with {count - 1}' if is_no_better else ''}; {count + 1} survive it"
-        return AuditProof("played", text, "node-crash", *verdict_texts(as_it_is, larger), as_it_is.why)
+        return Simulated(text, "node-crash", *verdict_texts(as_it_is, larger), as_it_is.why)
 
 
 def _own_set(trial: Trial) -> Obj:
@@ -133,7 +131,7 @@ def _outcome(trial: Trial, more: int, lost: int) -> Outcome:
     patch: Obj = {"spec": {"replicas": replicas}}
     if QUORUM in (own["metadata"].get("annotations") or {}):
         patch["metadata"] = {"annotations": {QUORUM: str(majority(replicas))}}
-    objects = with_changes(trial.objects, [patched(own, patch)])
+    objects = apply_actions(trial.objects, [edit(own, patch)])
     sets = [Workload(o) for o in objects if o["kind"] == "StatefulSet"]
     places = {w.pod_name(o): (w.pod_name(o), "") for w in sets for o in w.ordinals}
     return outcome_at(trial, objects, places, node_crash(Step("crash", _crash_voters, {"count": lost})))

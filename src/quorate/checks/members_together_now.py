@@ -1,15 +1,10 @@
-"""So many members run on one node or in one zone that the application would not survive its loss, and there is room elsewhere.
+"""members-together-now"""
 
-The scheduler looks at the rules only when it places a pod. Members that came together while nodes were away stay together.
-"""
-
-import json
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.placement.live_nodes import are_volumes_known, label_of, nodes_with_data, other_node, usable_nodes
 from quorate.audit.placement.spread_rules import MemberGroup, domain_word, elsewhere, member_groups
 from quorate.audit.resources import NODES, PODS, SETS
@@ -17,29 +12,41 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial, built_in_drill
 from quorate.checks._domain_loss import by_domain, crowded_domain, harm, is_less_harm, node_crash
 from quorate.checks._given_placement import Places, outcome_at
+from quorate.checks.check import check
 from quorate.drills.severity import verdict_texts
+from quorate.kube.clock import MINUTE
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import Application, who_must_serve
+from quorate.model.command import Command, Syntax, get, grep
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Action, Chain, Evict, Fix, Manual, ObjectRef, Wait, cordon
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
-
-ID = "members-together-now"
-TITLE = "Too many members run on one node or in one zone"
-SEVERITY = "warning"
-SOURCES = ("r3",)
-EVIDENCE = "the nodes of the pods, their zones, and where the volumes can be used"
-PROOF = "the drill node-crash or zone-loss, from the live placement"
-FIX = "evict one member, within its budget, while the nodes of the others are cordoned"
-SILENT = "during a drain or while members are being replaced; too few nodes or zones for a better placement"
-NEEDS = (SETS, PODS, NODES)
-LIVE = True
 
 MAX_CORDONED = 8
 """To cordon more nodes for one pod would disturb the other workloads of the cluster."""
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "members-together-now",
+    "Too many members run on one node or in one zone",
+    severity="warning",
+    sources=("r3",),
+    reads="the nodes of the pods, their zones, and where the volumes can be used",
+    proof="the drill node-crash or zone-loss, from the live placement",
+    fix="evict one member, within its budget, while the nodes of the others are cordoned",
+    silent="during a drain or while members are being replaced; too few nodes or zones for a better placement",
+    needs=(SETS, PODS, NODES),
+    live=True,
+)
+def members_together_now(scope: Scope) -> Iterator[Finding]:
+    """So many members run on one node or in one zone that the application would not survive its loss, and there is room
+    elsewhere.
+
+    The scheduler looks at the rules only when it places a pod. Members that came together while nodes were away stay
+    together.
+    """
     for group in (g for g in member_groups(scope) if g.first.ref.kind == "StatefulSet"):
         members = (member for w in group.first.peers for member in w.pods_by_member.items())
         pods = {name: p for name, p in members if p["spec"].get("nodeName") and not is_terminating(p)}
@@ -89,14 +96,13 @@ def _finding(group: MemberGroup, key: str, pods: dict[str, Obj], places: Places,
     where = f"on {crowded}" if key == HOSTNAME else f"in zone {crowded}"
     how_many = f"all of {group.text}" if len(together) == group.size else f"{len(together)} of {group.text}"
     return Finding(
-        ID,
-        group.first.ref,
-        f"pods[{key}]",
-        f"{how_many} run {where}",
-        (f"{_names(together, pods)} run {where}", who_must_serve(group.application)),
-        LivePlacement(group.application, key, places, better),
-        _fix(group, key, pods, domains, together, sum(better[m] != places[m] for m in places)),
-        group.first.ref,
+        subject=group.first.ref,
+        field=f"pods[{key}]",
+        message=f"{how_many} run {where}",
+        evidence=(f"{_names(together, pods)} run {where}", who_must_serve(group.application)),
+        simulation=LivePlacement(group.application, key, places, better),
+        fix=_fix(group, key, pods, domains, together, sum(better[m] != places[m] for m in places)),
+        workload=group.first.ref,
     )
 
 
@@ -119,30 +125,30 @@ def _fix(
     if movable is None and not are_volumes_known(scope, [pod]):
         return Fix(
             f"move {member} to another {word}",
-            caveat="the volumes were not read: first see that its volume can be used there",
+            risk="the volumes were not read: first see that its volume can be used there",
         )
     if movable is None:
         names = nodes_with_data(scope, pod)
         if names is None or not names <= excluded:
             return Fix(
                 f"make room for {member} {elsewhere(key)}, then evict it",
-                caveat="now it would stay Pending, or come back",
+                risk="now it would stay Pending, or come back",
             )
         return Fix(
             f"rebuild {member} {elsewhere(key)}, on a new volume",
-            caveat=f"an eviction does not help: its volume is bound to this {word}. Take a backup, and replace one member at a "
+            risk=f"an eviction does not help: its volume is bound to this {word}. Take a backup, and replace one member at a "
             "time as the manual of the software says, while all others are healthy",
         )
     title = f"evict {member} to another {word}"
     if blocker := _blocker(group, owner, pods):
-        return Fix(title, caveat=blocker)
+        return Fix(title, risk=blocker)
     if len(excluded) > MAX_CORDONED:
-        return Fix(title, caveat=f"first require a spread over {word}s: without it the scheduler may put {member} back")
+        return Fix(title, risk=f"first require a spread over {word}s: without it the scheduler may put {member} back")
     again = f". Then audit again: {moves} members have to move, one at a time" if moves > 1 else ""
     by_hand = f" ({group.application.manual_step('restart')})" if group.application.restart_needs_a_person else ""
     caveat = f"{member} restarts{by_hand}; if it leads, another one must take over"
-    others = [pods[m]["metadata"]["name"] for m in group.members if pods[m] is not pod]
-    return Fix(title, commands=_eviction(pod, others, sorted(excluded)), caveat=caveat + again)
+    others = [pods[m] for m in group.members if pods[m] is not pod]
+    return Fix(title, _eviction(pod, others, sorted(excluded)), risk=caveat + again)
 
 
 def _blocker(group: MemberGroup, owner: AuditedWorkload, pods: dict[str, Obj]) -> str:
@@ -162,42 +168,37 @@ def _blocker(group: MemberGroup, owner: AuditedWorkload, pods: dict[str, Obj]) -
     return f"not now: PodDisruptionBudget {strict['metadata']['name']} allows no eviction" if strict is not None else ""
 
 
-def _eviction(pod: Obj, others: list[str], nodes: list[str]) -> tuple[str, ...]:
-    """Return commands that evict one pod, if the others are still ready, and keep it from these nodes.
-
-    kubectl has no command for one eviction, and a drain with a selector would hit pods of all namespaces.
-    """
-    name, namespace = pod["metadata"]["name"], pod["metadata"]["namespace"]
-    body = json.dumps(
-        {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}, separators=(",", ":")
-    )
-    evict = f"echo '{body}' | kubectl create --raw /api/v1/namespaces/{namespace}/pods/{name}/eviction -f -"
-    ready = f"kubectl wait --for=condition=Ready --timeout=0 pod {' '.join(others)} -n {namespace}"
-    node = f"kubectl get pod {name} -n {namespace} --ignore-not-found -o jsonpath='{{.spec.nodeName}}'"
+def _eviction(pod: Obj, others: list[Obj], nodes: list[str]) -> tuple[Action | Chain, ...]:
+    """Return the steps that evict one pod, if the others are still ready, and keep it from these nodes."""
+    ref = ObjectRef.of(pod)
+    still_ready = (Wait(ObjectRef.of(other), "replaced", within=0) for other in others)
+    node = get("pod", ref.name, n=ref.namespace, ignore_not_found=True, o="jsonpath={.spec.nodeName}")
+    has_moved = node | grep(pod["spec"]["nodeName"], v=True, x=True, F=True)
+    until_moved = Command((Syntax("until"), *has_moved.words, Syntax("; do sleep 5; done")))
     return (
-        f"kubectl cordon {' '.join(nodes)}",
-        f"{ready} && {evict} && until {node} | grep -vxF {pod['spec']['nodeName']}; do sleep 5; done",
-        f"kubectl uncordon {' '.join(nodes)}",
-        f"kubectl wait --for=condition=Ready --timeout=30m pod {name} -n {namespace}",
+        *map(cordon, nodes),
+        Chain((*still_ready, Evict(ref), Manual(until_moved))),
+        *(cordon(name, False) for name in nodes),
+        Wait(ref, "replaced", within=30 * MINUTE),
     )
 
 
 @dataclass(frozen=True, slots=True)
 class LivePlacement:
-    """A Play: the loss of the worst node or zone, with the members where they are, and where they could be."""
+    """A Simulation: the loss of the worst node or zone, with the members where they are, and where they could be."""
 
     application: Application
     key: str
     now: Places
     better: Places
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         drill = node_crash() if self.key == HOSTNAME else built_in_drill("zone-loss")
         before, after = (outcome_at(trial, trial.objects, places, drill) for places in (self.now, self.better))
         if not is_less_harm(before, after):
             text = "its loss stops no writes while the leader is elsewhere, but then no member could take over"
             if before.longest_outage:
-                return AuditProof("refuted", "other places would not shorten the outage", drill.name)
-            return AuditProof("played", text, drill.name, at_most="note")
+                return refuted("other places would not shorten the outage", drill.name)
+            return Simulated(text, drill.name, at_most="note")
         text = f"its loss {harm(before, self.application)}"
-        return AuditProof("played", text, drill.name, *verdict_texts(before, after), before.why)
+        return Simulated(text, drill.name, *verdict_texts(before, after), before.why)

@@ -1,18 +1,18 @@
-"""No VolumeSnapshotClass has the CSI driver of the volumes, so no VolumeSnapshot of them can be taken: neither by a backup tool
-nor by hand before a risky change."""
+"""no-volume-snapshot-class"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.audit.backups.status import newest_backup
 from quorate.audit.backups.tools import other_tool
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.member_volumes import member_volumes
 from quorate.audit.resources import CLAIMS, SETS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
+from quorate.checks.check import check
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Create, Fix, ObjectRef
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.nodes.csi.snapshotter.names import (
     CLASSES,
@@ -25,20 +25,25 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
 )
 from quorate.simulator.runtime.plan import Obj
 
-ID = "no-volume-snapshot-class"
-TITLE = "No VolumeSnapshot can be taken"
-SEVERITY = "warning"
-SOURCES = ("p2", "a8")
-EVIDENCE = "the CSI drivers of the members' volumes, and those of the VolumeSnapshotClasses"
-PROOF = "a VolumeSnapshot in a simulated cluster with these classes"
-FIX = "a VolumeSnapshotClass for the driver"
-SILENT = "backups by a dump, by Velero, an operator or a sidecar; caches; volumes without a CSI driver"
-NEEDS = (SETS, CLAIMS, VOLUMES)
-LIVE = True
 CAVEAT = "the driver must support snapshots, and the cluster needs the CRDs and the controller of external-snapshotter"
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "no-volume-snapshot-class",
+    "No VolumeSnapshot can be taken",
+    severity="warning",
+    sources=("p2", "a8"),
+    reads="the CSI drivers of the members' volumes, and those of the VolumeSnapshotClasses",
+    proof="a VolumeSnapshot in a simulated cluster with these classes",
+    fix="a VolumeSnapshotClass for the driver",
+    silent="backups by a dump, by Velero, an operator or a sidecar; caches; volumes without a CSI driver",
+    needs=(SETS, CLAIMS, VOLUMES),
+    live=True,
+)
+def no_volume_snapshot_class(scope: Scope) -> Iterator[Finding]:
+    """No VolumeSnapshotClass has the CSI driver of the volumes, so no VolumeSnapshot of them can be taken: neither by a
+    backup tool nor by hand before a risky change.
+    """
     classes = tuple(scope.list(CLASSES))
     for workload in (w for w in scope.applications if w.keeps_data):
         volumes = {v.driver: v for v in member_volumes(workload) if v.driver and not v.snapshot_classes}
@@ -47,21 +52,20 @@ def detect(scope: Scope) -> Iterator[Finding | Undecided]:
         if any(s.kind == "CronJob" for s in newest_backup(workload).schedules):
             continue
         if not scope.was_read(CLASSES):
-            yield scope.unread(ID, CLASSES)
+            yield scope.unread(CLASSES)
             continue
         for driver, volume in volumes.items():
             others = ", ".join(sorted({str(c.get("driver")) for c in classes}))
             yield Finding(
-                ID,
-                ObjectRef("CSIDriver", "", driver),
-                "volumeSnapshotClasses",
-                "no VolumeSnapshotClass has this driver",
-                (
+                subject=ObjectRef("CSIDriver", "", driver),
+                field="volumeSnapshotClasses",
+                message="no VolumeSnapshotClass has this driver",
+                evidence=(
                     f"it provides claim {volume.name} of {workload.ref}",
                     f"there are classes for {others}" if others else "the cluster has no VolumeSnapshotClass",
                 ),
-                SnapshotAttempt(driver, classes),
-                Fix("create a VolumeSnapshotClass for it", (Change(None, _class_for(driver)),), caveat=CAVEAT),
+                simulation=SnapshotAttempt(driver, classes),
+                fix=Fix("create a VolumeSnapshotClass for it", (Create.of(_class_for(driver)),), risk=CAVEAT),
             )
 
 
@@ -73,12 +77,12 @@ def _class_for(driver: str) -> Obj:
 
 @dataclass(frozen=True, slots=True)
 class SnapshotAttempt:
-    """A Play: take a VolumeSnapshot with these classes, then with the fix. The simulated driver stands for `driver`."""
+    """A Simulation: take a VolumeSnapshot with these classes, then with the fix. The simulated driver stands for `driver`."""
 
     driver: str
     classes: tuple[Obj, ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         world = trial.simulator.empty(volume_snapshots=True)
         client = world.client()
         world.run_for(SECOND)
@@ -101,10 +105,9 @@ class SnapshotAttempt:
 
         before = attempt(self.classes, "before")
         if is_ready(before):
-            return AuditProof("refuted", "a VolumeSnapshot becomes ready", "volume-snapshot")
+            return refuted("a VolumeSnapshot becomes ready", "volume-snapshot")
         helps = is_ready(attempt(tuple(c.new for c in trial.changes), "after"))
-        return AuditProof(
-            "played",
+        return Simulated(
             "a VolumeSnapshot of one of its volumes never becomes ready",
             "volume-snapshot",
             "not ready",

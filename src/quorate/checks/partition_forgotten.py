@@ -1,12 +1,10 @@
-"""A partition that was set for a canary is still there. Every update stops at it, and nothing reminds of the members that keep the old revision."""
+"""partition-forgotten"""
 
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import patched
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
-from quorate.audit.resources import PODS, SETS
-from quorate.audit.scope import Scope
+from quorate.audit.resources import PODS
+from quorate.audit.scope import Scope, diagnose_command
 from quorate.audit.trial import Trial
 from quorate.checks._drill_runs import drill_runner
 from quorate.checks._updates import (
@@ -19,38 +17,44 @@ from quorate.checks._updates import (
     pod_names,
     position_of,
     revision_evidence,
-    target_of,
+    rollout_command,
 )
+from quorate.checks.check import check
 from quorate.drills.members import revision_of
 from quorate.drills.ports import RehearsalError
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, Duration
 from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Fix, Patch, Wait, edit
 from quorate.simulator.runtime.plan import Obj
-
-ID = "partition-forgotten"
-TITLE = "A partition keeps part of the set at an old revision"
-SEVERITY = "warning"
-SOURCES = ("b6",)
-EVIDENCE = "the partition, the revision hashes of the pods, and since when they differ"
-PROOF = "the hashes of the pods; without them, an update as in the drill forgotten-partition"
-FIX = "lower the partition to 0; hold later canaries with quorate rollout --canary"
-SILENT = "a change by quorate rollout is under way; younger than a day; an operator sets the partition. Of unknown age: a note"
-NEEDS = (SETS,)
 
 FIELD = "spec.updateStrategy.rollingUpdate.partition"
 CANARY = 24 * HOUR
 """For so long a partition may well be meant."""
-RELEASE = '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'
+RELEASE = {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}}
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "partition-forgotten",
+    "A partition keeps part of the set at an old revision",
+    severity="warning",
+    sources=("b6",),
+    reads="the partition, the revision hashes of the pods, and since when they differ",
+    proof="the hashes of the pods; without them, an update as in the drill forgotten-partition",
+    fix="lower the partition to 0; hold later canaries with quorate rollout --canary",
+    silent="a change by quorate rollout is under way; younger than a day; an operator sets the partition. Of unknown age: a note",
+)
+def partition_forgotten(scope: Scope) -> Iterator[Finding]:
+    """A partition that was set for a canary is still there. Every update stops at it, and nothing reminds of the
+    members that keep the old revision.
+    """
     for workload in scope.stateful_sets:
         if partition_of(workload) < 1 or not workload.replicas or workload.operator or is_being_changed(workload):
             continue
         age = least_age(workload)
         if unread := [r for r in (PODS, CONFIG_MAPS) if not scope.was_read(r)]:
-            yield scope.unread(ID, unread[0])
+            yield scope.unread(unread[0])
         elif scope.is_live and _is_young(workload, age):
             continue
         elif held := [p for p in outdated_pods(workload) if position_of(workload, p) < partition_of(workload)]:
@@ -65,69 +69,60 @@ def _is_young(workload: AuditedWorkload, age: Duration | None) -> bool:
 
 
 def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None) -> Finding:
-    target, since = (
-        target_of(workload),
-        "since when is not known" if age is None else f"for {human_duration(age)} or more",
-    )
+    since = "since when is not known" if age is None else f"for {human_duration(age)} or more"
     if are_all_ready(workload):
         fix = Fix(
             "finish the update if the new revision is good, else put the old template back first",
-            (),
-            (f"kubectl patch {target} --type=merge -p '{RELEASE}'", f"kubectl rollout status {target}"),
-            f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too. {_next_time(workload)}",
+            (Patch(workload.ref, RELEASE), Wait(workload.ref, "rolled-out")),
+            risk=f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too. {_next_time(workload)}",
         )
     else:
         fix = Fix(
             "leave the partition until all members are ready: it may keep the others from a bad revision",
-            commands=(f"quorate diagnose {target}",),
+            (diagnose_command(workload.ref),),
         )
     return Finding(
-        ID,
-        workload.ref,
-        FIELD,
-        f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
-        (revision_evidence(workload, held),),
-        AuditProof(
-            "observed",
-            f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}",
+        subject=workload.ref,
+        field=FIELD,
+        message=f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
+        evidence=(revision_evidence(workload, held),),
+        proof=Observed(
+            f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}"
         ),
-        fix,
-        workload.ref,
-        "note" if age is None else "warning",
+        fix=fix,
+        workload=workload.ref,
+        severity="note" if age is None else "warning",
     )
 
 
 def _will_hold_back(workload: AuditedWorkload) -> Finding:
-    change = patched(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}})
+    change = edit(workload.obj, RELEASE)
     caveat = f"if a canary is under way, this updates all other members. {_next_time(workload)}"
     return Finding(
-        ID,
-        workload.ref,
-        FIELD,
-        f"every update stops at partition {partition_of(workload)}",
-        (
+        subject=workload.ref,
+        field=FIELD,
+        message=f"every update stops at partition {partition_of(workload)}",
+        evidence=(
             f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",
         ),
-        _play,
-        Fix("set the partition to 0", (change,), caveat=caveat, written="if named"),
-        workload.ref,
-        "note",
+        simulation=_play,
+        fix=Fix("set the partition to 0", (change,), risk=caveat, written="if named"),
+        workload=workload.ref,
+        severity="note",
     )
 
 
 def _next_time(workload: AuditedWorkload) -> str:
-    return f"`quorate rollout {target_of(workload)} -f FILE --canary` holds the next canary, and leaves no partition behind"
+    return f"`{rollout_command(workload, f='FILE', canary=True)}` holds the next canary, and leaves no partition behind"
 
 
-def _play(trial: Trial) -> AuditProof:
+def _play(trial: Trial) -> Simulated:
     """The drill itself skips a set of which an update changes nothing, which is the worst case here."""
     before, after = (_left_behind(trial, objects) for objects in (trial.objects, trial.fixed))
     if not before:
-        return AuditProof("refuted", "an update has reached all members", "forgotten-partition")
+        return refuted("an update has reached all members", "forgotten-partition")
     text = f"an update leaves {pod_names(before)} at the old revision for good"
-    return AuditProof(
-        "played", text, "forgotten-partition", f"{len(before)} old", f"{len(after)} old", fix_helps=not after
-    )
+    return Simulated(text, "forgotten-partition", f"{len(before)} old", f"{len(after)} old", fix_helps=not after)
 
 
 def _left_behind(trial: Trial, objects: tuple[Obj, ...]) -> list[Obj]:

@@ -1,4 +1,4 @@
-"""There is a backup, but nothing shows that it can be restored. That is best found out before the data is lost."""
+"""restore-untested"""
 
 from collections.abc import Iterator
 
@@ -12,37 +12,38 @@ from quorate.audit.backups.restore_drills import (
 )
 from quorate.audit.backups.sources import Backup
 from quorate.audit.backups.status import newest_backup, unknown_backup
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
-from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
+from quorate.checks.check import check
+from quorate.model.finding import Finding, Observed
+from quorate.model.fix import Fix
 from quorate.monitoring.restore_drills import HISTORY
 
-ID = "restore-untested"
-TITLE = "No restore of the backup has passed lately"
-SEVERITY = "warning"
-SOURCES = ("p5",)
-EVIDENCE = f"the newest backup, and the record of quorate drill restore in the ConfigMap {HISTORY}"
-PROOF = "the record shows it: no drill, a failed one, or none for more than a month"
-FIX = "run quorate drill restore, and repeat it every month"
-SILENT = (
-    "no recent backup, which backup-missing reports; dumps and operators' backups, which no drill can restore: quorate checklist "
-    "asks a person for those"
-)
-NEEDS = (SETS,)
-LIVE = True
 UNSEEN = "restores that were tested in another way are not seen"
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "restore-untested",
+    "No restore of the backup has passed lately",
+    severity="warning",
+    sources=("p5",),
+    reads=f"the newest backup, and the record of quorate drill restore in the ConfigMap {HISTORY}",
+    proof="the record shows it: no drill, a failed one, or none for more than a month",
+    fix="run quorate drill restore, and repeat it every month",
+    silent="no recent backup, which backup-missing reports; dumps and operators' backups, which no drill can restore: quorate checklist "
+    "asks a person for those",
+    live=True,
+)
+def restore_untested(scope: Scope) -> Iterator[Finding]:
+    """There is a backup, but nothing shows that it can be restored. That is best found out before the data is lost."""
     for workload in (w for w in scope.applications if w.keeps_data):
         status, test = newest_backup(workload), newest_restore_test(workload)
         if not workload.is_stateful_set or (test is not None and not test.problem):
             continue
         if status.state == "unknown":
-            yield unknown_backup(ID, workload)
+            yield unknown_backup(workload)
         elif status.state == "fresh" and status.backup is not None and (test is not None or can_be_drilled(workload)):
             is_known = test is not None or scope.was_read("configmaps")
-            yield _finding(workload, status.backup, test) if is_known else scope.unread(ID, "configmaps")
+            yield _finding(workload, status.backup, test) if is_known else scope.unread("configmaps")
 
 
 def _finding(workload: AuditedWorkload, backup: Backup, test: RestoreTest | None) -> Finding:
@@ -50,16 +51,15 @@ def _finding(workload: AuditedWorkload, backup: Backup, test: RestoreTest | None
     if test is not None and test.has_failed:
         title, commands = "find out why the drill failed, then repeat it", [list_command(workload), *commands]
     return Finding(
-        ID,
-        workload.ref,
-        "backups",
-        "nothing shows that its backup can be restored",
-        (f"the newest backup is {backup.label}", UNSEEN),
-        AuditProof("observed", "no restore drill is on record" if test is None else test.problem),
-        Fix(
+        subject=workload.ref,
+        field="backups",
+        message="nothing shows that its backup can be restored",
+        evidence=(f"the newest backup is {backup.label}", UNSEEN),
+        proof=Observed("no restore drill is on record" if test is None else test.problem),
+        fix=Fix(
             title,
-            commands=tuple(commands),
-            caveat="the drill makes a copy of the volumes for its duration; --check-command also checks the data",
+            tuple(commands),
+            risk="the drill makes a copy of the volumes for its duration; --check-command also checks the data",
         ),
-        workload.ref,
+        workload=workload.ref,
     )

@@ -1,18 +1,14 @@
-"""The API server refuses a manifest: it has an unknown field, a value of a wrong type or an invalid value.
-
-Custom resources are checked if their CustomResourceDefinition is among the manifests. Annotations of quorate.dev are checked, too.
-"""
+"""schema"""
 
 import re
 from collections.abc import Iterator
 from contextlib import suppress
 from difflib import get_close_matches
 
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.scope import Scope
 from quorate.checks._api_server import DEFINITION, BareServer
 from quorate.checks._documents import corrected, documents, with_names
+from quorate.checks.check import check
 from quorate.drills.manifest_checks import PLACEHOLDER
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.errors import StatusError
@@ -20,35 +16,41 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.kube.versions import minor_version, own_minor_version
 from quorate.kube.well_formed import well_formed
+from quorate.model.finding import Finding, Observed, Severity, Simulated
+from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.retired_versions import removed_in
 from quorate.simulator.runtime.plan import Obj
-
-ID = "schema"
-TITLE = "The API server refuses a manifest"
-SEVERITY = "error"
-SOURCES = ()
-EVIDENCE = "the manifests as they are written, with their CustomResourceDefinitions; the annotations of quorate.dev"
-PROOF = "the simulated API server refuses it, as it would refuse kubectl apply"
-FIX = "the corrected field, if it is misspelt or a number in quotes"
-SILENT = "custom resources without a definition or a schema; what depends on the cluster: namespaces, service accounts, classes, addresses and ports"
-NEEDS = ()
 
 _OF_THE_CLUSTER = lazy_regex(r"not configured (?:for|on)|not in the valid range|failed to allocate")
 _UNKNOWN_FIELD = lazy_regex(r'unknown field "([^"]*)"')
 MAX_MESSAGE = 160
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "schema",
+    "The API server refuses a manifest",
+    severity="error",
+    reads="the manifests as they are written, with their CustomResourceDefinitions; the annotations of quorate.dev",
+    proof="the simulated API server refuses it, as it would refuse kubectl apply",
+    fix="the corrected field, if it is misspelt or a number in quotes",
+    silent="custom resources without a definition or a schema; what depends on the cluster: namespaces, service accounts, classes, addresses and ports",
+    needs=(),
+)
+def schema(scope: Scope) -> Iterator[Finding]:
+    """The API server refuses a manifest: it has an unknown field, a value of a wrong type or an invalid value.
+
+    Custom resources are checked if their CustomResourceDefinition is among the manifests. Annotations of quorate.dev
+    are checked, too.
+    """
     for workload in (w for w in scope.workloads if w.problem):
         yield Finding(
-            ID,
-            workload.ref,
-            "metadata.annotations",
-            _short(workload.problem.removeprefix(f"StatefulSet {workload.ref.name}: ")),
-            (workload.problem,),
-            AuditProof("observed", "no drill can be played with it"),
-            Fix("correct the annotation of quorate.dev, or remove it"),
-            workload.ref,
+            subject=workload.ref,
+            field="metadata.annotations",
+            message=_short(workload.problem.removeprefix(f"StatefulSet {workload.ref.name}: ")),
+            evidence=(workload.problem,),
+            proof=Observed("no drill can be played with it"),
+            fix=Fix("correct the annotation of quorate.dev, or remove it"),
+            workload=workload.ref,
         )
     given = [(ref, obj) for ref, obj in documents(scope) if removed_in(obj) is None]
     server, kinds = BareServer(), {obj["kind"] for _, obj in given}
@@ -101,18 +103,17 @@ def _finding(server: BareServer, ref: ObjectRef, obj: Obj, refusal: StatusError,
     )
     severity: Severity = "error"
     if helps:
-        fix = Fix(f"write {'; '.join(corrections.values())}", (Change(obj, new),))
+        fix = Fix(f"write {'; '.join(corrections.values())}", (Patch.between(obj, new),))
     elif placeholder := _placeholder(obj, refusal):
         tool = "helm template" if "{{" in placeholder else "envsubst"
         fix, severity = Fix(f"{placeholder} is a placeholder: audit what {tool} makes of the file"), "warning"
     elif text.endswith("unknown field"):
         fix = Fix(f"move {path.rpartition('.')[2]} to where it belongs, or remove it: check the indentation")
         if is_newer:
-            fix, severity = Fix(fix.title, caveat="the field may be newer than the simulated API server"), "warning"
+            fix, severity = Fix(fix.title, risk="the field may be newer than the simulated API server"), "warning"
     elif "bool, where string" in text or "number, where string" in text:
         fix = Fix(f"put the value of {path} in quotes")
-    proof = AuditProof(
-        "played",
+    proof = Simulated(
         f"the API server refuses it ({refusal.code})",
         "apply",
         str(refusal.code),
@@ -123,7 +124,13 @@ def _finding(server: BareServer, ref: ObjectRef, obj: Obj, refusal: StatusError,
     more = f" (and {len(causes) - 1} more)" if len(causes) > 1 else ""
     message = _short(text.replace(path, _last_fields(path), 1)) + more
     return Finding(
-        ID, ref, with_names(obj, path), message, tuple(text for _, text in causes), proof, fix, severity=severity
+        subject=ref,
+        field=with_names(obj, path),
+        message=message,
+        evidence=tuple(text for _, text in causes),
+        proof=proof,
+        fix=fix,
+        severity=severity,
     )
 
 
@@ -148,19 +155,16 @@ def _unknown_kind(ref: ObjectRef, obj: Obj) -> Iterator[Finding]:
     new = {**obj, "apiVersion": right.api_version, "kind": right.kind}
     field = "kind" if right.kind != obj["kind"] else "apiVersion"
     helps = _refusal(BareServer(), new) is None
-    proof = AuditProof(
-        "played", "the API server does not serve it (404)", "apply", "404", "accepted" * helps, fix_helps=helps
-    )
+    proof = Simulated("the API server does not serve it (404)", "apply", "404", "accepted" * helps, fix_helps=helps)
     yield Finding(
-        ID,
-        ref,
-        field,
-        f"there is no kind {obj['kind']} in {obj['apiVersion']}",
-        (f"{right.api_version} has {right.kind}",),
-        proof,
-        Fix(
+        subject=ref,
+        field=field,
+        message=f"there is no kind {obj['kind']} in {obj['apiVersion']}",
+        evidence=(f"{right.api_version} has {right.kind}",),
+        proof=proof,
+        fix=Fix(
             f"write apiVersion: {right.api_version} and kind: {right.kind}",
-            (Change(obj, new),) if field != "kind" else (),
+            (Patch.between(obj, new),) if field != "kind" else (),
         ),
     )
 

@@ -1,20 +1,14 @@
-"""The governing Service has a cluster IP, so its name leads to one virtual address and not to the members.
-
-Members that find each other through this name see no peers. Their own names, such as db-0.db, are promised only under a headless
-Service: CoreDNS answers them all the same, but kube-dns does not.
-"""
+"""service-not-headless"""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, patched
-from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._member_names import (
-    create_command,
     discovery_in_use,
     headless_service,
     is_headless,
@@ -22,32 +16,39 @@ from quorate.checks._member_names import (
     member,
     member_name_in_use,
     one_for_each_fix,
-    replace_command,
     running_sets,
-    set_command,
+    set_immutable,
 )
 from quorate.checks._new_cluster import NewCluster
+from quorate.checks.check import check
 from quorate.kube.pod import is_ready
+from quorate.model.finding import Finding, Severity, Simulated, refuted
+from quorate.model.fix import Create, Fix, edit
 from quorate.simulator.runtime.plan import Obj
 
-ID = "service-not-headless"
-TITLE = "The governing Service is not headless"
-SEVERITY = "error"
-SOURCES = ("b3",)
-EVIDENCE = "the Service that serviceName names, and the names that pod templates and ConfigMaps use"
-PROOF = "the simulated DNS answers NXDOMAIN for a member, as kube-dns does, or one virtual address for all"
-FIX = "a new headless Service in serviceName; if names are in use, which must stay, make this Service headless"
-SILENT = (
-    "no name is used, and there is one member, or members without volumes, or software that needs no names; a Service without a "
-    "selector; sets of an operator. It is a warning if members whose names are used are all ready in a cluster, and a note if no "
-    "name is used"
-)
-NEEDS = (SETS, SERVICES)
 MAX_NAME = 63
 HEADLESS = {"clusterIP": "None", "clusterIPs": None}
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "service-not-headless",
+    "The governing Service is not headless",
+    severity="error",
+    sources=("b3",),
+    reads="the Service that serviceName names, and the names that pod templates and ConfigMaps use",
+    proof="the simulated DNS answers NXDOMAIN for a member, as kube-dns does, or one virtual address for all",
+    fix="a new headless Service in serviceName; if names are in use, which must stay, make this Service headless",
+    silent="no name is used, and there is one member, or members without volumes, or software that needs no names; a Service without a "
+    "selector; sets of an operator. It is a warning if members whose names are used are all ready in a cluster, and a note if no "
+    "name is used",
+    needs=(SETS, SERVICES),
+)
+def service_not_headless(scope: Scope) -> Iterator[Finding]:
+    """The governing Service has a cluster IP, so its name leads to one virtual address and not to the members.
+
+    Members that find each other through this name see no peers. Their own names, such as db-0.db, are promised only
+    under a headless Service: CoreDNS answers them all the same, but kube-dns does not.
+    """
     return one_for_each_fix(_findings(scope))
 
 
@@ -81,7 +82,16 @@ def _finding(workload: AuditedWorkload, service: Obj) -> Finding | None:
     if discovery:
         message = f"its members look for each other through Service {name}, which is not headless"
     play = partial(_resolve, name, headless, "" if discovery else f"{member(workload)}.{name}")
-    return Finding(ID, workload.ref, "spec.serviceName", message, evidence, play, fix, workload.ref, severity)
+    return Finding(
+        subject=workload.ref,
+        field="spec.serviceName",
+        message=message,
+        evidence=evidence,
+        simulation=play,
+        fix=fix,
+        workload=workload.ref,
+        severity=severity,
+    )
 
 
 def _has_distinct_members(workload: AuditedWorkload) -> bool:
@@ -104,16 +114,15 @@ def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:
         lost = "maps no ports" if maps_ports else f"cannot be of type {spec['type']}"
         return Fix(
             f"move its clients to a second Service, then create {name} again with clusterIP: None",
-            caveat=f"a headless Service {lost}",
+            risk=f"a headless Service {lost}",
         )
-    change = patched(service, {"spec": HEADLESS})
+    change = replace(edit(service, {"spec": HEADLESS}), recreate="cascade")
     return Fix(
         f"make Service {name} headless",
         (change,),
-        (replace_command(ObjectRef.of(service), HEADLESS),) if workload.scope.is_live else (),
-        "the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
+        risk="the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
         "directly",
-        "spec.clusterIP",
+        immutable="spec.clusterIP",
     )
 
 
@@ -127,25 +136,23 @@ def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
         if not name:
             return Fix("name a new headless Service in serviceName", immutable="spec.serviceName"), ""
         added.append(headless_service(workload, name))
-    commands = (*(create_command(s) for s in added), set_command(workload, "serviceName", name))
     return Fix(
         f"{'add' if added else 'use'} the headless Service {name}, and name it in serviceName",
-        (*(Change(None, s) for s in added), patched(workload.obj, {"spec": {"serviceName": name}})),
-        commands if workload.scope.is_live else (),
-        "a running member gets its new name when it restarts",
-        "spec.serviceName",
+        (*(Create.of(s) for s in added), set_immutable(workload, "serviceName", name)),
+        risk="a running member gets its new name when it restarts",
+        immutable="spec.serviceName",
     ), name
 
 
-def _resolve(service: str, headless: str, member_name: str, trial: Trial) -> AuditProof:
+def _resolve(service: str, headless: str, member_name: str, trial: Trial) -> Simulated:
     """`headless`: the governing Service after the fix. `member_name`: "" if the Service's own name is what matters."""
     cluster = NewCluster(trial, trial.objects).require_ready()
     if cluster.addresses <= cluster.resolve(service):
-        return AuditProof("refuted", f"{service} resolves to its members", "dns", "their addresses", "their addresses")
+        return refuted(f"{service} resolves to its members", "dns", "their addresses", "their addresses")
     text = f"DNS gives one virtual address for its {cluster.replicas} members"
     if member_name and not cluster.resolve(member_name, as_specified=True):
         unless = " (CoreDNS is more lenient)" if cluster.resolve(member_name) else ""
         text = f"DNS as Kubernetes specifies it answers NXDOMAIN for {member_name}{unless}"
     fixed = NewCluster(trial, trial.fixed) if trial.changes else None
     helps = fixed is not None and bool(fixed.addresses) and fixed.addresses <= fixed.resolve(headless)
-    return AuditProof("played", text, "dns", "a virtual address", "their addresses" if helps else "", fix_helps=helps)
+    return Simulated(text, "dns", "a virtual address", "their addresses" if helps else "", fix_helps=helps)

@@ -1,34 +1,21 @@
-"""A Service that is meant for a stateful workload selects none of its pods: clients reach nothing, and members have no names."""
+"""service-selector-mismatch"""
 
 from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import SERVICES, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._member_names import member, member_name_in_use, pod_labels_in, selector_for
 from quorate.checks._new_cluster import NewCluster
-from quorate.diagnose.commands import patch_command
+from quorate.checks.check import check
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.simulator.runtime.plan import Obj
-
-ID = "service-selector-mismatch"
-TITLE = "A Service does not select the pods"
-SEVERITY = "error"
-SOURCES = ("p3",)
-EVIDENCE = "the selectors of the Services, and the labels of pod templates and pods"
-PROOF = "with all members ready, the simulated Service has none of them as an endpoint"
-FIX = "correct the selector"
-SILENT = (
-    "no selector; ExternalName; Services and pods of an operator; a Service for one pod, or for a role that is labelled at run "
-    "time; a Service that selects another workload; sets scaled to 0"
-)
-NEEDS = (SETS, SERVICES)
 
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 SET_BY_CONTROLLERS = frozenset({POD_NAME, POD_INDEX, "controller-revision-hash", "pod-template-hash"})
@@ -39,7 +26,22 @@ SUFFIXES = ("", "-headless", "-hl", "-svc", "-service", "-client")
 MISSPELT = 0.85
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "service-selector-mismatch",
+    "A Service does not select the pods",
+    severity="error",
+    sources=("p3",),
+    reads="the selectors of the Services, and the labels of pod templates and pods",
+    proof="with all members ready, the simulated Service has none of them as an endpoint",
+    fix="correct the selector",
+    silent="no selector; ExternalName; Services and pods of an operator; a Service for one pod, or for a role that is labelled at run "
+    "time; a Service that selects another workload; sets scaled to 0",
+    needs=(SETS, SERVICES),
+)
+def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
+    """A Service that is meant for a stateful workload selects none of its pods: clients reach nothing, and members have
+    no names.
+    """
     workloads = [w for w in scope.workloads if w.replicas and not w.operator]
     selecting = {id(s) for w in workloads for s in w.services}
     for service in scope.list(SERVICES) if workloads else ():
@@ -105,25 +107,23 @@ def _finding(
     has = f"{key}={workload.pod_labels[key]}" if key in workload.pod_labels else "no such label"
     evidence = [f"it selects {_text(service['spec']['selector'])}", f"the pods have {_text(workload.pod_labels)}"]
     if workload.obj["spec"].get("serviceName") == ref.name:
-        evidence.append(f"it governs {workload.ref.label}, so {member(workload)}.{ref.name} does not resolve")
+        evidence.append(f"it governs {workload.ref.argument}, so {member(workload)}.{ref.name} does not resolve")
     selector = selector_for(workload) | {k: v for k, v in service["spec"]["selector"].items() if k not in wanted}
-    change = Change(service, {**service, "spec": {**service["spec"], "selector": selector}})
-    command = patch_command(ref.label, ref.namespace, [{"op": "replace", "path": "/spec/selector", "value": selector}])
-    fix = Fix(f"let it select {_text(selector)}", (change,), (command,) if workload.scope.is_live else ())
+    change = Patch.between(service, {**service, "spec": {**service["spec"], "selector": selector}})
+    fix = Fix(f"let it select {_text(selector)}", (change,))
     if other is not None or is_shared:
         fix = Fix(
-            f"let it select labels that the pods of {workload.ref.label} have, too",
-            caveat=f"it must go on selecting {other.label}" if other else "it governs several StatefulSets",
+            f"let it select labels that the pods of {workload.ref.argument} have, too",
+            risk=f"it must go on selecting {other.argument}" if other else "it governs several StatefulSets",
         )
     return Finding(
-        ID,
-        ref,
-        "spec.selector",
-        f"it selects {key}={wanted[key]}, but the pods of {workload.ref.name} have {has}",
-        tuple(evidence),
-        partial(_count_endpoints, ref.name),
-        fix,
-        workload.ref,
+        subject=ref,
+        field="spec.selector",
+        message=f"it selects {key}={wanted[key]}, but the pods of {workload.ref.name} have {has}",
+        evidence=tuple(evidence),
+        simulation=partial(_count_endpoints, ref.name),
+        fix=fix,
+        workload=workload.ref,
     )
 
 
@@ -131,12 +131,10 @@ def _text(labels: Mapping[str, str]) -> str:
     return ",".join(f"{key}={value}" for key, value in labels.items())
 
 
-def _count_endpoints(name: str, trial: Trial) -> AuditProof:
+def _count_endpoints(name: str, trial: Trial) -> Simulated:
     cluster = NewCluster(trial, trial.objects).require_ready()
     if found := cluster.endpoints(name):
-        return AuditProof("refuted", f"it has {found} of the members as endpoints", "endpoints", str(found), str(found))
+        return refuted(f"it has {found} of the members as endpoints", "endpoints", str(found), str(found))
     after = NewCluster(trial, trial.fixed).endpoints(name) if trial.changes else 0
     text = f"{cluster.ready} ready, and none is its endpoint"
-    return AuditProof(
-        "played", text, "endpoints", "no endpoints", f"{after} ready" if after else "", fix_helps=after > 0
-    )
+    return Simulated(text, "endpoints", "no endpoints", f"{after} ready" if after else "", fix_helps=after > 0)

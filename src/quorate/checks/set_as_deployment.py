@@ -1,15 +1,9 @@
-"""A Deployment runs what needs an identity: its pods share one volume, and get new names whenever they are replaced.
-
-An update starts the new pod beside the old one, which still has the volume. Members of a group come back as strangers, without
-their data.
-"""
+"""set-as-deployment"""
 
 from collections.abc import Callable, Iterator
 from functools import partial
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
 from quorate.audit.placement.live_nodes import surges
 from quorate.audit.resources import DEPLOYMENTS
 from quorate.audit.scope import Scope
@@ -24,25 +18,15 @@ from quorate.checks._one_node_claims import (
     unread_claims,
     with_claim_templates,
 )
-from quorate.diagnose.commands import patch_command
+from quorate.checks.check import check
 from quorate.drills.drill import drill_named
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Edit, Fix, Patch, edit
 from quorate.simulator.runtime.plan import Obj
 
-ID = "set-as-deployment"
-TITLE = "Members without identity"
-SEVERITY = "error"
-SOURCES = ("b1", "a12")
-EVIDENCE = "Deployments that hold data: their replicas, strategy, claims and software"
-PROOF = "the first start, or the drill rolling-update: the new pod cannot attach the volume, or the members lose their data; compared with a StatefulSet"
-FIX = "a StatefulSet, to which the owner moves the data; for one replica the strategy Recreate"
-SILENT = (
-    "one replica with Recreate, or without a surge; ReadWriteMany; software that takes members under any name; gateways beside a "
-    "StatefulSet of the same software; Deployments of an operator; a claim that other workloads mount, too (shared-claim)"
-)
-NEEDS = (DEPLOYMENTS,)
 DRILLS = ("rolling-update", "pod-delete")
 DATA = lazy_regex(r"data|/var/lib/|stor(?:e|age)")
 """In the name or the path of a mount."""
@@ -61,11 +45,29 @@ EXPLAINS = (
 MIGRATION = "a new StatefulSet begins with empty volumes: move the data with the software's own tools, and keep the Deployment until then"
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "set-as-deployment",
+    "Members without identity",
+    severity="error",
+    sources=("b1", "a12"),
+    reads="Deployments that hold data: their replicas, strategy, claims and software",
+    proof="the first start, or the drill rolling-update: the new pod cannot attach the volume, or the members lose their data; compared with a StatefulSet",
+    fix="a StatefulSet, to which the owner moves the data; for one replica the strategy Recreate",
+    silent="one replica with Recreate, or without a surge; ReadWriteMany; software that takes members under any name; gateways beside a "
+    "StatefulSet of the same software; Deployments of an operator; a claim that other workloads mount, too (shared-claim)",
+    needs=(DEPLOYMENTS,),
+)
+def set_as_deployment(scope: Scope) -> Iterator[Finding]:
+    """A Deployment runs what needs an identity: its pods share one volume, and get new names whenever they are
+    replaced.
+
+    An update starts the new pod beside the old one, which still has the volume. Members of a group come back as
+    strangers, without their data.
+    """
     for workload in scope.workloads:
         if workload.ref.kind != "Deployment" or workload.application is None or workload.operator:
             continue
-        yield from unread_claims(ID, workload)
+        yield from unread_claims(workload)
         claims = one_node_claims(workload)
         claim = next(iter(claims.values()), None)
         if claim is not None and workload.replicas == 1:
@@ -116,31 +118,27 @@ def _is_group(workload: AuditedWorkload) -> bool:
 
 
 def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:
-    name, change = claim["metadata"]["name"], patched(workload.obj, RECREATE)
-    commands = (patch_command(workload.ref.label, workload.ref.namespace, RECREATE),) if workload.scope.is_live else ()
+    name, change = claim["metadata"]["name"], edit(workload.obj, RECREATE)
     return Finding(
-        ID,
-        workload.ref,
-        "spec.strategy",
-        f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
-        ("the strategy RollingUpdate starts the new pod before it stops the old one", f"both mount the claim {name}"),
-        partial(_replace_pods, change),
-        Fix(
+        subject=workload.ref,
+        field="spec.strategy",
+        message=f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
+        evidence=(
+            "the strategy RollingUpdate starts the new pod before it stops the old one",
+            f"both mount the claim {name}",
+        ),
+        simulation=partial(_replace_pods, change),
+        fix=Fix(
             "use the strategy Recreate",
             (change,),
-            commands,
-            "each update is then a short outage, and a bad one lasts until it is reverted",
+            risk="each update is then a short outage, and a bad one lasts until it is reverted",
         ),
-        workload.ref,
+        workload=workload.ref,
     )
 
 
 def _needs_set(
-    workload: AuditedWorkload,
-    message: str,
-    fact: str,
-    claims: dict[str, Obj],
-    play: Callable[[Change, Trial], AuditProof],
+    workload: AuditedWorkload, message: str, fact: str, claims: dict[str, Obj], play: Callable[[Edit, Trial], Simulated]
 ) -> Finding:
     """The StatefulSet is only played: the owner has to write it, as it needs a Service, settings for each member, and the data."""
     assert workload.application is not None
@@ -151,29 +149,28 @@ def _needs_set(
         "annotations": workload.obj["metadata"].get("annotations") or {},
     }
     stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec}
-    change = Change(workload.obj, with_claim_templates(stateful_set, claims))
+    change = Patch.between(workload.obj, with_claim_templates(stateful_set, claims))
     title = "run it as a StatefulSet with a headless Service and volumeClaimTemplates"
     if not workload.application.can_take_over and play is _start_then_replace:
         title = "run one replica with the strategy Recreate; for more, a StatefulSet with volumeClaimTemplates and replication"
     return Finding(
-        ID,
-        workload.ref,
-        "kind",
-        message,
-        (fact, f"its software is {workload.application.software.name}"),
-        partial(play, change),
-        Fix(title, caveat=MIGRATION),
-        workload.ref,
+        subject=workload.ref,
+        field="kind",
+        message=message,
+        evidence=(fact, f"its software is {workload.application.software.name}"),
+        simulation=partial(play, change),
+        fix=Fix(title, risk=MIGRATION),
+        workload=workload.ref,
         explains=EXPLAINS,
     )
 
 
-def _start_then_replace(change: Change, trial: Trial) -> AuditProof:
+def _start_then_replace(change: Edit, trial: Trial) -> Simulated:
     proof = play_first_start(change, trial)
-    return proof if proof.kind == "played" else _replace_pods(change, trial)
+    return proof if not proof.is_harmless else _replace_pods(change, trial)
 
 
-def _replace_pods(change: Change, trial: Trial) -> AuditProof:
+def _replace_pods(change: Edit, trial: Trial) -> Simulated:
     fixed = replaced_objects(trial, change)
     for drill in filter(None, map(drill_named, DRILLS)):
         before = trial.simulator.outcome(trial.objects, trial.workload, drill)
@@ -182,10 +179,8 @@ def _replace_pods(change: Change, trial: Trial) -> AuditProof:
         after = trial.simulator.outcome(fixed, trial.workload, drill)
         if not _harm(after, trial):
             situation = "a rolling update" if drill.name == "rolling-update" else "the deletion of one pod"
-            return AuditProof(
-                "played", f"{situation} {harm}", drill.name, *verdict_texts(before, after), before.why, True
-            )
-    return AuditProof("refuted", "new pods take the place of the old ones", DRILLS[0])
+            return Simulated(f"{situation} {harm}", drill.name, *verdict_texts(before, after), before.why, True)
+    return refuted("new pods take the place of the old ones", DRILLS[0])
 
 
 def _harm(outcome: Outcome, trial: Trial) -> str:

@@ -1,15 +1,10 @@
-"""A required rule needs more nodes or zones than the members may use, so some of them stay Pending for good.
-
-Manifests show it only if they name the nodes or zones themselves.
-"""
+"""spread-impossible"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from math import ceil
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched_pod_spec
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.placement.live_nodes import domains_of, has_nodes, label_of, rolled_out, selected_nodes, usable_nodes
 from quorate.audit.placement.spread_rules import (
     CONSTRAINTS,
@@ -25,25 +20,34 @@ from quorate.audit.resources import DEPLOYMENTS, NODES, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._scheduling import bare_node, bare_pods, copy_of_node, left_pending
+from quorate.checks.check import check
 from quorate.kube.node_labels import HOSTNAME
+from quorate.model.command import get
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Edit, Fix, edit_pod_spec
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
-
-ID = "spread-impossible"
-TITLE = "A required rule leaves members without a node"
-SEVERITY = "error"
-SOURCES = ("a10",)
-EVIDENCE = "required pod anti-affinity and topology spread constraints; the labels and taints of the nodes"
-PROOF = "the simulated scheduler, on empty copies of the nodes"
-FIX = "more nodes or zones, or a spread constraint with a maxSkew that they allow"
-SILENT = "nodes that are only cordoned or not ready; if an autoscaler can add nodes, it is a warning"
-NEEDS = (SETS, NODES)
 
 AUTOSCALER_KEYS = ("karpenter.sh/", "cluster-autoscaler.kubernetes.io/")
 """Prefixes of the labels and annotations that autoscalers give to nodes."""
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "spread-impossible",
+    "A required rule leaves members without a node",
+    severity="error",
+    sources=("a10",),
+    reads="required pod anti-affinity and topology spread constraints; the labels and taints of the nodes",
+    proof="the simulated scheduler, on empty copies of the nodes",
+    fix="more nodes or zones, or a spread constraint with a maxSkew that they allow",
+    silent="nodes that are only cordoned or not ready; if an autoscaler can add nodes, it is a warning",
+    needs=(SETS, NODES),
+)
+def spread_impossible(scope: Scope) -> Iterator[Finding]:
+    """A required rule needs more nodes or zones than the members may use, so some of them stay Pending for good.
+
+    Manifests show it only if they name the nodes or zones themselves.
+    """
     if scope.is_live and not has_nodes(scope):
         return
     reported: set[AuditedWorkload] = set()
@@ -82,22 +86,21 @@ def _finding(workload: AuditedWorkload, members: Sequence[AuditedWorkload], rule
         f"its pods may use {join_words(sorted(domains_of(nodes, rule.key))) or 'none'}",
     ]
     fix = _fix(members, rule, domains, size)
-    specs = [c.new["spec"]["template"]["spec"] for c in fix.changes]
+    specs = [c.new["spec"]["template"]["spec"] for c in fix.edits]
     play = FirstPlacement(
         tuple(_copies(scope, members)) if scope.is_live else tuple(nodes),
         _pods(members, [w.pod_spec for w in members], rule.key),
         _pods(members, specs, rule.key) if specs else (),
     )
     return Finding(
-        ID,
-        workload.ref,
-        rule.field,
-        message,
-        (*evidence, *([f"{autoscaler} may add nodes"] if autoscaler else ())),
-        play,
-        fix,
-        workload.ref,
-        "warning" if autoscaler else "error",
+        subject=workload.ref,
+        field=rule.field,
+        message=message,
+        evidence=(*evidence, *([f"{autoscaler} may add nodes"] if autoscaler else ())),
+        simulation=play,
+        fix=fix,
+        workload=workload.ref,
+        severity="warning" if autoscaler else "error",
     )
 
 
@@ -135,32 +138,28 @@ def _autoscaler(scope: Scope) -> str:
 def _fix(members: Sequence[AuditedWorkload], rule: SpreadRule, domains: int, size: int) -> Fix:
     word, is_live = domain_word(rule.key), members[0].scope.is_live
     if not domains:
-        return Fix(
-            f"give the nodes the label {rule.key}, or correct the topologyKey",
-            commands=(f"kubectl get nodes -L {rule.key}",),
-        )
+        return Fix(f"give the nodes the label {rule.key}, or correct the topologyKey", (get("nodes", L=rule.key),))
     needed, most = ceil(size / rule.max_skew), ceil(size / domains)
     relaxed = tuple(_relaxed(w, rule, most) for w in members)
     if domains == 1:
         return Fix(
-            f"let the members use {needed} {word}s",
-            caveat=f"without the rule they would all fail with their one {word}",
+            f"let the members use {needed} {word}s", risk=f"without the rule they would all fail with their one {word}"
         )
     if is_live and (not members[0].scope.was_read(PODS) or isinstance(rolled_out(members, relaxed), str)):
         # Anti-affinity works both ways, so a change of the template does not free the nodes of pods that still run.
         return Fix(
             f"let the members use {needed} {word}s",
-            caveat="a looser rule does not help while the members run: their own rule, or their volumes, keep the next one away",
+            risk="a looser rule does not help while the members run: their own rule, or their volumes, keep the next one away",
         )
     caveat = f"{most} members then fail with one {word}; {needed} {word}s would be safer"
     if is_live and members[0].ref.kind == "StatefulSet":
         caveat += ". Then delete the Pending pod: it keeps the old rule"
     elif not rule.is_constraint:
         caveat += ". Members that already run keep the next one away until they restart"
-    return Fix(f"use a spread constraint with maxSkew {most}", relaxed, caveat=caveat)
+    return Fix(f"use a spread constraint with maxSkew {most}", relaxed, risk=caveat)
 
 
-def _relaxed(workload: AuditedWorkload, rule: SpreadRule, max_skew: int) -> Change:
+def _relaxed(workload: AuditedWorkload, rule: SpreadRule, max_skew: int) -> Edit:
     if rule.is_constraint:
         return with_replaced_term(workload, rule, {**rule.term, "maxSkew": max_skew})
     selector = rule.term["labelSelector"]
@@ -168,7 +167,7 @@ def _relaxed(workload: AuditedWorkload, rule: SpreadRule, max_skew: int) -> Chan
     if rule.key != HOSTNAME and not any(t["topologyKey"] == HOSTNAME for t in terms):
         terms.append({**rule.term, "topologyKey": HOSTNAME})  # different zones have implied different nodes
     patch = constraint_patch(workload.pod_spec, rule.key, selector, max_skew)
-    return patched_pod_spec(workload.obj, {**patch, "affinity": {"podAntiAffinity": {REQUIRED: terms or None}}})
+    return edit_pod_spec(workload.obj, {**patch, "affinity": {"podAntiAffinity": {REQUIRED: terms or None}}})
 
 
 def _copies(scope: Scope, members: Sequence[AuditedWorkload]) -> Iterator[Obj]:
@@ -197,24 +196,23 @@ def _pods(members: Sequence[AuditedWorkload], specs: Sequence[Obj], key: str) ->
 
 @dataclass(frozen=True, slots=True)
 class FirstPlacement:
-    """A Play: the scheduler places the pods on empty nodes. `after`: the pods with the fix; none if it changes no object."""
+    """A Simulation: the scheduler places the pods on empty nodes. `after`: the pods with the fix; none if it changes no object."""
 
     nodes: tuple[Obj, ...]
     before: tuple[Obj, ...]
     after: tuple[Obj, ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         pending = left_pending(trial.simulator, self.nodes, self.before)
         if not pending:
-            return AuditProof("refuted", "the scheduler finds a node for every member")
+            return refuted("the scheduler finds a node for every member")
         still = left_pending(trial.simulator, self.nodes, self.after) if self.after else None
         who = (
             f"{join_words(list(pending))} {'stay' if len(pending) > 1 else 'stays'}"
             if len(pending) < 3
             else f"{len(pending)} stay"
         )
-        return AuditProof(
-            "played",
+        return Simulated(
             f"{who} Pending, even on empty nodes",
             "scheduling",
             f"{len(pending)} Pending",

@@ -1,16 +1,10 @@
-"""No required rule keeps the members on different nodes, so the loss of one node can take several of them, or all.
-
-A preferred rule is not enough: the scheduler passes over it when the other nodes are full or cordoned, as during an upgrade,
-and nothing moves the members apart afterwards. As it mostly works, it makes a warning, not an error.
-"""
+"""spread-missing"""
 
 import re
 from collections.abc import Iterator
 from math import ceil
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched_pod_spec
-from quorate.audit.finding import Finding, Fix, Severity
 from quorate.audit.placement.live_nodes import (
     are_apart_by_volumes,
     domains_of,
@@ -30,27 +24,17 @@ from quorate.audit.placement.spread_rules import (
     member_groups,
     required_terms,
 )
-from quorate.audit.resources import CLAIMS, NODES, PODS, SETS
+from quorate.audit.resources import CLAIMS, NODES, PODS
 from quorate.audit.scope import Scope
 from quorate.checks._assumptions import THIRD_VOTER, Assuming, separate_servers, third_voter
 from quorate.checks._domain_loss import DomainLoss, crowded_domain, node_crash
 from quorate.checks._evictions import fewest_that_stop
 from quorate.checks._idle_rules import idle_rules
+from quorate.checks.check import check
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.model.application import who_must_serve
-
-ID = "spread-missing"
-TITLE = "Members may share a node"
-SEVERITY = "error"
-SOURCES = ("r3", "b2")
-EVIDENCE = "pod anti-affinity and topology spread constraints; in a cluster also the nodes and the volumes"
-PROOF = "the drill node-crash, with the worst placement that the rules allow"
-FIX = "required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members, and in manifests from 8 members on"
-SILENT = (
-    "one member; one usable node; members that are tied to one node, or kept apart by a host port; a preferred rule for "
-    "interchangeable members without data, or for members whose volumes keep them apart"
-)
-NEEDS = (SETS,)
+from quorate.model.finding import Finding, Severity
+from quorate.model.fix import Edit, Fix, edit_pod_spec
 
 TITLE_OF_FIX = "require anti-affinity per node"
 MANY = 8
@@ -59,7 +43,23 @@ FEWEST_NODES = 4
 """Over which so many are spread at least, so that a node has about a quarter of them."""
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "spread-missing",
+    "Members may share a node",
+    severity="error",
+    sources=("r3", "b2"),
+    reads="pod anti-affinity and topology spread constraints; in a cluster also the nodes and the volumes",
+    proof="the drill node-crash, with the worst placement that the rules allow",
+    fix="required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members, and in manifests from 8 members on",
+    silent="one member; one usable node; members that are tied to one node, or kept apart by a host port; a preferred rule for "
+    "interchangeable members without data, or for members whose volumes keep them apart",
+)
+def spread_missing(scope: Scope) -> Iterator[Finding]:
+    """No required rule keeps the members on different nodes, so the loss of one node can take several of them, or all.
+
+    A preferred rule is not enough: the scheduler passes over it when the other nodes are full or cordoned, as during an
+    upgrade, and nothing moves the members apart afterwards. As it mostly works, it makes a warning, not an error.
+    """
     for group in filter(may_share_a_node, member_groups(scope)):
         if _effective_rules(group) and are_apart_by_volumes(group, HOSTNAME):
             continue  # the rule has placed them, and the volumes hold them there
@@ -153,16 +153,15 @@ def _finding(group: MemberGroup) -> Finding:
     loss = DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup)
     is_worth_a_note = _needs_every_member(group) or (application.are_separate_servers and not rules)
     return Finding(
-        ID,
-        group.first.ref,
-        f"spec.template.spec.{ANTI_AFFINITY}",
-        message,
-        (*evidence, who_must_serve(application)),
-        Assuming(THIRD_VOTER if voter else "", loss),
-        fix,
-        group.first.ref,
-        severity,
-        "note" if not is_required and is_worth_a_note else None,
+        subject=group.first.ref,
+        field=f"spec.template.spec.{ANTI_AFFINITY}",
+        message=message,
+        evidence=(*evidence, who_must_serve(application)),
+        simulation=Assuming(THIRD_VOTER if voter else "", loss),
+        fix=fix,
+        workload=group.first.ref,
+        severity=severity,
+        if_refuted="note" if not is_required and is_worth_a_note else None,
     )
 
 
@@ -175,27 +174,27 @@ def _may_have_zones(scope: Scope) -> bool:
     return not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1
 
 
-def _as_in_one_zone(group: MemberGroup) -> tuple[Change, ...]:
+def _as_in_one_zone(group: MemberGroup) -> tuple[Edit, ...]:
     """The simulated cluster has three zones. In a live one with a single zone, a constraint over zones does nothing."""
     if _may_have_zones(group.first.scope):
         return ()
     return tuple(
-        patched_pod_spec(w.obj, {CONSTRAINTS: [c for c in constraints if not is_zone(c["topologyKey"])]})
+        edit_pod_spec(w.obj, {CONSTRAINTS: [c for c in constraints if not is_zone(c["topologyKey"])]})
         for w in group.workloads
         if (constraints := w.pod_spec.get(CONSTRAINTS))
     )
 
 
-def _without_idle_terms(group: MemberGroup, effective: list[SpreadRule]) -> Iterator[Change]:
+def _without_idle_terms(group: MemberGroup, effective: list[SpreadRule]) -> Iterator[Edit]:
     """Simulated nodes get each label that a rule names, also one that real nodes lack."""
     idle = [r.term for r in group.rules if r not in effective and r.is_required]
     for workload in group.workloads:
         terms = required_terms(workload.pod_spec)
         if (kept := [t for t in terms if t not in idle]) != terms:
-            yield patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: kept}}})
+            yield edit_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: kept}}})
 
 
-def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
+def _fix(group: MemberGroup) -> tuple[tuple[Edit, ...], Fix]:
     """Return (the rule to play, the fix). For a cluster the fix has the rule only if each member finds a node with it."""
     scope, rule = group.first.scope, group.with_anti_affinity(HOSTNAME)
     needed = group.size + (group.first.ref.kind == "Deployment")  # its rollout starts a further pod
@@ -206,7 +205,7 @@ def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
         # nodes do not count either, and only minDomains keeps the members from gathering on the last one.
         even = group.with_constraint(HOSTNAME, nodeTaintsPolicy="Honor", minDomains=FEWEST_NODES)
         caveat = f"members share the nodes evenly; some stay Pending with fewer than {FEWEST_NODES} nodes, or if the emptiest is full or lacks their volume"
-        return even, Fix("add a spread constraint per node", even, caveat=caveat + zones)
+        return even, Fix("add a spread constraint per node", even, risk=caveat + zones)
     if not scope.is_live:
         volumes = (
             ", or if its volume is already bound to another's node or zone" if group.application.has_volumes else ""
@@ -214,19 +213,19 @@ def _fix(group: MemberGroup) -> tuple[tuple[Change, ...], Fix]:
         caveat = f"a member stays Pending with fewer than {needed} nodes{volumes}{zones}"
         if group.application.holds_data and not group.application.has_volumes:
             caveat += ". The change restarts the members, and without volumes each begins empty"
-        return rule, Fix(TITLE_OF_FIX, rule, caveat=caveat)
+        return rule, Fix(TITLE_OF_FIX, rule, risk=caveat)
     nodes = len(usable_nodes(scope, group.first.pod_spec))
     if not has_nodes(scope) or nodes >= needed:
         caveat = f"the members restart one by one; from then on one stays Pending while fewer than {needed} nodes can take them"
-        return rule, schedulable_fix(group, HOSTNAME, Fix(TITLE_OF_FIX, rule, caveat=caveat + zones))
+        return rule, schedulable_fix(group, HOSTNAME, Fix(TITLE_OF_FIX, rule, risk=caveat + zones))
     if scope.was_read(PODS) and (constraint := _even_spread(group, nodes)) is not None:
         caveat = f"{nodes} nodes are too few for anti-affinity. The members restart one by one; one may wait while a node is away"
-        return constraint, Fix("add a spread constraint per node", constraint, caveat=caveat)
+        return constraint, Fix("add a spread constraint per node", constraint, risk=caveat)
     caveat = f"only {nodes} nodes can take its pods: with the rule a member would stay Pending"
-    return rule, Fix(f"provide {needed} nodes, then {TITLE_OF_FIX}", caveat=caveat)
+    return rule, Fix(f"provide {needed} nodes, then {TITLE_OF_FIX}", risk=caveat)
 
 
-def _even_spread(group: MemberGroup, nodes: int) -> tuple[Change, ...] | None:
+def _even_spread(group: MemberGroup, nodes: int) -> tuple[Edit, ...] | None:
     """Return a constraint with which all members find a node, and none of the nodes has too many."""
     for max_skew in range(1, ceil(group.size / max(1, nodes)) + 1):
         changes = group.with_constraint(HOSTNAME, max_skew)

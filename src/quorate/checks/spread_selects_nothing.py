@@ -1,14 +1,9 @@
-"""The selector of a rule that should keep the members apart matches no pod, mostly because a label is misspelt or was renamed.
-
-The API server accepts such a rule, and the scheduler finds it satisfied on every node.
-"""
+"""spread-selects-nothing"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.placement.live_nodes import schedulable_fix
 from quorate.audit.placement.spread_rules import (
     CONSTRAINTS,
@@ -19,27 +14,32 @@ from quorate.audit.placement.spread_rules import (
     member_groups,
     with_replaced_term,
 )
-from quorate.audit.resources import SETS
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._idle_rules import idle_rules
 from quorate.checks._scheduling import bare_node, bare_pods, left_pending
+from quorate.checks.check import check
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Edit, Fix
 from quorate.simulator.runtime.plan import Obj
 
-ID = "spread-selects-nothing"
-TITLE = "A rule of placement selects no pod"
-SEVERITY = "warning"
-SOURCES = ("a10",)
-EVIDENCE = (
-    "the selectors of pod anti-affinity and of topology spread constraints; the labels of the pods in the namespace"
+
+@check(
+    "spread-selects-nothing",
+    "A rule of placement selects no pod",
+    severity="warning",
+    sources=("a10",),
+    reads="the selectors of pod anti-affinity and of topology spread constraints; the labels of the pods in the namespace",
+    proof="the simulated scheduler, when only one node has room",
+    fix="the selector of the workload's own pods",
+    silent="one member; a rule that selects other pods, or names another application; another rule does the same work",
 )
-PROOF = "the simulated scheduler, when only one node has room"
-FIX = "the selector of the workload's own pods"
-SILENT = "one member; a rule that selects other pods, or names another application; another rule does the same work"
-NEEDS = (SETS,)
+def spread_selects_nothing(scope: Scope) -> Iterator[Finding]:
+    """The selector of a rule that should keep the members apart matches no pod, mostly because a label is misspelt or
+    was renamed.
 
-
-def detect(scope: Scope) -> Iterator[Finding]:
+    The API server accepts such a rule, and the scheduler finds it satisfied on every node.
+    """
     for group in member_groups(scope):
         for workload in group.workloads:
             yield from (_finding(group, workload, rule) for rule in idle_rules(workload))
@@ -54,14 +54,16 @@ def _finding(group: MemberGroup, workload: AuditedWorkload, rule: SpreadRule) ->
     requested = _selector_text(rule.term.get("labelSelector"))
     labels = ",".join(f"{k}={v}" for k, v in workload.pod_labels.items())
     return Finding(
-        ID,
-        workload.ref,
-        f"{rule.field}.labelSelector",
-        f"its {rule.kind} over {domain_word(rule.key)}s selects no pod",
-        (f"the rule selects {requested}" if requested else "the rule has no labelSelector", f"its pods have {labels}"),
-        OneNodeWithRoom(rule, before, after),
-        _fix(group, rule, with_replaced_term(workload, rule, corrected)),
-        workload.ref,
+        subject=workload.ref,
+        field=f"{rule.field}.labelSelector",
+        message=f"its {rule.kind} over {domain_word(rule.key)}s selects no pod",
+        evidence=(
+            f"the rule selects {requested}" if requested else "the rule has no labelSelector",
+            f"its pods have {labels}",
+        ),
+        simulation=OneNodeWithRoom(rule, before, after),
+        fix=_fix(group, rule, with_replaced_term(workload, rule, corrected)),
+        workload=workload.ref,
     )
 
 
@@ -80,31 +82,30 @@ def _as_required(rule: SpreadRule, term: Obj) -> Obj:
     return {"affinity": {"podAntiAffinity": {REQUIRED: [term]}}}
 
 
-def _fix(group: MemberGroup, rule: SpreadRule, change: Change) -> Fix:
+def _fix(group: MemberGroup, rule: SpreadRule, change: Edit) -> Fix:
     title, scope, word = "let the rule select its own pods", group.first.scope, domain_word(rule.key)
     if not rule.is_required:
-        return Fix(title, (change,), caveat="the members restart one by one, and the rule remains a preference")
+        return Fix(title, (change,), risk="the members restart one by one, and the rule remains a preference")
     caveat = f"the rule then takes effect: a member stays Pending with too few {word}s, or if its volume is bound to another's"
-    fix = Fix(title, (change,), caveat=caveat)
+    fix = Fix(title, (change,), risk=caveat)
     return schedulable_fix(group, rule.key, fix) if scope.is_live else fix
 
 
 @dataclass(frozen=True, slots=True)
 class OneNodeWithRoom:
-    """A Play: of two nodes in different domains one is cordoned. A rule that works keeps some of the pods from the other."""
+    """A Simulation: of two nodes in different domains one is cordoned. A rule that works keeps some of the pods from the other."""
 
     rule: SpreadRule
     before: tuple[Obj, ...]
     after: tuple[Obj, ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         nodes = [bare_node(name, {self.rule.key: name}, cordoned=name == "node-1") for name in ("node-0", "node-1")]
         before, after = (len(p) - len(left_pending(trial.simulator, nodes, p)) for p in (self.before, self.after))
         if after >= before:
-            return AuditProof("refuted", "the scheduler places the members in the same way with the right selector")
+            return refuted("the scheduler places the members in the same way with the right selector")
         even = "" if self.rule.is_required else "even if it is required, "
-        return AuditProof(
-            "played",
+        return Simulated(
             f"{even}the scheduler puts all {before} members on one node; with the right selector, only {after}",
             "scheduling",
             f"{before} on one node",

@@ -1,42 +1,44 @@
-"""Claims name a storage class that does not exist, or whose driver is not installed. They never get a volume."""
+"""storage-class-missing"""
 
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import Finding, Fix
 from quorate.audit.resources import CLAIMS, CLASSES, SETS, VOLUMES
-from quorate.audit.scope import Scope
+from quorate.audit.scope import Scope, diagnose_command
 from quorate.checks._attachments import CSI_NODES
 from quorate.checks._storage import ClaimSource, claim_sources, class_of, names_in
 from quorate.checks._storage_trial import new_class, plain_set, simulated_class
 from quorate.checks._unbound_claims import NeverBound
+from quorate.checks.check import check
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.claims import PROVISIONED_BY, STORAGE_PROVISIONER, annotation, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.suggestions import nearest
+from quorate.model.command import Command, get
 from quorate.model.events import instant
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
-
-ID = "storage-class-missing"
-TITLE = "The storage class, or its driver, does not exist"
-SEVERITY = "error"
-SOURCES = ("a1", "p1")
-EVIDENCE = "the claim templates and claims, the storage classes, volumes made by hand, CSIDrivers and CSINodes"
-PROOF = "a first start with the classes of the cluster"
-FIX = "create the class or install its driver; or name a class that exists"
-SILENT = (
-    "manifests, as the class may be in the cluster; a claim of a WaitForFirstConsumer class that has no pod yet; a name that only "
-    "pairs claims with volumes made by hand. While all members have their volumes it is a warning"
-)
-NEEDS = (SETS, CLAIMS, CLASSES)
-LIVE = True
 
 PROVISIONING_TIME = 5 * MINUTE
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "storage-class-missing",
+    "The storage class, or its driver, does not exist",
+    severity="error",
+    sources=("a1", "p1"),
+    reads="the claim templates and claims, the storage classes, volumes made by hand, CSIDrivers and CSINodes",
+    proof="a first start with the classes of the cluster",
+    fix="create the class or install its driver; or name a class that exists",
+    silent="manifests, as the class may be in the cluster; a claim of a WaitForFirstConsumer class that has no pod yet; a name that only "
+    "pairs claims with volumes made by hand. While all members have their volumes it is a warning",
+    needs=(SETS, CLAIMS, CLASSES),
+    live=True,
+)
+def storage_class_missing(scope: Scope) -> Iterator[Finding]:
+    """Claims name a storage class that does not exist, or whose driver is not installed. They never get a volume."""
     for workload in scope.workloads:
         findings = (_no_class(workload, s) or _no_driver(workload, s) for s in claim_sources(workload))
         if finding := next(filter(None, findings), None):
@@ -60,19 +62,18 @@ def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
     meant = [] if any(c["spec"].get("volumeName") for c in source.claims) else nearest(name, known, 1)
     classes = tuple(map(simulated_class, scope.list(CLASSES)))
     return Finding(
-        ID,
-        ObjectRef.of(source.holder),
-        source.field("storageClassName"),
-        f"storage class {name} does not exist{f' (is {meant[0]} meant?)' if meant else ''}",
-        (f"the cluster has {join_words(known) or 'no storage class'}", _state(source)),
-        NeverBound(plain_set(workload, source), classes, (*classes, new_class(name))),
-        Fix(
+        subject=ObjectRef.of(source.holder),
+        field=source.field("storageClassName"),
+        message=f"storage class {name} does not exist{f' (is {meant[0]} meant?)' if meant else ''}",
+        evidence=(f"the cluster has {join_words(known) or 'no storage class'}", _state(source)),
+        simulation=NeverBound(plain_set(workload, source), classes, (*classes, new_class(name))),
+        fix=Fix(
             f"create the class {name}, or name {meant[0] if meant else 'one that exists'}",
-            commands=_commands(workload, source),
-            caveat="the class of a claim and of a claim template is immutable; a claim that was never bound holds no data",
+            _commands(workload, source),
+            risk="the class of a claim and of a claim template is immutable; a claim that was never bound holds no data",
         ),
-        workload.ref,
-        "warning" if source.is_bound else "error",
+        workload=workload.ref,
+        severity="warning" if source.is_bound else "error",
     )
 
 
@@ -89,18 +90,15 @@ def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None
         return None
     stateful_set = plain_set(workload, ClaimSource(claim, claim, (claim,), 1))
     return Finding(
-        ID,
-        ObjectRef.of(source.holder),
-        source.field("storageClassName"),
-        f"the driver {driver} of storage class {name} is not installed",
-        (f"no CSIDriver and no CSINode has {driver}", _state(source)),
-        NeverBound(
+        subject=ObjectRef.of(source.holder),
+        field=source.field("storageClassName"),
+        message=f"the driver {driver} of storage class {name} is not installed",
+        evidence=(f"no CSIDriver and no CSINode has {driver}", _state(source)),
+        simulation=NeverBound(
             stateful_set, (simulated_class(storage_class, provisioner=driver),), (simulated_class(storage_class),)
         ),
-        Fix(
-            f"install the CSI driver {driver}: the claims then get their volumes", commands=("kubectl get csidrivers",)
-        ),
-        workload.ref,
+        fix=Fix(f"install the CSI driver {driver}: the claims then get their volumes", (get("csidrivers"),)),
+        workload=workload.ref,
     )
 
 
@@ -120,7 +118,7 @@ def _state(source: ClaimSource) -> str:
     )
 
 
-def _commands(workload: AuditedWorkload, source: ClaimSource) -> tuple[str, ...]:
+def _commands(workload: AuditedWorkload, source: ClaimSource) -> tuple[Command, ...]:
     """The diagnosis has the commands that replace claims which were never bound."""
-    diagnose = f"quorate diagnose {workload.ref.label} -n {workload.ref.namespace}"
-    return ("kubectl get storageclass", *(() if source.is_bound or workload.is_equivalent else (diagnose,)))
+    diagnose = diagnose_command(workload.ref)
+    return (get("storageclass"), *(() if source.is_bound or workload.is_equivalent else (diagnose,)))

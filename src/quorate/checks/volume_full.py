@@ -1,50 +1,47 @@
-"""A volume has little room left, or will be full within days. Most databases stop accepting writes then, and some do not start again."""
+"""volume-full"""
 
 from collections.abc import Iterator
 from math import ceil
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.complete_dump import NOT_IN_DUMP, STATS_COMMAND
-from quorate.audit.finding import AuditProof, Finding, Fix, Undecided
+from quorate.audit.complete_dump import DUMP_STATS, NOT_IN_DUMP
 from quorate.audit.resources import CLAIMS, PODS, SETS
 from quorate.audit.scope import Scope
-from quorate.checks._storage import (
-    ClaimSource,
-    claim_sources,
-    claims_of_members,
-    class_of,
-    names_in,
-    resize_command,
-    size_text,
-)
+from quorate.checks._storage import ClaimSource, claim_sources, claims_of_members, class_of, names_in, resize, size_text
+from quorate.checks.check import check
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import requested_storage, volume_mode
 from quorate.kube.clock import DAY
 from quorate.kube.pod import claim_names, phase
+from quorate.model.command import describe, get
+from quorate.model.finding import Finding, Observed, undecided
+from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.measurements import VolumeStats
 from quorate.model.wording import join_words
 from quorate.simulator.runtime.plan import Obj
-
-ID = "volume-full"
-TITLE = "A volume has little room left"
-SEVERITY = "warning"
-SOURCES = ("a21",)
-EVIDENCE = "the bytes and inodes of the volumes, from the kubelets' /stats/summary or from Prometheus"
-PROOF = "what the kubelet reports; with Prometheus also the growth over the last day"
-FIX = "quorate resize"
-SILENT = (
-    "less than 85% used, unless it is half full and its growth fills it within 4 days; block devices. If it has not grown for a day "
-    "and has 3% left, it is a note. Where nothing is reported: could not tell"
-)
-NEEDS = (SETS, PODS, CLAIMS)
-LIVE = True
 
 FULL, CRITICAL, DAYS_AHEAD = 0.85, 0.97, 4
 """As in KubePersistentVolumeFillingUp of the kubernetes-mixin."""
 
 
-def detect(scope: Scope) -> Iterator[Finding | Undecided]:
+@check(
+    "volume-full",
+    "A volume has little room left",
+    severity="warning",
+    sources=("a21",),
+    reads="the bytes and inodes of the volumes, from the kubelets' /stats/summary or from Prometheus",
+    proof="what the kubelet reports; with Prometheus also the growth over the last day",
+    fix="quorate resize",
+    silent="less than 85% used, unless it is half full and its growth fills it within 4 days; block devices. If it has not grown for a day "
+    "and has 3% left, it is a note. Where nothing is reported: could not tell",
+    needs=(SETS, PODS, CLAIMS),
+    live=True,
+)
+def volume_full(scope: Scope) -> Iterator[Finding]:
+    """A volume has little room left, or will be full within days. Most databases stop accepting writes then, and some
+    do not start again.
+    """
     unknown: dict[str, str] = {}
     for workload in scope.workloads:
         nodes = {c: p["spec"].get("nodeName") for p in workload.pods if phase(p) == "Running" for c in claim_names(p)}
@@ -67,13 +64,13 @@ def _is_full(stats: VolumeStats) -> bool:
     return is_filling or max(stats.share, stats.inode_share) >= FULL
 
 
-def _undecided(scope: Scope, nodes: dict[str, str]) -> Undecided:
+def _undecided(scope: Scope, nodes: dict[str, str]) -> Finding:
     node = next(iter(nodes.values()))
     why = scope.evidence.unread_stats.get(node) or "their driver reports nothing"
-    advice = f"kubectl get --raw /api/v1/nodes/{node}/proxy/stats/summary"
+    advice = Fix("", (get().followed_by("--raw", f"/api/v1/nodes/{node}/proxy/stats/summary"),))
     if scope.evidence.kind == "dump" and not scope.evidence.volume_stats:
-        why, advice = NOT_IN_DUMP, STATS_COMMAND
-    return Undecided(ID, scope.namespace, f"the usage of volumes is unknown: {why}", advice)
+        why, advice = NOT_IN_DUMP, DUMP_STATS
+    return undecided(scope.namespace, f"the usage of volumes is unknown: {why}", advice)
 
 
 def _finding(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> Finding:
@@ -86,15 +83,16 @@ def _finding(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> 
         s.growth is not None and s.growth <= 0 and s.share < CRITICAL and s.inode_share < FULL for _, s in full
     )
     return Finding(
-        ID,
-        workload.ref,
-        source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
-        f"{claim['metadata']['name']} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
-        tuple(f"{c['metadata']['name']}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]),
-        AuditProof("observed", _outlook(stats)),
-        _fix(workload, source, claim, stats),
-        workload.ref,
-        "note" if is_steady else "warning",
+        subject=workload.ref,
+        field=source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
+        message=f"{claim['metadata']['name']} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
+        evidence=tuple(
+            f"{c['metadata']['name']}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]
+        ),
+        proof=Observed(_outlook(stats)),
+        fix=_fix(workload, source, claim, stats),
+        workload=workload.ref,
+        severity="note" if is_steady else "warning",
     )
 
 
@@ -116,23 +114,20 @@ def _fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, stats: Volu
     if stats.capacity > 1.5 * size:
         return Fix(
             f"free space on the disk or share that holds {name}",
-            caveat="it is larger than the claim: a larger claim gains nothing",
+            risk="it is larger than the claim: a larger claim gains nothing",
         )
     if quantity.value(requested_storage(claim)) > size:
-        return Fix(
-            f"see why {name} has not grown yet", commands=(f"kubectl describe pvc {name} -n {workload.ref.namespace}",)
-        )
+        return Fix(f"see why {name} has not grown yet", (describe("pvc", name, n=workload.ref.namespace),))
     wanted = f"{ceil(max(1.5 * size, largest, min(stats.used + 30 * (stats.growth or 0), 4 * size)) / 2**30)}Gi"
     title, caveat = f"enlarge {join_words(names_in(source.claims))} to {wanted}", "a volume never shrinks again"
     if storage_class is not None and not storage_class.get("allowVolumeExpansion"):
         return Fix(
-            title,
-            caveat=f"class {storage_class['metadata']['name']} has to allow that first; else the data has to move",
+            title, risk=f"class {storage_class['metadata']['name']} has to allow that first; else the data has to move"
         )
     if workload.operator:
-        return Fix(title, caveat=f"an operator writes this workload: change the size in {workload.operator}")
+        return Fix(title, risk=f"an operator writes this workload: change the size in {workload.operator}")
     if source.is_template:
         caveat += ". If a member is down already, add --claims-only"
-        return Fix(title, commands=(resize_command(workload.ref, [(source.name, wanted)]),), caveat=caveat)
-    body = f'{{"spec":{{"resources":{{"requests":{{"storage":"{wanted}"}}}}}}}}'
-    return Fix(title, commands=(f"kubectl patch pvc {name} -n {workload.ref.namespace} -p '{body}'",), caveat=caveat)
+        return Fix(title, (resize(workload.ref, [(source.name, wanted)]),), risk=caveat)
+    larger = Patch(ObjectRef.of(claim), {"spec": {"resources": {"requests": {"storage": wanted}}}}, "strategic")
+    return Fix(title, (larger,), risk=caveat)

@@ -1,30 +1,35 @@
-"""A node attaches only so many volumes. If the others are at their limit, the members of a lost node can run nowhere."""
+"""volume-limit"""
 
 from collections.abc import Iterator, Sequence
 
-from quorate.audit.finding import Finding, Fix
 from quorate.audit.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.checks._attachments import CSI_NODES, Attachments, NodeLoss
+from quorate.checks.check import check
 from quorate.diagnose.case import plural
 from quorate.kube.pod import is_finished
+from quorate.model.command import get
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix
 from quorate.simulator.runtime.plan import Obj
 
-ID = "volume-limit"
-TITLE = "The other nodes cannot attach the volumes of a lost one"
-SEVERITY = "warning"
-SOURCES = ("a6", "a18")
-EVIDENCE = (
-    "allocatable.count of the CSINodes, the volumes that the nodes have attached, the nodes that a member may use"
+
+@check(
+    "volume-limit",
+    "The other nodes cannot attach the volumes of a lost one",
+    severity="warning",
+    sources=("a6", "a18"),
+    reads="allocatable.count of the CSINodes, the volumes that the nodes have attached, the nodes that a member may use",
+    proof="the scheduler places the pods of the member's node on copies of the other nodes, with the attachments that they have left",
+    fix="more nodes, or types of nodes that attach more volumes",
+    silent="drivers without a limit; members that no other node may run for another reason, such as a local volume",
+    needs=(PODS, CLAIMS, VOLUMES, NODES, CSI_NODES),
+    live=True,
 )
-PROOF = "the scheduler places the pods of the member's node on copies of the other nodes, with the attachments that they have left"
-FIX = "more nodes, or types of nodes that attach more volumes"
-SILENT = "drivers without a limit; members that no other node may run for another reason, such as a local volume"
-NEEDS = (PODS, CLAIMS, VOLUMES, NODES, CSI_NODES)
-LIVE = True
-
-
-def detect(scope: Scope) -> Iterator[Finding]:
+def volume_limit(scope: Scope) -> Iterator[Finding]:
+    """A node attaches only so many volumes. If the others are at their limit, the members of a lost node can run
+    nowhere.
+    """
     for workload in scope.workloads:
         attachments = Attachments.of(scope)
         pods = (p for p in workload.pods if not is_finished(p))
@@ -32,22 +37,19 @@ def detect(scope: Scope) -> Iterator[Finding]:
         if (loss := next(filter(None, losses), None)) is not None:
             free = sum(count for _, count in loss.nodes)
             yield Finding(
-                ID,
-                workload.ref,
-                "spec.template.spec.volumes",
-                f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
-                (
+                subject=workload.ref,
+                field="spec.template.spec.volumes",
+                message=f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
+                evidence=(
                     f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
                 ),
-                loss,
-                Fix(
+                simulation=loss,
+                fix=Fix(
                     "add a node where its volumes are, or use types of nodes that attach more volumes",
-                    commands=(
-                        "kubectl get csinodes -o 'custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count'",
-                    ),
-                    caveat="a cluster autoscaler may add one, but only after the loss",
+                    (get("csinodes", o="custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count"),),
+                    risk="a cluster autoscaler may add one, but only after the loss",
                 ),
-                workload.ref,
+                workload=workload.ref,
             )
 
 

@@ -1,38 +1,44 @@
-"""A retained volume has outlived its claim. No claim can get it by itself, and it costs money until a person decides."""
+"""volume-released"""
 
 from collections.abc import Iterator
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.resources import VOLUMES
 from quorate.audit.scope import Scope
 from quorate.change.claims import DELETE_AFTER, Inventory, marked_until, released_volumes
 from quorate.checks._storage import size_text
+from quorate.checks.check import check
 from quorate.diagnose.case import plural, verb
 from quorate.kube import quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import DAY, Instant
 from quorate.kube.pod import is_terminating
+from quorate.model.command import quorate
 from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed
+from quorate.model.fix import Fix, ObjectRef
 from quorate.simulator.runtime.plan import Obj
-
-ID = "volume-released"
-TITLE = "Retained volumes have no claim"
-SEVERITY = "note"
-SOURCES = ("b4",)
-EVIDENCE = "PersistentVolumes in the phase Released, and since when"
-PROOF = "the objects"
-FIX = "quorate claims lists them with their cost; their owner decides"
-SILENT = f"released for less than 30 days, or before the date in the volume's annotation {DELETE_AFTER}"
-NEEDS = (VOLUMES,)
-LIVE = True
 
 KEPT_FOR = 30 * DAY
 """As long as quorate claims mark keeps a claim."""
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "volume-released",
+    "Retained volumes have no claim",
+    severity="note",
+    sources=("b4",),
+    reads="PersistentVolumes in the phase Released, and since when",
+    proof="the objects",
+    fix="quorate claims lists them with their cost; their owner decides",
+    silent=f"released for less than 30 days, or before the date in the volume's annotation {DELETE_AFTER}",
+    needs=(VOLUMES,),
+    live=True,
+)
+def volume_released(scope: Scope) -> Iterator[Finding]:
+    """A retained volume has outlived its claim. No claim can get it by itself, and it costs money until a person
+    decides.
+    """
     if scope.namespace:
         return  # The namespace of a volume's claim may be gone.
     inventory = Inventory({VOLUMES: list(scope.list(VOLUMES))}, (), scope.now)
@@ -59,16 +65,15 @@ def _finding(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:
     count, size = len(volumes), size_text(sum(quantity.value(capacity(v)) for v in volumes))
     namespaces = scope.evidence.namespaces or ()
     return Finding(
-        ID,
-        ObjectRef.of(volumes[0]),
-        "status.phase",
-        f"{plural(count, 'retained volume')}{f' of class {storage_class}' if storage_class else ''} with {size} {verb(count, 'has')} no claim",
-        tuple(f"{v['metadata']['name']}: {capacity(v)}, {_history(scope, v)}" for v in volumes[:10]),
-        AuditProof("observed", f"{'it' if count == 1 else 'the oldest'} {_history(scope, volumes[0])}"),
-        Fix(
+        subject=ObjectRef.of(volumes[0]),
+        field="status.phase",
+        message=f"{plural(count, 'retained volume')}{f' of class {storage_class}' if storage_class else ''} with {size} {verb(count, 'has')} no claim",
+        evidence=tuple(f"{v['metadata']['name']}: {capacity(v)}, {_history(scope, v)}" for v in volumes[:10]),
+        proof=Observed(f"{'it' if count == 1 else 'the oldest'} {_history(scope, volumes[0])}"),
+        fix=Fix(
             "ask the owner of the former claim whether the data is still needed",
-            commands=(f"quorate claims {f'-n {namespaces[0]}' if len(namespaces) == 1 else '-A'}",),
-            caveat="such a volume may be the last copy of its data. Deleting the PersistentVolume leaves the disk, and its cost",
+            (quorate("claims", n=namespaces[0]) if len(namespaces) == 1 else quorate("claims", A=True),),
+            risk="such a volume may be the last copy of its data. Deleting the PersistentVolume leaves the disk, and its cost",
         ),
     )
 

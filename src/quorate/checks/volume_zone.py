@@ -1,16 +1,14 @@
-"""The class creates a zonal volume before the pod is placed. The driver chooses the zone without knowing where the pod may run."""
+"""volume-zone"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import ObjectRef, patched
-from quorate.audit.finding import AuditProof, Finding, Fix
 from quorate.audit.placement.live_nodes import label_of, usable_nodes
 from quorate.audit.placement.spread_rules import REQUIRED
 from quorate.audit.provisioners import is_zonal
 from quorate.audit.resources import CLASSES, NODES, SETS
-from quorate.audit.scope import Scope
+from quorate.audit.scope import Scope, diagnose_command
 from quorate.audit.trial import Trial
 from quorate.checks._storage import ClaimSource, claim_sources, class_of, volumes_of_claims
 from quorate.checks._storage_trial import (
@@ -22,31 +20,34 @@ from quorate.checks._storage_trial import (
     with_classes,
     with_nodes,
 )
+from quorate.checks.check import check
 from quorate.drills.ports import RehearsalError
 from quorate.kube.claims import waits_for_consumer
 from quorate.kube.node_labels import ZONE
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Fix, ObjectRef, edit
 from quorate.simulator.runtime.plan import Obj
-
-ID = "volume-zone"
-TITLE = "Volumes get their zone before the pods are placed"
-SEVERITY = "error"
-SOURCES = ("a5",)
-EVIDENCE = (
-    "volumeBindingMode, the provisioner or the zones of its volumes, the rules of the pods, the zones of the nodes"
-)
-PROOF = "a first start in which the driver takes the zones in turn, as the CSI provisioner does for the claims of a set"
-FIX = "volumeBindingMode: WaitForFirstConsumer"
-SILENT = (
-    "one zone; storage that every zone can reach; a class that is not among the manifests. "
-    "If the members start in whichever zones they get, it is one note for the class in a namespace"
-)
-NEEDS = (SETS, CLASSES, NODES)
 
 MAX_MEMBERS = 12
 MODE = "WaitForFirstConsumer"
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "volume-zone",
+    "Volumes get their zone before the pods are placed",
+    severity="error",
+    sources=("a5",),
+    reads="volumeBindingMode, the provisioner or the zones of its volumes, the rules of the pods, the zones of the nodes",
+    proof="a first start in which the driver takes the zones in turn, as the CSI provisioner does for the claims of a set",
+    fix="volumeBindingMode: WaitForFirstConsumer",
+    silent="one zone; storage that every zone can reach; a class that is not among the manifests. "
+    "If the members start in whichever zones they get, it is one note for the class in a namespace",
+    needs=(SETS, CLASSES, NODES),
+)
+def volume_zone(scope: Scope) -> Iterator[Finding]:
+    """The class creates a zonal volume before the pod is placed. The driver chooses the zone without knowing where the
+    pod may run.
+    """
     users: dict[str, dict[AuditedWorkload, ClaimSource]] = {}
     for workload in (w for w in scope.workloads if w.replicas):
         for source in claim_sources(workload):
@@ -112,33 +113,27 @@ def _finding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
         tuple(_zones(scope, storage_class)),
         tuple(_some_nodes(scope, fields, members)),
     )
-    replace_class = (
-        f"kubectl get storageclass {name} -o yaml | sed 's/^volumeBindingMode: Immediate/volumeBindingMode: {MODE}/' | "
-        "kubectl replace --force -f -"
-    )
     waits = any(not p["spec"].get("nodeName") for p in workload.pods)
     caveat = "the class has to be deleted and created again. Its volumes stay, each in the zone in which it is"
     if waits:
-        caveat += f", so a member that is Pending stays so: quorate diagnose {workload.ref.label} -n {scope.namespace}"
+        caveat += f", so a member that is Pending stays so: {diagnose_command(workload.ref)}"
     runs = source.is_bound and bool(workload.pods) and not waits
     return Finding(
-        ID,
-        ObjectRef.of(source.holder),
-        source.field("storageClassName"),
-        f"class {name} picks a zone before the pod is placed",
-        (
+        subject=ObjectRef.of(source.holder),
+        field=source.field("storageClassName"),
+        message=f"class {name} picks a zone before the pod is placed",
+        evidence=(
             f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",
         ),
-        play,
-        Fix(
+        simulation=play,
+        fix=Fix(
             f"give class {name} volumeBindingMode: {MODE}",
-            (patched(storage_class, {"volumeBindingMode": MODE}),),
-            (replace_class,) if scope.is_live else (),
-            caveat,
-            "volumeBindingMode",
+            (replace(edit(storage_class, {"volumeBindingMode": MODE}), recreate="cascade"),),
+            risk=caveat,
+            immutable="volumeBindingMode",
         ),
-        workload.ref,
-        "warning" if runs else "error",
+        workload=workload.ref,
+        severity="warning" if runs else "error",
     )
 
 
@@ -162,7 +157,7 @@ class EarlyBinding:
     zones: tuple[str, ...]
     nodes: tuple[Obj, ...]
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Simulated:
         members, nodes = self.stateful_set["spec"]["replicas"], self.nodes or self._assumed_nodes(trial)
         zones = list(self.zones) or sorted(set(map(_zone_of, nodes)))
         # The zone of the first member follows from a hash of the set's name.
@@ -172,7 +167,7 @@ class EarlyBinding:
                 break
         else:
             text = "it starts while each zone has room for it: a full zone would keep a member Pending"
-            return AuditProof("refuted", text, FIRST_START, "pass", "pass")
+            return refuted(text, FIRST_START, "pass", "pass")
         if self._first_start(trial, nodes, MODE, zones) is not None:
             raise RehearsalError(f"its members do not all start with {MODE} either")
         name = pod["metadata"]["name"]
@@ -180,7 +175,7 @@ class EarlyBinding:
             sorted(chosen)[int(name.rpartition("-")[2]) % len(chosen)] if self.nodes or self.zones else "another zone"
         )
         text = f"a member whose volume lands in {zone} may run on no node there, and stays Pending"
-        return AuditProof("played", text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)
+        return Simulated(text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)
 
     def _assumed_nodes(self, trial: Trial) -> Sequence[Obj]:
         storage_class = simulated_class(self.storage_class, allowedTopologies=_in_zones(self.zones))

@@ -1,14 +1,9 @@
-"""No required rule spreads the members over zones, or a rule ties them all to one, so the loss of that zone takes too many.
-
-Manifests do not show whether the cluster has zones. If they name none, only groups that need a majority get a note.
-"""
+"""zones-missing"""
 
 from collections.abc import Iterator
 from itertools import cycle
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, with_changes
-from quorate.audit.finding import Finding, Fix, Severity
 from quorate.audit.placement.live_nodes import bound_domains, domains_of, schedulable_fix, usable_nodes
 from quorate.audit.placement.spread_rules import (
     CONSTRAINTS,
@@ -23,31 +18,36 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial_objects import proposed_changes
 from quorate.checks._domain_loss import DomainLoss, crowded_domain
 from quorate.checks._idle_rules import idle_rules
+from quorate.checks.check import check
 from quorate.checks.spread_missing import may_share_a_node
 from quorate.kube.claims import storage_class_name
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.model.application import who_must_serve
+from quorate.model.finding import Finding, Severity
+from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions
 from quorate.rehearse.fixes import zones
-
-ID = "zones-missing"
-TITLE = "Members may share a zone"
-SEVERITY = "warning"
-SOURCES = ("r3",)
-EVIDENCE = (
-    "pod anti-affinity, topology spread constraints, node affinity, storage classes; the zones of nodes and volumes"
-)
-PROOF = "the drill zone-loss, with the worst placement that the rules allow"
-FIX = "a spread constraint over zones"
-SILENT = (
-    "clusters of one zone, or of too few for a majority to survive; a set for each zone; members without data; while "
-    "spread-missing is reported; manifests that name no zone, unless the software needs a majority"
-)
-NEEDS = (SETS, NODES)
 
 ADD_CONSTRAINT = "add a spread constraint over zones"
 
 
-def detect(scope: Scope) -> Iterator[Finding]:
+@check(
+    "zones-missing",
+    "Members may share a zone",
+    severity="warning",
+    sources=("r3",),
+    reads="pod anti-affinity, topology spread constraints, node affinity, storage classes; the zones of nodes and volumes",
+    proof="the drill zone-loss, with the worst placement that the rules allow",
+    fix="a spread constraint over zones",
+    silent="clusters of one zone, or of too few for a majority to survive; a set for each zone; members without data; while "
+    "spread-missing is reported; manifests that name no zone, unless the software needs a majority",
+    needs=(SETS, NODES),
+)
+def zones_missing(scope: Scope) -> Iterator[Finding]:
+    """No required rule spreads the members over zones, or a rule ties them all to one, so the loss of that zone takes
+    too many.
+
+    Manifests do not show whether the cluster has zones. If they name none, only groups that need a majority get a note.
+    """
     if scope.is_live and len(domains_of(scope.list(NODES), ZONE)) < 2:
         return
     for group in (g for g in member_groups(scope) if not g.are_interchangeable):
@@ -83,7 +83,7 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
         field, cause = "spec.volumeClaimTemplates", f"StorageClass {name}"
         fix = Fix(
             "use a storage class for all zones, and spread the members over them",
-            caveat=f"volumes that exist stay in {zone}: rebuild one member at a time from its peers",
+            risk=f"volumes that exist stay in {zone}: rebuild one member at a time from its peers",
             immutable=field,
         )
     else:
@@ -96,14 +96,13 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
             _fix(group, "allow all zones, and spread the members over them", rule),
         )
     return Finding(
-        ID,
-        group.first.ref,
-        field,
-        f"{cause} ties {group.text} to zone {zone}",
-        (f"{cause} allows only {zone}", who_must_serve(group.application)),
-        DomainLoss("zone-loss", "the loss of that zone", rule),
-        fix,
-        group.first.ref,
+        subject=group.first.ref,
+        field=field,
+        message=f"{cause} ties {group.text} to zone {zone}",
+        evidence=(f"{cause} allows only {zone}", who_must_serve(group.application)),
+        simulation=DomainLoss("zone-loss", "the loss of that zone", rule),
+        fix=fix,
+        workload=group.first.ref,
     )
 
 
@@ -136,15 +135,16 @@ def _not_spread(group: MemberGroup) -> Finding | None:
     rule = group.with_constraint(ZONE)
     evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule over zones selects its own pods"]
     return Finding(
-        ID,
-        group.first.ref,
-        f"spec.template.spec.{CONSTRAINTS}",
-        message,
-        (*evidence, who_must_serve(application)),
-        DomainLoss("zone-loss", f"with {'most' if is_required else group.all_word} in one zone, its loss", rule),
-        _fix(group, ADD_CONSTRAINT, rule),
-        group.first.ref,
-        severity,
+        subject=group.first.ref,
+        field=f"spec.template.spec.{CONSTRAINTS}",
+        message=message,
+        evidence=(*evidence, who_must_serve(application)),
+        simulation=DomainLoss(
+            "zone-loss", f"with {'most' if is_required else group.all_word} in one zone, its loss", rule
+        ),
+        fix=_fix(group, ADD_CONSTRAINT, rule),
+        workload=group.first.ref,
+        severity=severity,
     )
 
 
@@ -158,10 +158,10 @@ def _names_zones(scope: Scope) -> bool:
     return any(_allowed_zones(w) or any(is_zone(r.key) for r in rules_of(w.pod_spec)) for w in scope.workloads)
 
 
-def _can_survive(group: MemberGroup, changes: tuple[Change, ...]) -> bool:
+def _can_survive(group: MemberGroup, changes: tuple[Edit, ...]) -> bool:
     """Whether the members have so many zones that, evenly spread, they survive the loss of any."""
     scope = group.first.scope
-    changed = {ObjectRef.of(o): o for o in with_changes([group.first.obj], changes)}[group.first.ref]
+    changed = {ObjectRef.of(o): o for o in apply_actions([group.first.obj], changes)}[group.first.ref]
     if scope.is_live:
         names: set[str] | None = domains_of(usable_nodes(scope, changed["spec"]["template"]["spec"]), ZONE)
     else:
@@ -172,11 +172,11 @@ def _can_survive(group: MemberGroup, changes: tuple[Change, ...]) -> bool:
     return len(names) > 1 and crowded_domain(group.application, even) is None
 
 
-def _fix(group: MemberGroup, title: str, rule: tuple[Change, ...]) -> Fix:
+def _fix(group: MemberGroup, title: str, rule: tuple[Edit, ...]) -> Fix:
     if not group.first.scope.is_live:
         volumes = ", or if its volume is already in another member's zone" if group.application.has_volumes else ""
         return Fix(
-            title, rule, caveat=f"a member stays Pending if nodes lack the label {ZONE}, if its zone is full{volumes}"
+            title, rule, risk=f"a member stays Pending if nodes lack the label {ZONE}, if its zone is full{volumes}"
         )
     caveat = "the members restart one by one; from then on one stays Pending while its zone is full or away"
-    return schedulable_fix(group, ZONE, Fix(title, rule, caveat=caveat))
+    return schedulable_fix(group, ZONE, Fix(title, rule, risk=caveat))

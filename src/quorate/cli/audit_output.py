@@ -10,14 +10,14 @@ from pathlib import Path
 
 import orjson
 
-from quorate.audit.finding import SEVERITIES, Severity
 from quorate.audit.report.check_texts import check_data, check_list, explanation
-from quorate.audit.report.commands import KubeconfigOptions
 from quorate.audit.report.report import Report
-from quorate.checks import Check
+from quorate.checks.check import Check
 from quorate.cli.inputs import Source
 from quorate.cli.output_format import as_unicode, print_data
 from quorate.errors import UsageError
+from quorate.model.command import KubeconfigOptions
+from quorate.model.finding import SEVERITIES, Severity
 
 SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
 """The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""

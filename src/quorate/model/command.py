@@ -171,6 +171,11 @@ def kubectl(*arguments: str, **options: Option) -> Command:
     return command("kubectl", *arguments, **options)
 
 
+def quorate(*arguments: str, **options: Option) -> Command:
+    """Return one of our own commands, as `command` does."""
+    return command("quorate", *arguments, **options)
+
+
 def get(*arguments: str, **options: Option) -> Command:
     """Return `kubectl get`."""
     return kubectl("get", *arguments, **options)

@@ -8,13 +8,13 @@ from dataclasses import KW_ONLY, dataclass, field
 from functools import cached_property
 from typing import Any, Literal, Protocol
 
-from quorate.audit.changes import ObjectRef
 from quorate.kube import api_resources
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Indexer, check_indexable
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event, about_of, parse_event
+from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.software.log_phrases import Phrase

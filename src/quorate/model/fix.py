@@ -8,15 +8,16 @@ that go down (disruption.py), and the requests that `--fix` sends.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache, reduce
-from typing import Any, Literal, assert_never
+from typing import Any, ClassVar, Literal, assert_never
 
 from quorate.kube import api_resources, go_yaml
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.patch import apply_patch, apply_plain_patch
 from quorate.kube.patch.difference import strategic_difference
+from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.command import Command
 
 Obj = dict[str, Any]
@@ -90,7 +91,7 @@ class Patch:
     revision: int | None = None
     grace_seconds: int = 30
     old: Obj | None = field(default=None, compare=False, repr=False)
-    new: Obj | None = field(default=None, compare=False, repr=False)
+    new: Obj = field(default_factory=dict, compare=False, repr=False)
     place: str = ""
 
     @classmethod
@@ -114,6 +115,15 @@ class Create:
     def of(cls, obj: Obj) -> "Create":
         """Return the creation of this object."""
         return cls(ObjectRef.of(obj), obj)
+
+    old: ClassVar[None] = None
+
+    @property
+    def new(self) -> Obj:
+        """Like a patch, it has the object before and after."""
+        return self.obj
+
+    body = new
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,6 +178,8 @@ class Manual:
 
 
 Action = Patch | Create | Delete | Evict | Wait | Manual
+Edit = Patch | Create
+"""An action that knows the whole object before and after, so that it can be written into manifests, too."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -221,6 +233,11 @@ class Fix:
         flat = (inner for step in self.steps for inner in (step.actions if isinstance(step, Chain) else (step,)))
         return tuple(step for step in flat if not isinstance(step, Command))
 
+    @property
+    def edits(self) -> tuple[Edit, ...]:
+        """Its new objects, and the patches that were made by `Patch.between`."""
+        return tuple(a for a in self.actions if isinstance(a, Create) or (isinstance(a, Patch) and a.new))
+
 
 def pod_template_path(kind: str) -> tuple[str, ...]:
     """Return the fields under which a workload has its pod template; none for a pod."""
@@ -254,6 +271,34 @@ def patch_container(workload: Obj, name: str, **fields: Any) -> Patch:
     names = [name] if name else [c["name"] for c in spec.get("containers") or ()] or [ALL_CONTAINERS]
     entries = [{"name": each, **fields} for each in names]
     return patch_pod_spec(ObjectRef.of(workload), **{"initContainers" if is_init else "containers": entries})
+
+
+def edit(obj: Obj, patch: Obj) -> Patch:
+    """Return the edit that a JSON merge patch makes: mappings merge, None removes a field, lists are replaced."""
+    return Patch.between(obj, apply_merge_patch(obj, patch))
+
+
+def edit_pod_spec(workload: Obj, patch: Obj) -> Patch:
+    """Return the edit that a JSON merge patch makes in the spec of the pod template."""
+    return edit(workload, {"spec": {"template": {"spec": patch}}})
+
+
+def edit_container(workload: Obj, name: str, patch: Obj) -> Patch:
+    """Return the edit that a JSON merge patch makes in a container of the pod template."""
+    containers = workload["spec"]["template"]["spec"]["containers"]
+    new = [apply_merge_patch(c, patch) if c.get("name") == name else c for c in containers]
+    return edit_pod_spec(workload, {"containers": new})
+
+
+def one_for_each_object(edits: Iterable[Edit]) -> tuple[Edit, ...]:
+    """Merge the edits of the same object: two commands for one pod template would restart its pods twice."""
+    merged: dict[ObjectRef, Edit] = {}
+    for later in edits:
+        if (first := merged.setdefault(later.ref, later)) is not later:
+            new = merge_three(first.new, later.old, later.new)
+            whole: Edit = Create.of(new) if first.old is None else Patch.between(first.old, new)
+            merged[later.ref] = replace(whole, place=first.place)
+    return tuple(merged.values())
 
 
 def set_env(workload: Obj, container: str, values: Mapping[str, str | None]) -> Patch:

@@ -2,9 +2,10 @@
 
 from dataclasses import replace
 
-from quorate.audit.report.commands import KubeconfigOptions, for_cluster
+from quorate.audit.report.commands import for_cluster
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.kube.clock import Instant
+from quorate.model.command import KubeconfigOptions
 from quorate.watch.workload import Problem
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3

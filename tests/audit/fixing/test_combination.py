@@ -6,8 +6,6 @@ from dataclasses import replace
 import pytest
 from tests.audit.auditing import example, manifests
 
-from quorate.audit.changes import Change, ObjectRef, merge_three, patched, patched_container
-from quorate.audit.finding import AuditProof, Finding, Fix, Severity
 from quorate.audit.fixing import regressions
 from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, Selection
 from quorate.audit.fixing.file_changes import why_without_file, with_fixes
@@ -15,7 +13,10 @@ from quorate.audit.fixing.summary import summary
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.drills.drill import drill_named
+from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding, Severity, Simulated
+from quorate.model.fix import Create, Edit, Fix, ObjectRef, edit, edit_container, merge_three
 from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.reader import evidence_of, manifests_in
 
@@ -25,9 +26,18 @@ Rules = Callable[[Obj], Iterator[tuple[str, Severity, Obj | None]]]
 """(spec) -> (check, severity, the patch of the spec that fixes it)."""
 
 
-def finding(check: str, *changes: Change, severity: Severity = "error") -> Finding:
-    proof = AuditProof("played", "", fix_helps=True)
-    return Finding(check, DB, "spec", "wrong", (), proof, Fix("correct it", changes), severity=severity)
+def finding(check: str, *changes: Edit, severity: Severity = "error") -> Finding:
+    proof = Simulated("", fix_helps=True)
+    return Finding(
+        check=check,
+        subject=DB,
+        field="spec",
+        message="wrong",
+        evidence=(),
+        proof=proof,
+        fix=Fix("correct it", changes),
+        severity=severity,
+    )
 
 
 def combined(
@@ -38,9 +48,7 @@ def combined(
         obj = given.manifests[0].obj
         findings = (
             finding(
-                check,
-                *([replace(patched(obj, {"spec": patch}), place="db.yaml:1")] if patch else []),
-                severity=severity,
+                check, *([replace(edit(obj, {"spec": patch}), place="db.yaml:1")] if patch else []), severity=severity
             )
             for check, severity, patch in rules(obj["spec"])
         )
@@ -118,7 +126,7 @@ def test_a_fix_of_an_immutable_field_says_so() -> None:
     combination = combined(zeros)
     fixed = replace(
         combination.fixed[0],
-        fix=Fix("rename it", (Change(None, {"kind": "StatefulSet"}),), caveat="it costs", immutable="spec.serviceName"),
+        fix=Fix("rename it", (Create.of({"kind": "StatefulSet"}),), risk="it costs", immutable="spec.serviceName"),
     )
     text = summary(replace(combination, fixed=(fixed,)), is_written=False, width=200)
     assert all(part in text for part in ("would fix", "it costs", "spec.serviceName is immutable", "docs/resize.md"))
@@ -128,7 +136,7 @@ def test_objects_of_one_name_in_a_list_are_told_apart() -> None:
     item = "- {apiVersion: v1, kind: Service, metadata: {name: db%s}, spec: {a: 0}}\n"
     text = "kind: List\nitems:\n" + item % ", namespace: prod" + item % ""
     given = evidence_of(manifests_in(text, "db.yaml"), "db.yaml")
-    change = replace(patched(given.manifests[1].obj, {"spec": {"a": 1}}), place="db.yaml:1")
+    change = replace(edit(given.manifests[1].obj, {"spec": {"a": 1}}), place="db.yaml:1")
     fixed = with_fixes({"db.yaml": text}, given, [finding("a", change)])["db.yaml"]
     assert [m.obj["spec"]["a"] for m in manifests_in(fixed)] == [0, 1]
 
@@ -151,15 +159,15 @@ def test_two_changes_of_one_claim_template_make_no_second_one() -> None:
 )
 def test_what_has_no_file_is_named_with_what_to_use_instead(kind: str, place: str, advice: str) -> None:
     given = replace(manifests([]), kind=kind)
-    reason = why_without_file(finding("a", Change(None, {}, place)), given)
+    reason = why_without_file(finding("a", Create(ObjectRef("Service", "", "a"), {}, place)), given)
     assert reason.startswith("service/db ") and advice in reason
 
 
 def test_the_drills_show_a_change_that_does_harm(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(regressions, "default_drills", lambda: [drill_named("rolling-update")])
     (etcd,) = example("budget-missing")
-    without_probe = patched_container(etcd, "etcd", {"readinessProbe": None}).new
-    invalid = patched(etcd, {"spec": {"podManagementPolicy": "None"}}).new
+    without_probe = edit_container(etcd, "etcd", {"readinessProbe": None}).new
+    invalid = apply_merge_patch(etcd, {"spec": {"podManagementPolicy": "None"}})
 
     def worse(before: Obj, after: Obj) -> str:
         return regressions.worse_drill(manifests([before]), manifests([after]), WorldSimulator, map)

@@ -3,6 +3,7 @@
 import os
 import shutil
 import subprocess
+from dataclasses import replace
 from textwrap import indent
 from typing import Any
 
@@ -10,12 +11,13 @@ import pytest
 from tests.audit import auditing
 from tests.audit.results import budget, finding, result, stateful_set
 
-from quorate.audit.changes import Change, patched, patched_container
-from quorate.audit.finding import Fix
-from quorate.audit.report.commands import KubeconfigOptions, for_cluster, kubectl_command
+from quorate.audit.report.commands import for_cluster
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
+from quorate.model.command import KubeconfigOptions
+from quorate.model.fix import Create, Fix, edit, edit_container
+from quorate.model.kubectl import command_for
 from quorate.simulator.runtime.plan import Obj
 from quorate.testing import Cluster
 
@@ -25,7 +27,7 @@ ARGO = {"annotations": {"argocd.argoproj.io/tracking-id": "db"}}
 
 
 def in_cluster(obj: Obj, patch: Obj, **fields: Any) -> str:
-    found = finding(place="", fix=Fix("change it", (patched(obj, patch),), **fields))
+    found = finding(place="", fix=Fix("change it", (edit(obj, patch),), **fields))
     writers = writers_of([found], auditing.cluster([obj]))
     return as_text(found, Report(result(found, kind="cluster"), writers=writers, kubeconfig=EU))
 
@@ -35,8 +37,8 @@ def test_the_commands_work_as_they_are_printed(cluster: Cluster) -> None:
     obj, script = stateful_set(namespace="default"), "echo 'it\\n' \"$HOME\"\n\ntrue\n"
     cluster.apply([obj])
     probe = {"readinessProbe": {"exec": {"command": ["sh", "-c", script]}}}
-    changes = (Change(None, budget(namespace="default")), patched_container(obj, "main", probe))
-    pasted = "\n".join(indent(kubectl_command(change, KubeconfigOptions()), "     ") for change in changes)
+    changes = (Create.of(budget(namespace="default")), edit_container(obj, "main", probe))
+    pasted = "\n".join(indent(str(command_for(change, as_yaml=True)), "     ") for change in changes)
     subprocess.run(["sh", "-ec", pasted], env={**os.environ, **cluster.env}, check=True, capture_output=True)
     after = cluster.get("statefulset/db")
     assert after is not None and cluster.get("poddisruptionbudget/db") is not None
@@ -46,16 +48,14 @@ def test_the_commands_work_as_they_are_printed(cluster: Cluster) -> None:
 
 def test_a_command_names_namespace_and_context_and_says_that_it_restarts_pods() -> None:
     assert in_cluster(stateful_set(), {"spec": {"replicas": 5}}).endswith(
-        """helps)\nkubectl --context eu patch statefulset/db -n prod -p '{"spec":{"replicas":5}}'"""
+        "helps)\nkubectl --context eu scale statefulset/db -n prod --replicas=5"
     )
     assert "restarts its pods" in in_cluster(stateful_set(), {"spec": {"template": {"spec": {"hostname": "a"}}}})
 
 
 def test_an_object_is_changed_by_one_command() -> None:
-    obj, own = stateful_set(), "kubectl scale statefulset db -n prod --replicas 5"
-    assert in_cluster(obj, {"spec": {"replicas": 5}}, commands=(own,)).count("kubectl") == 1
-    assert in_cluster(obj, {"spec": {"replicas": 5}}, commands=(own.replace("db", "db-2"),)).count("kubectl") == 2
-    changes = (patched(obj, {"spec": {"replicas": 5}}), patched(obj, {"spec": {"minReadySeconds": 9}}))
+    obj = stateful_set()
+    changes = (edit(obj, {"spec": {"replicas": 5}}), edit(obj, {"spec": {"minReadySeconds": 9}}))
     found = finding(fix=Fix("change it", changes))
     assert as_text(found, Report(result(found, kind="dump"))).endswith(
         """'{"spec":{"replicas":5,"minReadySeconds":9}}'"""
@@ -69,8 +69,8 @@ def test_a_custom_resource_gets_a_merge_patch() -> None:
         "metadata": {"name": "daily"},
         "spec": {"paused": True, "a": 1},
     }
-    assert kubectl_command(patched(obj, {"spec": {"paused": None}}), KubeconfigOptions()) == (
-        """kubectl patch schedules.velero.io/daily --type=merge -p '{"spec":{"paused":null}}'"""
+    assert str(command_for(edit(obj, {"spec": {"paused": None}}))) == (
+        """kubectl patch schedule.velero.io/daily --type=merge -p '{"spec":{"paused":null}}'"""
     )
 
 
@@ -83,8 +83,7 @@ def test_a_custom_resource_gets_a_merge_patch() -> None:
     ],
 )
 def test_what_others_write_is_changed_at_its_source(metadata: Obj, source: str) -> None:
-    commands = ("kubectl scale statefulset/db -n prod --replicas 5",)
-    text = in_cluster(stateful_set(**metadata), {"spec": {"replicas": 5}}, commands=commands)
+    text = in_cluster(stateful_set(**metadata), {"spec": {"replicas": 5}})
     assert source in text and "spec: {replicas: 5}" in text and " patch " not in text and " scale " not in text
 
 
@@ -107,8 +106,8 @@ def test_an_immutable_field_points_to_resize_if_that_can_change_it() -> None:
 
 @pytest.mark.parametrize("place", ["prod (kustomize):40", "<stdin>:40", "db/templates/set.yaml"])
 def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> None:
-    change = patched(stateful_set(), {"spec": {"replicas": 5}})
-    found = finding(place=place, fix=Fix("change it", (Change(change.old, change.new, place),)))
+    change = edit(stateful_set(), {"spec": {"replicas": 5}})
+    found = finding(place=place, fix=Fix("change it", (replace(change, place=place),)))
     text = as_text(found, Report(result(found)))
     assert "In statefulset/db" in text and "40" not in text
 

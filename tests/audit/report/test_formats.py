@@ -7,7 +7,6 @@ from xml.etree.ElementTree import fromstring
 import pytest
 from tests.audit.results import CHECK, OTHER, finding, result
 
-from quorate.audit.finding import Fix, Severity, Undecided
 from quorate.audit.report.data import report_data
 from quorate.audit.report.junit import junit
 from quorate.audit.report.markdown import markdown
@@ -16,8 +15,14 @@ from quorate.audit.report.report import Report
 from quorate.audit.report.sarif import sarif
 from quorate.audit.report.terminal import terminal_text
 from quorate.audit.result import Ignored
+from quorate.model.command import kubectl
+from quorate.model.finding import Severity, undecided
+from quorate.model.fix import Fix
 
-UNDECIDED = tuple(Undecided(OTHER, n, "nodes: forbidden", "kubectl auth can-i list nodes") for n in ("a", "b"))
+UNDECIDED = tuple(
+    undecided(n, "nodes: forbidden", Fix("", (kubectl("auth", "can-i", "list", "nodes"),)), check=OTHER)
+    for n in ("a", "b")
+)
 MIXED = result(
     finding(),
     finding("logs", severity="warning"),
@@ -74,7 +79,7 @@ def test_many_findings_have_a_line_each_and_one_fix_for_each_check() -> None:
 
 def test_reasons_that_differ_in_numbers_are_shown_once() -> None:
     reasons = ("1 volume of node-2", "3 volumes of node-7", "forbidden")
-    text = terminal_text(Report(result(undecided=tuple(Undecided(CHECK, "a", r) for r in reasons))), None).plain
+    text = terminal_text(Report(result(undecided=tuple(undecided("a", r, check=CHECK) for r in reasons))), None).plain
     assert [line for line in text.splitlines() if line[:1] == "-"] == [f"- {reasons[0]} (and 1 like it)", "- forbidden"]
 
 
@@ -134,7 +139,7 @@ def test_each_result_of_sarif_has_a_place_in_the_repository(place: str, uri: str
 
 def test_text_of_manifests_becomes_no_markup() -> None:
     text = "<img src=x>|\x1b[2J @team"
-    report = Report(result(finding(text, message=text, fix=Fix(text, commands=("```",), caveat=text)), source=text))
+    report = Report(result(finding(text, message=text, fix=Fix(text, ("```",), risk=text)), source=text))
     assert "<img" not in html(report) and "http" not in html(report).replace("http-equiv", "")
     assert "<img" not in markdown(report) and "@team" not in markdown(report) and "````sh" in markdown(report)
     assert "\x1b" not in terminal_text(report, 80).plain and fromstring(junit(report)).get("failures") == "1"
@@ -158,12 +163,15 @@ def test_warnings_that_say_the_same_of_a_cluster_share_a_row() -> None:
 
 def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> None:
     undecided = [
-        Undecided(f"check-{i}", n, "pods: not in the dump", f"kubectl get pods -n {n} -o yaml")
+        undecided(
+            n, "pods: not in the dump", Fix("", (kubectl("auth", "can-i", "list", "pods", n=n),)), check=f"check-{i}"
+        )
         for n in "ab"
         for i in range(9)
     ]
     undecided += [
-        Undecided(CHECK, "a", f"the operator of {owner} may take backups") for owner in ("Kafka/bus", "Cluster/pg")
+        undecided("a", f"the operator of {owner} may take backups", check=CHECK)
+        for owner in ("Kafka/bus", "Cluster/pg")
     ]
     text = terminal_text(Report(result(undecided=tuple(undecided))), None).plain
     assert "9 checks, for namespace a and namespace b\n    kubectl get pods -A -o yaml" in text

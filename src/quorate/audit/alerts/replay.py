@@ -4,10 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.audit.alerts.rules import RULES
-from quorate.audit.finding import AuditProof
-from quorate.audit.scope import Scope
+from quorate.audit.scope import Scope, rehearse_command
 from quorate.audit.trial import Trial, built_in_drill
 from quorate.drills.ports import RehearsalError
+from quorate.model.command import Command, Syntax, get
+from quorate.model.finding import Observed, Proof, Simulated, refuted
 from quorate.model.wording import short_duration
 from quorate.monitoring.alerting import rule_groups, rules
 from quorate.monitoring.promql import selectors
@@ -17,6 +18,9 @@ from quorate.simulator.runtime.plan import Obj
 DRILL = "registry-down"
 """It lasts longer than the 15 minutes that the usual rules wait, and no node fails in it."""
 SITUATION = "a member is away for 18m"
+
+
+RULE_FILE = Syntax('"$RULE_FILE"')
 
 
 def firing_alerts(trial: Trial, groups: Sequence[Obj]) -> list[Alert]:
@@ -38,13 +42,12 @@ def _is_replayed(rule: Obj) -> bool:
         return False
 
 
-def replay_command(scope: Scope, file: str = '"$RULE_FILE"') -> str:
-    """Return the command that plays the drill against the PrometheusRules of a cluster, else against a file."""
-    source = f"--from-cluster -n {scope.namespace}" if scope.is_live else scope.evidence.source
-    rehearse = f"quorate rehearse {source} --drill {DRILL} --no-fixes --alerts"
+def replay_command(scope: Scope, file: str = RULE_FILE) -> Command:
+    """Return the command that simulates the drill against the PrometheusRules of a cluster, else against a file."""
+    rehearse = rehearse_command(scope, "--drill", DRILL, "--no-fixes", "--alerts")
     if scope.is_live and scope.evidence.list(RULES):
-        return f"kubectl get prometheusrules -A -o yaml | {rehearse} -"
-    return f"{rehearse} {file}"
+        return get("prometheusrules", A=True, o="yaml") | rehearse.followed_by("-")
+    return rehearse.followed_by(file)
 
 
 def fires(alert: Alert) -> str:
@@ -53,20 +56,18 @@ def fires(alert: Alert) -> str:
 
 @dataclass(frozen=True, slots=True)
 class AlertReplay:
-    """A Play: the finding matters if none of these rules fires. `observed` is the proof if that cannot be played."""
+    """A Simulation: the finding matters if none of these rules fires. `observed` is the proof if that cannot be played."""
 
     groups: tuple[Obj, ...]
-    observed: AuditProof
+    observed: Observed
 
-    def __call__(self, trial: Trial) -> AuditProof:
+    def __call__(self, trial: Trial) -> Proof:
         try:
             if before := firing_alerts(trial, self.groups):
-                return AuditProof("refuted", f"{SITUATION}, and {fires(before[0])}", DRILL)
+                return refuted(f"{SITUATION}, and {fires(before[0])}", DRILL)
             after = firing_alerts(trial, rule_groups(rules())["groups"])
         except RehearsalError:
             return self.observed
         if not after:
             return self.observed
-        return AuditProof(
-            "played", f"{SITUATION}, and no alert fires", DRILL, "no alert", fires(after[0]), fix_helps=True
-        )
+        return Simulated(f"{SITUATION}, and no alert fires", DRILL, "no alert", fires(after[0]), fix_helps=True)

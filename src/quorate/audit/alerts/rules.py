@@ -6,11 +6,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import Undecided
 from quorate.audit.monitoring import Delivery, delivery, matcher_holds
 from quorate.audit.scope import Scope
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.finding import Finding, undecided
+from quorate.model.fix import Fix, ObjectRef
 from quorate.monitoring.promql import Selector, selectors
 from quorate.rehearse.alerts.report import QUIET_SEVERITIES
 from quorate.simulator.runtime.plan import Obj
@@ -115,11 +115,11 @@ def _unknown(scope: Scope) -> str:
     return "" if evidence.list(RULES) else "no PrometheusRule was found, and no Prometheus was asked for its rules"
 
 
-def unread_rules(check: str, scope: Scope) -> Iterator[Undecided]:
+def unread_rules(scope: Scope) -> Iterator[Finding]:
     """Yield that the rules are not known, the same for all namespaces; for manifests only if Prometheus was asked."""
     reason, was_asked = loaded_rules(scope).unknown, bool(scope.evidence.monitoring.rules_error)
     if reason and (scope.is_live or was_asked):
-        yield Undecided(check, "", reason, "" if was_asked else "add --prometheus URL")
+        yield undecided("", reason, Fix("" if was_asked else "add --prometheus URL"))
 
 
 def _reads(rule: Obj, recorded: Mapping[str, Sequence[Obj]], seen: set[str]) -> Iterator[Selector]:

@@ -6,6 +6,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.status import newest_backup
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import DAY, Duration
+from quorate.model.command import Command, quorate
 from quorate.model.events import instant
 from quorate.monitoring.restore_drills import HISTORY, newest_results
 
@@ -54,9 +55,9 @@ def can_be_drilled(workload: AuditedWorkload) -> bool:
     return backup is not None and backup.kind in ("VolumeSnapshot", "Velero") and workload.is_stateful_set
 
 
-def drill_command(workload: AuditedWorkload) -> str:
-    return f"quorate drill restore {workload.ref.label} -n {workload.scope.namespace}"
+def drill_command(workload: AuditedWorkload) -> Command:
+    return quorate("drill", "restore", workload.ref.argument, n=workload.ref.namespace)
 
 
-def list_command(workload: AuditedWorkload) -> str:
-    return f"quorate drill restore --list -n {workload.scope.namespace}"
+def list_command(workload: AuditedWorkload) -> Command:
+    return quorate("drill", "restore", list=True, n=workload.ref.namespace)

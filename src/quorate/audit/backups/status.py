@@ -8,14 +8,16 @@ from typing import Literal
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.sources import SCHEDULES, Backup, BackupSchedule, backups_of, schedules_of
 from quorate.audit.backups.tools import other_tool
-from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
-from quorate.audit.finding import Undecided
+from quorate.audit.complete_dump import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.audit.member_volumes import member_volumes
 from quorate.audit.resources import CRON_JOBS
 from quorate.change.velero import BACKUPS
 from quorate.kube import cron
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import DAY, HOUR, Duration, Instant
+from quorate.model.command import Command, kubectl, quorate
+from quorate.model.finding import NO_FIX, Finding, undecided
+from quorate.model.fix import Fix
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
@@ -43,7 +45,7 @@ class BackupStatus:
     age: Duration | None = None
     schedules: tuple[BackupSchedule, ...] = ()
     reason: str = ""
-    advice: str = ""
+    advice: Fix = NO_FIX
 
     @property
     def text(self) -> str:
@@ -61,21 +63,19 @@ def newest_backup(workload: AuditedWorkload) -> BackupStatus:
     return workload.scope.cached(f"backup of {first.ref}", lambda: _status(first))
 
 
-def unknown_backup(check: str, workload: AuditedWorkload) -> Undecided:
+def unknown_backup(workload: AuditedWorkload) -> Finding:
     """Return that a check could not tell: of the workload if another tool may back it up, else of its whole namespace."""
     status = newest_backup(workload)
     is_its_own = (status.reason, status.advice) == other_tool(workload)
-    return Undecided(
-        check, workload.scope.namespace, status.reason, status.advice, workload.ref if is_its_own else None
-    )
+    return undecided(workload.ref if is_its_own else workload.ref.namespace, status.reason, status.advice)
 
 
-def snapshot_command(workload: AuditedWorkload) -> str:
-    """Return the command that takes VolumeSnapshots of its application's claims; "" if some cannot have one."""
+def snapshot_command(workload: AuditedWorkload) -> Command | None:
+    """Return the command that takes VolumeSnapshots of its application's claims; None if some cannot have one."""
     volumes = member_volumes(workload)
     if not volumes or not all(v.snapshot_classes for v in volumes):
-        return ""
-    return f"quorate claims backup {' '.join(v.name for v in volumes)} -n {workload.scope.namespace}"
+        return None
+    return quorate("claims", "backup", *(v.name for v in volumes), n=workload.ref.namespace)
 
 
 def _status(workload: AuditedWorkload) -> BackupStatus:
@@ -85,7 +85,7 @@ def _status(workload: AuditedWorkload) -> BackupStatus:
     if not scope.is_live:
         if active:
             return BackupStatus("scheduled", schedules=schedules)
-        reason, advice = other_tool(workload) or ("manifests do not show backups", "")
+        reason, advice = other_tool(workload) or ("manifests do not show backups", NO_FIX)
         return BackupStatus("unknown", None, None, schedules, reason, advice)
     backups = list(backups_of(workload, schedules))
     newest = max(backups, key=lambda b: b.taken, default=None)
@@ -109,7 +109,7 @@ def _deadlines(since: Instant, schedules: list[BackupSchedule]) -> Iterator[Inst
                 yield second + HOUR
 
 
-def unread_sources(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
+def unread_sources(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
     """Yield (reason, advice) for each resource that could show a backup and was not read."""
     scope, evidence = workload.scope, workload.scope.evidence
     # A dump with Velero's Backups shows enough without the Schedules.
@@ -118,12 +118,11 @@ def unread_sources(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
         is_velero = resource in (BACKUPS, SCHEDULES)
         is_read = evidence.was_read(resource) if is_velero else scope.was_read(resource)
         message = next((u.message for u in evidence.unread if u.resource == resource), "not read")
-        where = "-A" if is_velero else f"-n {scope.namespace}"
         is_undefined = resource != CRON_JOBS and evidence.list(CRDS) and not evidence.get(CRDS, "", resource)
         if is_read or is_undefined or message == "not served":
             continue
         if scope.evidence.kind == "dump":
-            yield f"{resource}: {NOT_IN_DUMP}", DUMP_COMMAND
+            yield f"{resource}: {NOT_IN_DUMP}", DUMP_AGAIN
         else:
-            advice = f"kubectl auth can-i list {resource} {where}" if message == "forbidden" else ""
-            yield f"{resource}: {message}", advice
+            can_i = kubectl("auth", "can-i", "list", resource, A=is_velero, n=not is_velero and scope.namespace)
+            yield f"{resource}: {message}", Fix("", (can_i,) if message == "forbidden" else ())

@@ -4,13 +4,15 @@ import re
 from collections.abc import Iterator
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import ObjectRef
 from quorate.audit.cron_jobs import pod_template
 from quorate.audit.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
 from quorate.kube.claims import storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, grep, kubectl
+from quorate.model.finding import NO_FIX
+from quorate.model.fix import Fix, ObjectRef
 from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.nodes.csi.snapshotter import names as snapshots
 from quorate.simulator.runtime.plan import Obj
@@ -73,34 +75,40 @@ def _find_backup_jobs(scope: Scope) -> Iterator[tuple[Obj, str]]:
             yield job, text
 
 
-def other_tool(workload: AuditedWorkload) -> tuple[str, str] | None:
+def other_tool(workload: AuditedWorkload) -> tuple[str, Fix] | None:
     """Return (why a backup may exist that no object shows, the command that would tell); None if nothing suggests one."""
     return next((sign for peer in workload.peers for sign in _signs(peer)), None)
 
 
-def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, str]]:
-    scope, where = workload.scope, f"-n {workload.scope.namespace}"
+def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
+    scope = workload.scope
     if workload.operator:
-        yield f"the operator of {workload.operator} may take backups", "kubectl api-resources | grep -i backup"
+        yield (
+            f"the operator of {workload.operator} may take backups",
+            Fix("", (kubectl("api-resources") | grep("backup", i=True),)),
+        )
     for container in (*workload.pod_spec["containers"][1:], *(workload.pod_spec.get("initContainers") or ())):
         runs_beside = container in workload.pod_spec["containers"] or container.get("restartPolicy") == "Always"
         if runs_beside and SIDECAR.search(f"{container.get('name')} {image_name(container)}"):
             name = container.get("name")
-            yield f"its container {name} may take backups", f"kubectl logs {workload.ref.label} -c {name} {where}"
+            yield (
+                f"its container {name} may take backups",
+                Fix("", (kubectl("logs", workload.ref.argument, c=name, n=scope.namespace),)),
+            )
     application = workload.application
     if application is not None and (found := application.recognised.configuration.find(ARCHIVES, own=True)):
-        yield f"it may send its data elsewhere itself: see {found[1]}", ""
+        yield f"it may send its data elsewhere itself: see {found[1]}", NO_FIX
     claims = [c for names in member_claims(workload) for name in names if (c := scope.get(CLAIMS, name)) is not None]
     classes = [c for name in sorted(set(map(storage_class_name, claims))) if (c := scope.get(CLASSES, name))]
     for obj in (workload.obj, workload.obj["spec"]["template"], *claims, *classes, *scope.list(snapshots.CLASSES)):
         meta = obj.get("metadata") or {}
         keys = (*(meta.get("labels") or ()), *(meta.get("annotations") or ()), *(obj.get("parameters") or ()))
         for key in (k for k in keys if MARK.search(k.lower()) and "velero.io" not in k and "quorate.dev" not in k):
-            yield f"{key} is the mark of a backup tool whose backups are not read", ""
+            yield f"{key} is the mark of a backup tool whose backups are not read", NO_FIX
     yield from scope.cached(f"backup tools of {scope.namespace}", lambda: list(_signs_beside(scope)))
 
 
-def _signs_beside(scope: Scope) -> Iterator[tuple[str, str]]:
+def _signs_beside(scope: Scope) -> Iterator[tuple[str, Fix]]:
     """Yield the signs that are the same for all workloads of a namespace."""
     assigned = {id(job) for workload in scope.workloads for job in backup_jobs_of(workload)}
     jobs = [
@@ -109,4 +117,4 @@ def _signs_beside(scope: Scope) -> Iterator[tuple[str, str]]:
     deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
     tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {d['metadata']['name']}")]
     for ref in map(ObjectRef.of, (*jobs, *tools)):
-        yield f"{ref} may take backups, but does not say of what", f"kubectl describe {ref.label} -n {ref.namespace}"
+        yield f"{ref} may take backups, but does not say of what", Fix("", (describe(ref.argument, n=ref.namespace),))

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from shlex import quote
 
 from quorate.audit.audited_workload import AuditedWorkload
+from quorate.audit.backups.restore_drills import drill_command
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.checklist.ticking import unread
 from quorate.audit.member_volumes import own_volumes
@@ -19,6 +19,7 @@ from quorate.kube import selectors
 from quorate.kube.ages import human_duration
 from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.model.application import who_must_serve
+from quorate.model.command import Command, describe, get, grep, kubectl, quorate
 from quorate.model.evidence import Evidence
 from quorate.model.pod_state import Stage
 
@@ -40,8 +41,8 @@ class DiagnosedWorkload:
         return [d for d in self.diagnoses if d.verdict in ("problem", "unknown")]
 
     @property
-    def where(self) -> str:
-        return f"-n {self.workload.ref.namespace}"
+    def namespace(self) -> str:
+        return self.workload.ref.namespace
 
 
 def incident_checklist(given: Evidence) -> Checklist:
@@ -50,7 +51,7 @@ def incident_checklist(given: Evidence) -> Checklist:
     troubled = [p for p in everyone if p.problems]
     items = (
         ChecklistItem(
-            id, title, in_order([replace(e, object=p.workload.ref) for p in troubled or everyone for e in fill(p)])
+            id, title, in_order([replace(e, subject=p.workload.ref) for p in troubled or everyone for e in fill(p)])
         )
         for id, title, fill in ITEMS
     )
@@ -106,8 +107,8 @@ def volumes(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     unbound = [v.name for v in own.values() if v.claim is not None and not v.is_bound]
     if unbound:
         commands = (
-            f"kubectl describe pvc {' '.join(unbound)} {diagnosed.where}",
-            "kubectl get pods -A -o wide | grep -i csi",
+            describe("pvc", *unbound, n=diagnosed.namespace),
+            get("pods", A=True, o="wide") | grep("csi", i=True),
         )
         yield ItemEntry(
             "needs a person", f"not bound: {', '.join(unbound)}; read the log of the driver's provisioner", commands
@@ -119,8 +120,8 @@ def volumes(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         ]
         facts = "".join(f"; {_attachment(attachment)}" for attachment in found)
         commands = (
-            f"kubectl get volumeattachments | grep -F {' '.join(f'-e {name}' for name in sorted(filter(None, names)))}",
-            f"kubectl get pods -A -o wide --field-selector spec.nodeName={pod.node} | grep -i csi",
+            get("volumeattachments") | grep(*sorted(filter(None, names)), F=True),
+            get("pods", A=True, o="wide", field_selector=f"spec.nodeName={pod.node}") | grep("csi", i=True),
         )
         if any(names):
             text = f"{pod.name} ({pod.stage}) may be held up by its volume on {pod.node}{facts}; read the logs of the driver"
@@ -173,10 +174,10 @@ def _leader(diagnosed: DiagnosedWorkload, serving: set[str]) -> ItemEntry:
         if leaders and len(leaders) < len(members):
             doubt = "which is not ready" if len(leaders) == 1 else "all at the same time"
             return ItemEntry("needs a person", f"{' and '.join(leaders)} should lead, {by}, {doubt}: ask the software")
-    selector = quote(selectors.text(workload.obj["spec"]["selector"]))
-    command = (
-        f"kubectl logs {diagnosed.where} -l {selector} --prefix --tail=500 | grep -iE 'leader|primary|master' | tail"
+    lines = kubectl(
+        "logs", n=diagnosed.namespace, l=selectors.text(workload.obj["spec"]["selector"]), prefix=True, tail=500
     )
+    command = lines | grep("leader|primary|master", i=True, E=True) | Command(("tail",))
     return ItemEntry("needs a person", "no label or lock says who leads: ask the software, or its logs", (command,))
 
 
@@ -186,15 +187,17 @@ def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         yield ItemEntry("does not apply", "there is nothing to recover from")
         return
     for diagnosis in diagnosed.problems:
-        command, cause = f"quorate diagnose {diagnosis.label.lower()} {diagnosed.where} -v", diagnosis.first
+        command, cause = quorate("diagnose", diagnosis.label.lower(), n=diagnosed.namespace, v=True), diagnosis.first
         if cause is None:
-            yield ItemEntry("needs a person", "no cause was found", (*diagnosis.next_steps, command))
+            yield ItemEntry(
+                "needs a person", "no cause was found", (*map(Command.from_template, diagnosis.next_steps), command)
+            )
             continue
         risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
         text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.summary}{risk}"
-        yield ItemEntry("needs a person", text, (*cause.advice.commands, command))
+        yield ItemEntry("needs a person", text, (*map(Command.from_template, cause.advice.commands), command))
     if workload.keeps_data and workload.is_stateful_set:
-        command = f"quorate drill restore {workload.ref.label} {diagnosed.where} --keep"
+        command = drill_command(workload).followed_by("--keep")
         yield ItemEntry(
             "needs a person",
             "if it does not recover: escalate, and restore the newest backup beside it first",

@@ -3,7 +3,8 @@
 from dataclasses import dataclass
 from typing import Literal
 
-from quorate.audit.changes import ObjectRef
+from quorate.model.command import Command
+from quorate.model.fix import ObjectRef
 
 ItemState = Literal["not done", "could not tell", "needs a person", "done", "does not apply"]
 STATES: tuple[ItemState, ...] = ("not done", "could not tell", "needs a person", "done", "does not apply")
@@ -16,14 +17,14 @@ class ItemEntry:
 
     text       the evidence, or what is missing
     commands   that do what is missing, or would tell
-    object     None: the whole namespace
+    subject    None: the whole namespace
     check      the id of the check that has found it; "" for other evidence
     """
 
     state: ItemState
     text: str
-    commands: tuple[str, ...] = ()
-    object: ObjectRef | None = None
+    commands: tuple[Command, ...] = ()
+    subject: ObjectRef | None = None
     check: str = ""
 
 

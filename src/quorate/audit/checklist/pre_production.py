@@ -10,11 +10,13 @@ from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
 from quorate.audit.member_volumes import MemberVolume, member_volumes
 from quorate.audit.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
-from quorate.audit.scope import Scope
+from quorate.audit.scope import Scope, diagnose_command
 from quorate.audit.trial import Simulator
 from quorate.change.view import is_growing
 from quorate.kube.claims import storage_class_name
 from quorate.kube.pod import is_ready
+from quorate.model.command import Syntax, quorate
+from quorate.model.kubectl import commands_for
 from quorate.simulator.nodes.csi.snapshotter import names as snapshots
 
 NO_VOLUMES = ItemEntry("does not apply", "it has no claims")
@@ -22,15 +24,13 @@ RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")
 
 
 def storage_class(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
-    volumes, where = member_volumes(workload), f"-n {workload.ref.namespace}"
+    volumes = member_volumes(workload)
     if not volumes:
         yield NO_VOLUMES
     elif unknown := unread(workload, CLAIMS):
         yield unknown
     elif unbound := [v.name for v in volumes if not v.is_bound]:
-        yield ItemEntry(
-            "not done", f"not bound: {', '.join(unbound)}", (f"quorate diagnose {workload.ref.label} {where}",)
-        )
+        yield ItemEntry("not done", f"not bound: {', '.join(unbound)}", (diagnose_command(workload.ref),))
     else:
         classes = " and ".join(sorted({f"class {v.class_name}" if v.class_name else "no class" for v in volumes}))
         yield ItemEntry("done", f"its claims are bound ({len(volumes)} of {len(volumes)}), with {classes}")
@@ -60,7 +60,7 @@ def _snapshots(scope: Scope, volume: MemberVolume) -> ItemEntry:
         claim = scope.get(CLAIMS, snapshots.source_claim(ready))
         if claim is not None and storage_class_name(claim) == volume.class_name:
             return ItemEntry("done", f"{volume.driver} has taken VolumeSnapshot {ready['metadata']['name']}")
-    command = f"quorate claims backup {volume.name} -n {scope.namespace}"
+    command = quorate("claims", "backup", volume.name, n=scope.namespace)
     return ItemEntry(
         "needs a person", f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", (command,)
     )
@@ -76,7 +76,7 @@ def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
     for claim in (c for c in scope.list(CLAIMS) if storage_class_name(c) == name and not is_growing(c)):
         if (claim.get("status") or {}).get("allocatedResources") or scope.evidence.events_of(claim, *RESIZED):
             return ItemEntry("done", f"claim {claim['metadata']['name']} of class {name} has grown")
-    command = f'quorate resize {workload.ref.label} -n {scope.namespace} --storage "$SIZE"'
+    command = quorate("resize", workload.ref.argument, n=scope.namespace).followed_by("--storage", Syntax('"$SIZE"'))
     text = f"class {name} allows expansion; enlarge a volume once, to $SIZE (it cannot shrink again)"
     return ItemEntry("needs a person", text, (command,) if _is_plain_set(workload) else ())
 
@@ -99,12 +99,12 @@ def _names_of(workload: AuditedWorkload) -> ItemEntry:
     service, name = workload.governing_service, workload.obj["spec"].get("serviceName")
     if service is None:
         return ItemEntry(
-            "not done", f"there is no Service {name}" if name else f"{workload.ref.label} has no serviceName"
+            "not done", f"there is no Service {name}" if name else f"{workload.ref.argument} has no serviceName"
         )
     if service["spec"].get("clusterIP") != "None":
         return ItemEntry("not done", f"Service {name} is not headless")
     if service not in workload.services:
-        return ItemEntry("not done", f"Service {name} does not select the pods of {workload.ref.label}")
+        return ItemEntry("not done", f"Service {name} does not select the pods of {workload.ref.argument}")
     if not workload.scope.is_live:
         return ItemEntry(
             "could not tell", f"Service {name} is headless and selects its pods; only a cluster shows their names"
@@ -112,7 +112,7 @@ def _names_of(workload: AuditedWorkload) -> ItemEntry:
     with_address = [p for p in workload.pods if (p.get("status") or {}).get("podIP")]
     published = [p for p in with_address if is_ready(p) or service["spec"].get("publishNotReadyAddresses")]
     if len(published) < workload.replicas:
-        command = f"quorate diagnose {workload.ref.label} -n {workload.ref.namespace}"
+        command = diagnose_command(workload.ref)
         return ItemEntry(
             "not done",
             f"only {len(published)} of {workload.replicas} members have a name, as the others are not ready",
@@ -127,7 +127,7 @@ def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     """No object shows that a dashboard has the right figures."""
     names = sorted({alert.name for alert in covering_alerts(workload)})
     seen = f"{names[0]} reads its metrics; " if names else ""
-    command = f"quorate watch indicators -n {workload.ref.namespace}"
+    command = quorate("watch", "indicators", n=workload.ref.namespace)
     yield ItemEntry(
         "needs a person", f"{seen}see that a dashboard shows ready members, replication lag and latency", (command,)
     )
@@ -140,7 +140,7 @@ def backup_and_restore(workload: AuditedWorkload, _: Simulator) -> Iterator[Item
     status = newest_backup(workload)
     schedule = next((s for s in status.schedules if not s.is_suspended), None)
     if status.state == "unknown":
-        yield ItemEntry("could not tell", status.reason, (status.advice,) if status.advice else ())
+        yield ItemEntry("could not tell", status.reason, commands_for(status.advice.steps))
     elif schedule is not None and status.state in ("fresh", "scheduled"):
         last = f"the newest is {status.text}" if status.state == "fresh" else "no run is seen yet"
         yield ItemEntry("done", f"{schedule.label} backs it up ({schedule.cron}); {last}")
@@ -164,7 +164,7 @@ def _restore_test(workload: AuditedWorkload) -> ItemEntry:
         return ItemEntry("not done", test.problem, (list_command(workload) if test.has_failed else drill,))
     if test.verdict == "starts":
         text = f"a restored member started {test.ago}, but its data was not checked: set $CHECK to a query of it"
-        return ItemEntry("needs a person", text, (f'{drill} --check-command "$CHECK"',))
+        return ItemEntry("needs a person", text, (drill.followed_by("--check-command", Syntax('"$CHECK"')),))
     return ItemEntry("done", f"a restore drill passed {test.ago}, with a check of the data")
 
 

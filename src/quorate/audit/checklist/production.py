@@ -1,7 +1,6 @@
 """The checklist for production: budgets, reclaim policies, placement, alerts and runbooks."""
 
 from collections.abc import Iterator
-from shlex import join, quote
 
 from quorate.audit.alerts.replay import SITUATION, fires, firing_alerts, replay_command
 from quorate.audit.alerts.rules import covering_alerts, loaded_rules
@@ -13,13 +12,16 @@ from quorate.audit.member_volumes import member_volumes
 from quorate.audit.placement.live_nodes import are_apart_by_volumes
 from quorate.audit.placement.spread_rules import member_groups
 from quorate.audit.resources import BUDGETS, CLAIMS, VOLUMES
+from quorate.audit.scope import rehearse_command
 from quorate.audit.trial import Simulator, Trial
 from quorate.audit.trial_objects import trial_objects
+from quorate.checks._storage import retain_volume
 from quorate.drills.ports import RehearsalError
 from quorate.kube.node_labels import HOSTNAME
+from quorate.model.command import Command
+from quorate.model.kubectl import commands_for
 
 SINGLE = ItemEntry("does not apply", "it has one member")
-RETAIN = """'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"""
 MAX_LINKS = 3
 
 
@@ -34,7 +36,7 @@ def budget(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
             ItemEntry("done", f"PodDisruptionBudget {name} has {budget_text(b)}") for name, b in budgets.items()
         )
         for peer in (p for p in workload.peers if not p.budgets_with_roles and (p.replicas > 1 or not budgets)):
-            yield ItemEntry("not done", f"no PodDisruptionBudget selects the pods of {peer.ref.label}")
+            yield ItemEntry("not done", f"no PodDisruptionBudget selects the pods of {peer.ref.argument}")
 
 
 def reclaim_policy(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
@@ -49,8 +51,7 @@ def reclaim_policy(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntr
     elif policies == {"Retain"}:
         yield ItemEntry("done", "its volumes have the policy Retain")
     else:
-        names = [v.volume["metadata"]["name"] for v in volumes if v.volume is not None and v.reclaim_policy != "Retain"]
-        commands = (f"kubectl patch pv {join(names)} -p {RETAIN}",) if names else ()
+        commands = commands_for(retain_volume(v.volume) for v in volumes if v.volume and v.reclaim_policy != "Retain")
         yield ItemEntry(
             "needs a person", "deleting a claim deletes its data: confirm that, or retain the volumes", commands
         )
@@ -64,9 +65,6 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
         rules = ", ".join(dict.fromkeys(rule.text for rule in group.rules))
         nodes = {node for w in group.workloads for pod in w.pods if (node := pod["spec"].get("nodeName"))}
         now = f"; {group.text} run on {len(nodes)} node{'s' * (len(nodes) > 1)}" if nodes else ""
-        source = (
-            f"--from-cluster -n {workload.ref.namespace}" if workload.scope.is_live else workload.scope.evidence.source
-        )
         if not rules:
             yield ItemEntry("not done", f"no rule keeps {group.text} apart{now}")
         elif group.is_covered_by([r for r in group.rules if r.is_required and r.key == HOSTNAME]):
@@ -74,7 +72,7 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
         elif are_apart_by_volumes(group, HOSTNAME):
             yield ItemEntry("done", f"{rules}{now}, and their volumes keep them apart")
         else:
-            command = f"quorate rehearse {source} --drill node-crash --drill zone-loss"
+            command = rehearse_command(workload.scope, "--drill", "node-crash", "--drill", "zone-loss")
             yield ItemEntry(
                 "needs a person", f"{rules}, with which members may share a node{now}: see what that costs", (command,)
             )
@@ -134,7 +132,7 @@ def runbooks(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
         yield ItemEntry("not done", f"without a runbook: {', '.join(bare)}")
     else:
         links = sorted({a.runbook for a in covering if a.runbook.startswith(("http://", "https://"))})[:MAX_LINKS]
-        commands = tuple(f"curl -fsSL -o /dev/null {quote(link)}" for link in links)
+        commands = tuple(Command(("curl", "-fsSL", "-o", "/dev/null", link)) for link in links)
         yield ItemEntry(
             "needs a person", "each of its alerts names a runbook: see that those on call can open them", commands
         )

@@ -6,9 +6,9 @@ from textwrap import wrap
 from typing import Any
 
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, ItemState
-from quorate.audit.report.commands import KubeconfigOptions, for_cluster
 from quorate.audit.report.data import ref_data
 from quorate.audit.report.terminal import printable, text_columns
+from quorate.model.command import KubeconfigOptions
 from quorate.rehearse.report.markdown import code_block, escaped
 
 SIGNS: dict[ItemState, str] = {
@@ -33,20 +33,20 @@ class ChecklistReport:
         return f"{self.checklist.name.capitalize()} checklist of {self.subject}"
 
     def commands(self, entry: ItemEntry) -> list[str]:
-        return [for_cluster(command, self.kubeconfig) for command in entry.commands]
+        return [str(command.for_cluster(self.kubeconfig)) for command in entry.commands]
 
     def statement(self, item: ChecklistItem, entry: ItemEntry) -> str:
         """Return the entry on one line; with its state if that is not the item's."""
         has_several = len({ref.namespace for ref in self.checklist.workloads}) > 1
-        ref = entry.object
-        name = f"{ref.label}{f' in {ref.namespace}' if has_several and ref.namespace else ''}: " if ref else ""
+        ref = entry.subject
+        name = f"{ref.argument}{f' in {ref.namespace}' if has_several and ref.namespace else ''}: " if ref else ""
         return " ".join(f"{name}{'' if entry.state == item.state else f'{entry.state}: '}{entry.text}".split())
 
     def with_commands(self, item: ChecklistItem) -> Iterator[tuple[ItemEntry, list[str]]]:
         """Yield the entries; a command that several of them have stands after the last one."""
         last = {command: entry for entry in item.entries for command in entry.commands}
         for entry in item.entries:
-            yield entry, [for_cluster(c, self.kubeconfig) for c in entry.commands if last[c] is entry]
+            yield entry, [str(c.for_cluster(self.kubeconfig)) for c in entry.commands if last[c] is entry]
 
 
 def checklist_text(report: ChecklistReport, width: int | None) -> str:
@@ -92,7 +92,7 @@ def checklist_data(report: ChecklistReport) -> dict[str, Any]:
 def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
     return {
         "state": entry.state,
-        "object": ref_data(entry.object),
+        "object": ref_data(entry.subject),
         "text": entry.text,
         "check": entry.check or None,
         "commands": report.commands(entry),

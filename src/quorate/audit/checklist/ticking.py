@@ -2,18 +2,19 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from shlex import quote
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import ObjectRef
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
-from quorate.audit.complete_dump import DUMP_COMMAND
-from quorate.audit.finding import Finding
+from quorate.audit.complete_dump import DUMP_AGAIN
 from quorate.audit.result import AuditResult
-from quorate.audit.scope import scopes_of
+from quorate.audit.scope import scopes_of, sources_of
 from quorate.audit.trial import Simulator
-from quorate.checks import Check, load
+from quorate.checks import load
+from quorate.checks.check import Check
+from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
+from quorate.model.finding import NO_FIX, Finding
+from quorate.model.kubectl import commands_for
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +43,7 @@ def tick(name: str, rules: Sequence[ItemRule], given: Evidence, result: AuditRes
     """`result`: that of the checks of these rules."""
     scopes = scopes_of(given)
     workloads = [w for scope in scopes for w in scope.applications]
-    unjudged = [ItemEntry("could not tell", w.problem, object=w.ref) for s in scopes for w in s.workloads if w.problem]
+    unjudged = [ItemEntry("could not tell", w.problem, subject=w.ref) for s in scopes for w in s.workloads if w.problem]
     items = (
         ChecklistItem(rule.id, rule.title, in_order([*_entries(rule, workloads, given, result, simulator), *unjudged]))
         for rule in rules
@@ -54,48 +55,47 @@ def _entries(
     rule: ItemRule, workloads: Sequence[AuditedWorkload], given: Evidence, result: AuditResult, simulator: Simulator
 ) -> Iterator[ItemEntry]:
     ids = {check.id for check in rule.checks}
-    findings = [f for f in result.findings if f.check in ids and f.proven.kind != "refuted"]
+    findings = [f for f in result.findings if f.check in ids and f.proof.kind != "refuted"]
     undecided = [u for u in result.undecided if u.check in ids]
-    ignored = [i for i in result.ignored if i.what.check in ids and isinstance(i.what, Finding)]
+    ignored = [i for i in result.ignored if i.what.check in ids and not i.what.is_undecided]
     yield from (_of_finding(finding, given) for finding in findings)
-    yield from (_unknown(u.reason, u.advice, u.object) for u in undecided)
-    yield from (ItemEntry("does not apply", f"ignored: {i.reason}", (), i.what.object, i.what.check) for i in ignored)
-    concerned = {f.workload or f.object for f in (*findings, *(i.what for i in ignored)) if isinstance(f, Finding)}
+    yield from map(unknown_entry, undecided)
+    yield from (ItemEntry("does not apply", f"ignored: {i.reason}", (), i.what.subject, i.what.check) for i in ignored)
+    concerned = {f.workload or f.subject for f in (*findings, *(i.what for i in ignored))}
     has_shared_finding = any(f.workload is None for f in findings)
     for workload in workloads:
         refs = {peer.ref for peer in workload.peers}
         if refs & concerned:
             continue
         is_undecided = any(
-            u.object in refs or (u.object is None and u.namespace in ("", workload.ref.namespace)) for u in undecided
+            u.subject in refs or (not u.subject.kind and u.subject.namespace in ("", workload.ref.namespace))
+            for u in undecided
         )
         for entry in rule.evidence(workload, simulator):
             is_said = (entry.state == "not done" and has_shared_finding) or (
                 entry.state == "could not tell" and is_undecided
             )
             if not is_said:
-                yield replace(entry, object=workload.ref)
+                yield replace(entry, subject=workload.ref)
 
 
 def _of_finding(finding: Finding, given: Evidence) -> ItemEntry:
     """The audit shows the fix, with its caveat."""
-    namespace = (finding.workload or finding.object).namespace or next(iter(given.namespaces or ()), "")
-    source = {"cluster": "", "dump": f" --dump {quote(given.source)}", "manifests": f" {given.source}"}[given.kind]
-    where = f" -n {namespace}" if namespace and given.is_live else ""
-    text = f"{finding.message}; {finding.proven.line}. Fix: {finding.fix.title}"
+    namespace = (finding.workload or finding.subject).namespace or next(iter(given.namespaces or ()), "")
+    command = quorate("audit", *sources_of(given), n=given.is_live and namespace)
+    command = command.followed_by(*(("--dump", given.source) if given.kind == "dump" else ()), "--check", finding.check)
+    text = f"{finding.message}; {finding.proof_line}. Fix: {finding.fix.title}"
+    return ItemEntry("not done", text, (command,), finding.subject, finding.check)
+
+
+def unknown_entry(unknown: Finding) -> ItemEntry:
+    """Return the entry for what a check could not tell."""
+    reason, advice, about = unknown.proof.text, unknown.fix, unknown.subject if unknown.subject.kind else None
+    if advice == DUMP_AGAIN:  # too long to stand under every item
+        reason, advice = f"{reason}; quorate audit of this dump prints the command that makes a complete one", NO_FIX
     return ItemEntry(
-        "not done", text, (f"quorate audit{source}{where} --check {finding.check}",), finding.object, finding.check
+        "could not tell", ": ".join(filter(None, (reason, advice.title))), commands_for(advice.steps), about
     )
-
-
-def _unknown(reason: str, advice: str, about: ObjectRef | None = None) -> ItemEntry:
-    """Advice is a command, or a sentence."""
-    if advice == DUMP_COMMAND:  # too long to stand under every item
-        advice = "quorate audit of this dump prints the command that makes a complete one"
-        return ItemEntry("could not tell", f"{reason}; {advice}", (), about)
-    if advice.startswith(("kubectl ", "quorate ")):
-        return ItemEntry("could not tell", reason, (advice,), about)
-    return ItemEntry("could not tell", f"{reason}: {advice}" if advice else reason, (), about)
 
 
 def unread(workload: AuditedWorkload, *resources: str) -> ItemEntry | None:
@@ -103,7 +103,4 @@ def unread(workload: AuditedWorkload, *resources: str) -> ItemEntry | None:
     scope = workload.scope
     if not scope.is_live:
         return ItemEntry("could not tell", "only a cluster shows it")
-    for resource in (r for r in resources if not scope.was_read(r)):
-        undecided = scope.unread("", resource)
-        return _unknown(undecided.reason, undecided.advice)
-    return None
+    return next((unknown_entry(scope.unread(r)) for r in resources if not scope.was_read(r)), None)

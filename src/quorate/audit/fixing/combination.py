@@ -4,12 +4,12 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from quorate.audit.baseline import Baseline, with_baseline
-from quorate.audit.finding import Finding
 from quorate.audit.fixing.file_changes import file_and_line, why_without_file, with_fixes
 from quorate.audit.fixing.regressions import new_findings
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.result import AuditResult
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
 
 MOST_FOLLOWING_ROUNDS = 3
 """How often the fixes of findings that others have hidden are added to a combination."""
@@ -59,9 +59,9 @@ class Selection:
         """Return why its fix is not wanted; "" if it is."""
         fix, request = finding.fix, f"--fix --check {finding.check} writes it"
         if fix.written == "never":
-            return f"a person has to make this change: {fix.caveat}"
+            return f"a person has to make this change: {fix.risk}"
         if fix.written == "if named" and not self.are_named:
-            return f"only on request, {request}. Mind: {fix.caveat}"
+            return f"only on request, {request}. Mind: {fix.risk}"
         return f"it is only a note: {request}" if finding.severity == "note" and not self.with_notes else ""
 
 
@@ -95,13 +95,13 @@ class Combiner:
         return Combination(self.start, self._current, tuple(self._fixed.values()), refused)
 
     def _fixable(self, audited: AuditedTexts) -> list[Finding]:
-        return [f for f in with_baseline(audited.result, self.selection.baseline, None).findings if f.has_played_fix]
+        return [f for f in with_baseline(audited.result, self.selection.baseline, None).findings if f.has_simulated_fix]
 
     def _writable(self, audited: AuditedTexts) -> list[Finding]:
         return [f for f in self._fixable(audited) if not self._why_unwritable(f)]
 
     def _why_unwritable(self, finding: Finding) -> str:
-        files = (found[0] for c in finding.fix.changes if (found := file_and_line(c.place)) is not None)
+        files = (found[0] for c in finding.fix.edits if (found := file_and_line(c.place)) is not None)
         reasons = (self.unwritable[file] for file in files if file in self.unwritable)
         return why_without_file(finding, self.start.given) or next(reasons, self.selection.objection(finding))
 
@@ -132,7 +132,7 @@ class Combiner:
         if findings:
             return f"with the fix the audit finds {_described(findings[0])}"
         if undecided := next((u for u in after.result.undecided if u not in before.result.undecided), None):
-            return f"with the fix {undecided.check} cannot tell: {undecided.reason}"
+            return f"with the fix {undecided.check} cannot tell: {undecided.proof.text}"
         if drill := self.worse_drill(before.given, after.given):
             return f"with the fix {drill}"
         self._current, self._refusals = after, {}
@@ -141,4 +141,4 @@ class Combiner:
 
 
 def _described(finding: Finding) -> str:
-    return f"{finding.check} in {finding.object.label}: {finding.message}"
+    return f"{finding.check} in {finding.subject.argument}: {finding.message}"

@@ -3,12 +3,12 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from quorate.audit.changes import Change, ObjectRef, merge_three
-from quorate.audit.finding import Finding
 from quorate.audit.fixing.manifest_text import ObjectEdit, edited_text
 from quorate.audit.fixing.yaml_nodes import EditError
 from quorate.audit.report.places import BUILT, STDIN, is_written
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
+from quorate.model.fix import Edit, ObjectRef, merge_three
 from quorate.model.manifests import Manifest
 
 
@@ -20,21 +20,21 @@ def file_and_line(place: str) -> tuple[str, int] | None:
 
 def why_without_file(finding: Finding, given: Evidence) -> str:
     """Return why the fix cannot be written and what to use instead; "" if all its objects were read from files."""
-    change = next((c for c in finding.fix.changes if given.is_live or file_and_line(c.place) is None), None)
+    change = next((c for c in finding.fix.edits if given.is_live or file_and_line(c.place) is None), None)
     if change is None:
         return ""
-    ref = ObjectRef.of(change.old) if change.old is not None else finding.workload or finding.object
+    ref = ObjectRef.of(change.old) if change.old is not None else finding.workload or finding.subject
     source = change.place.rpartition(":")[0]
     if given.is_live:
         origin = "a dump" if given.kind == "dump" else "the cluster, which an audit only reads"
-        return f"{ref.label} comes from {origin}: run --fix on its manifest, or use the commands of the report"
+        return f"{ref.argument} comes from {origin}: run --fix on its manifest, or use the commands of the report"
     if source == STDIN:
-        return f"{ref.label} comes from standard input: name its file, or use quorate rehearse - --write-fixes DIR"
+        return f"{ref.argument} comes from standard input: name its file, or use quorate rehearse - --write-fixes DIR"
     if source.endswith(BUILT):
         command = f"quorate rehearse -k {source.removesuffix(BUILT)} --write-fixes DIR"
-        return f"{ref.label} is built by kustomize: run --fix on its own file, or get an overlay from {command}"
+        return f"{ref.argument} is built by kustomize: run --fix on its own file, or get an overlay from {command}"
     command = f"quorate rehearse --chart {change.place.partition('/charts/')[0].partition('/templates/')[0]}"
-    return f"{ref.label} is rendered from {change.place}: {command} --write-fixes DIR offers values of the chart"
+    return f"{ref.argument} is rendered from {change.place}: {command} --write-fixes DIR offers values of the chart"
 
 
 def with_fixes(texts: Mapping[str, str], given: Evidence, findings: Sequence[Finding]) -> dict[str, str]:
@@ -42,7 +42,7 @@ def with_fixes(texts: Mapping[str, str], given: Evidence, findings: Sequence[Fin
     edits: dict[tuple[str, ObjectRef], ObjectEdit] = {}
     added: set[ObjectRef] = set()
     for finding in findings:
-        for change in finding.fix.changes:
+        for change in finding.fix.edits:
             manifest = _manifest_of(change, finding, given)
             _, line = file_and_line(manifest.source) or ("", 0)
             key = manifest.source, ObjectRef.of(manifest.obj)
@@ -51,7 +51,7 @@ def with_fixes(texts: Mapping[str, str], given: Evidence, findings: Sequence[Fin
                 edits[key] = replace(edit, new=merge_three(edit.new, change.old, change.new))
             elif (ref := ObjectRef.of(change.new)) not in added:
                 if any(ObjectRef.of(m.obj) == ref for m in given.manifests):
-                    raise EditError(f"{ref.label} would be added, but exists already")
+                    raise EditError(f"{ref.argument} would be added, but exists already")
                 added.add(ref)
                 edits[key] = replace(edit, added=(*edit.added, change.new))
     out = dict(texts)
@@ -64,9 +64,9 @@ def with_fixes(texts: Mapping[str, str], given: Evidence, findings: Sequence[Fin
     return out
 
 
-def _manifest_of(change: Change, finding: Finding, given: Evidence) -> Manifest:
+def _manifest_of(change: Edit, finding: Finding, given: Evidence) -> Manifest:
     """Return the object to change as it is written; for a new object, the one beside which it goes."""
-    refs = [ObjectRef.of(change.old)] if change.old is not None else [finding.object, finding.workload]
+    refs = [ObjectRef.of(change.old)] if change.old is not None else [finding.subject, finding.workload]
     for ref in filter(None, refs):
         written = replace(ref, namespace="") if ref in given.implicit else ref
         candidates = [m for m in given.manifests if m.source == change.place and m.obj["kind"] == ref.kind]
@@ -75,4 +75,4 @@ def _manifest_of(change: Change, finding: Finding, given: Evidence) -> Manifest:
                 own = ObjectRef.of(manifest.obj)
                 if own.name == ref.name and (namespaces is None or own.namespace in namespaces):
                     return manifest
-    raise EditError(f"{ObjectRef.of(change.new).label} has no place in {change.place}")
+    raise EditError(f"{ObjectRef.of(change.new).argument} has no place in {change.place}")

@@ -3,8 +3,6 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import Finding, is_at_least
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.audit.trial import Simulator, built_in_drill
@@ -14,6 +12,8 @@ from quorate.drills.ports import Mapper, RehearsalError
 from quorate.drills.severity import severity, verdict_texts
 from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding, is_at_least
+from quorate.model.fix import ObjectRef
 from quorate.simulator.runtime.plan import Obj
 
 BAD_UPDATE = "bad-update"

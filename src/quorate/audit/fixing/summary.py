@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from difflib import unified_diff
 from textwrap import fill
 
-from quorate.audit.finding import Finding
 from quorate.audit.fixing.combination import Combination
+from quorate.model.finding import Finding
 
 
 def diff(combination: Combination) -> str:
@@ -27,7 +27,7 @@ def summary(combination: Combination, *, is_written: bool, width: int) -> str:
     """Return which fixes were made, what they cost, and which were not made."""
     lines = [line for f in combination.fixed for line in _fixed(f, "fixed" if is_written else "would fix")]
     for finding, reason in combination.refused:
-        lines += [f"not fixed: {finding.check} in {finding.object.label}", f"  {reason}"]
+        lines += [f"not fixed: {finding.check} in {finding.subject.argument}", f"  {reason}"]
     lines.append(_conclusion(combination, is_written))
     return "\n".join(
         fill(line, width, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False) for line in lines
@@ -36,12 +36,12 @@ def summary(combination: Combination, *, is_written: bool, width: int) -> str:
 
 def _fixed(finding: Finding, verb: str) -> Iterator[str]:
     fix = finding.fix
-    yield f"{verb}: {finding.check} in {finding.object.label}: {fix.title}"
-    if fix.caveat:
-        yield f"  Mind: {fix.caveat}"
+    yield f"{verb}: {finding.check} in {finding.subject.argument}: {fix.title}"
+    if fix.risk:
+        yield f"  Mind: {fix.risk}"
     if fix.immutable:
         yield f"  {fix.immutable} is immutable: a cluster that has the object refuses this manifest."
-        if any(change.new["kind"] == "StatefulSet" for change in fix.changes):
+        if any(change.new["kind"] == "StatefulSet" for change in fix.edits):
             yield "  docs/resize.md says what quorate resize can change there without a restart."
 
 

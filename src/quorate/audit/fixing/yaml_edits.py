@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from difflib import SequenceMatcher
 from typing import Any
 
-from quorate.audit.changes import item_name
 from quorate.audit.fixing.yaml_nodes import (
     EditError,
     Node,
@@ -18,6 +17,7 @@ from quorate.audit.fixing.yaml_nodes import (
     line_start,
 )
 from quorate.audit.fixing.yaml_style import Style
+from quorate.model.fix import item_name
 
 
 def canonical(value: Any) -> str:

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from quorate.audit.backups.restore_drills import drill_command
 from quorate.audit.inventory.entries import InventoryEntry
-from quorate.audit.report.commands import KubeconfigOptions, for_cluster
+from quorate.model.command import TO_FILE, KubeconfigOptions, placeholder, quorate
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,43 +23,49 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
     if not entries:
         return []
     workload = max(entries, key=_fitness).workload
-    where, is_set = f"-n {workload.ref.namespace}", workload.is_stateful_set
-    target, container = f"{workload.ref.label} {where}", workload.pod_spec["containers"][0].get("name")
+    namespace, is_set = workload.ref.namespace, workload.is_stateful_set
+    target, container = workload.ref.argument, workload.pod_spec["containers"][0].get("name")
     only_sets = "" if is_set else "quorate does this for StatefulSets only"
     days = (
         (
             "Validate headless Services and the names of claims",
-            (f"quorate checklist pre-production {where}", f"quorate claims --all {where}"),
+            (quorate("checklist", "pre-production", n=namespace), quorate("claims", all=True, n=namespace)),
             "",
         ),
         (
             "Instrument readiness and replication lag; create dashboards",
-            (f"quorate watch indicators {where}", "quorate watch dashboards grafana/"),
+            (quorate("watch", "indicators", n=namespace), quorate("watch", "dashboards", "grafana/")),
             "replication lag comes from the software's exporter",
         ),
         (
             "Define SLOs and set alerts",
             (
-                f"quorate watch init {where} > slos.yaml",
-                f"quorate watch test --from-cluster {where} --slo slos.yaml",
-                "quorate watch rules --slo slos.yaml > quorate.rules.yaml",
+                quorate("watch", "init", n=namespace).followed_by(TO_FILE, "slos.yaml"),
+                quorate("watch", "test", from_cluster=True, n=namespace).followed_by("--slo", "slos.yaml"),
+                quorate("watch", "rules").followed_by("--slo", "slos.yaml", TO_FILE, "quorate.rules.yaml"),
             ),
             "the outages in the drills tell which SLO can be kept",
         ),
         (
             "Write and test runbooks",
-            ("quorate playbooks", f"quorate checklist production {where}", f"quorate checklist incident {where}"),
+            (quorate("playbooks"), *(quorate("checklist", name, n=namespace) for name in ("production", "incident"))),
             "",
         ),
-        ("Test a restore in a namespace of its own", (f"quorate drill restore {target}",) if is_set else (), only_sets),
+        ("Test a restore in a namespace of its own", (drill_command(workload),) if is_set else (), only_sets),
         (
             "Make a small update by partition",
-            (f'quorate rollout {target} --image "{container}=$IMAGE" --canary',) if is_set else (),
-            only_sets or "set $IMAGE to the new image",
+            (
+                quorate("rollout", target, n=namespace).followed_by(
+                    "--image", f"{container}={placeholder('image')}", "--canary"
+                ),
+            )
+            if is_set
+            else (),
+            only_sets or "fill in the new image",
         ),
     )
     return [
-        PlanDay(number, title, tuple(for_cluster(command, kubeconfig) for command in commands), note)
+        PlanDay(number, title, tuple(str(command.for_cluster(kubeconfig)) for command in commands), note)
         for number, (title, commands, note) in enumerate(days, 2)
     ]
 

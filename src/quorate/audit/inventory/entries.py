@@ -50,7 +50,7 @@ def inventory_of(given: Evidence) -> WorkloadInventory:
     scopes = [scope for scope in scopes_of(given) if scope.namespace]
     workloads = sorted((w for s in scopes for w in s.workloads), key=lambda w: (w.ref.namespace, w.ref.name))
     gaps = (
-        s.unread("", resource).reason for s in scopes for resource in (SETS, DEPLOYMENTS) if not s.was_read(resource)
+        s.unread(resource).proof.text for s in scopes for resource in (SETS, DEPLOYMENTS) if not s.was_read(resource)
     )
     return WorkloadInventory(tuple(map(_entry, workloads)), tuple(dict.fromkeys(gaps)))
 

@@ -58,7 +58,7 @@ def _cells(entry: InventoryEntry) -> list[str]:
     members = str(workload.replicas) if entry.ready is None else f"{entry.ready}/{workload.replicas}"
     return [
         workload.ref.namespace,
-        workload.ref.label,
+        workload.ref.argument,
         entry.software or UNKNOWN,
         members,
         _cell(entry.classes, "-"),

@@ -4,8 +4,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, ObjectRef, with_changes
-from quorate.audit.finding import Fix
 from quorate.audit.placement.spread_rules import CONSTRAINTS, MemberGroup, elsewhere, labels_of_pods
 from quorate.audit.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.audit.scope import Scope
@@ -13,6 +11,7 @@ from quorate.diagnose.placement import matches_affinity, matches_selector
 from quorate.kube.pod import claim_names, is_finished
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
+from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions
 from quorate.model.workload import is_folder_of_node
 from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.cluster import Cluster
@@ -107,12 +106,12 @@ def _domains_with_data(group: MemberGroup, key: str) -> dict[str, set[str]]:
     return {pod: {domain.get(n, "") for n in (domain if names is None else names)} for pod, names in limits.items()}
 
 
-def rolled_out(workloads: Sequence[AuditedWorkload], changes: Sequence[Change]) -> Placement | str:
+def rolled_out(workloads: Sequence[AuditedWorkload], changes: Sequence[Edit]) -> Placement | str:
     """Return where the members are after a rolling update with these changes, or the first member that would stay Pending.
 
     The scheduler's own filters and scores decide, with the nodes, pods and volumes as they were read.
     """
-    scope, new = workloads[0].scope, {ObjectRef.of(o): o for o in with_changes([w.obj for w in workloads], changes)}
+    scope, new = workloads[0].scope, {ObjectRef.of(o): o for o in apply_actions([w.obj for w in workloads], changes)}
     placement = {}
     with _scratch_cluster(scope) as cluster:
         for workload in workloads:
@@ -129,17 +128,17 @@ def schedulable_fix(group: MemberGroup, key: str, fix: Fix) -> Fix:
     """Return the fix if every member finds a node with its changes; else what has to be done first, without the changes."""
     scope, pods = group.first.scope, [p for w in group.workloads for p in running_pods(w)]
     is_known = has_nodes(scope) and scope.was_read(PODS)
-    pending = rolled_out(group.workloads, fix.changes) if is_known else ""
+    pending = rolled_out(group.workloads, fix.edits) if is_known else ""
     if not isinstance(pending, str):
         return fix
     if not is_known or not are_volumes_known(scope, pods):
         unread = "volumes" if is_known else "pods" if has_nodes(scope) else "nodes"
         return Fix(
-            fix.title, caveat=f"the {unread} were not read: first see that the members and their volumes can move apart"
+            fix.title, risk=f"the {unread} were not read: first see that the members and their volumes can move apart"
         )
     return Fix(
         f"make a place for {pending} {elsewhere(key)}, then {fix.title}",
-        caveat=f"with the rule {pending} would stay Pending now: no node that it allows has room and can use the member's volume",
+        risk=f"with the rule {pending} would stay Pending now: no node that it allows has room and can use the member's volume",
     )
 
 

@@ -6,13 +6,13 @@ from itertools import combinations_with_replacement
 from typing import Literal
 
 from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.changes import Change, patched_pod_spec
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.drills.member_sets import selector_of_members, sets_of_members
 from quorate.kube.node_labels import HOSTNAME
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
+from quorate.model.fix import Edit, edit_pod_spec
 from quorate.model.workload import as_rehearsed
 from quorate.simulator.runtime.plan import Obj
 
@@ -162,32 +162,32 @@ class MemberGroup:
         objects = [*(as_rehearsed(w.obj) for w in self.workloads), *({**o, "kind": "ReplicaSet"} for o in others)]
         return selector_of_members(objects, self.application, self.first.obj)
 
-    def with_anti_affinity(self, key: str) -> tuple[Change, ...]:
+    def with_anti_affinity(self, key: str) -> tuple[Edit, ...]:
         common = self.common_selector()
         selectors = [common] if common is not None else [w.obj["spec"]["selector"] for w in self.workloads]
         terms = [{"topologyKey": key, "labelSelector": s} for s in selectors]
         return tuple(_with_terms(w, terms) for w in self.workloads)
 
-    def with_constraint(self, key: str, max_skew: int = 1, **fields: str | int) -> tuple[Change, ...]:
+    def with_constraint(self, key: str, max_skew: int = 1, **fields: str | int) -> tuple[Edit, ...]:
         common = self.common_selector()
         return tuple(
-            patched_pod_spec(
+            edit_pod_spec(
                 w.obj, constraint_patch(w.pod_spec, key, common or w.obj["spec"]["selector"], max_skew, **fields)
             )
             for w in self.workloads
         )
 
 
-def _with_terms(workload: AuditedWorkload, terms: Iterable[Obj]) -> Change:
+def _with_terms(workload: AuditedWorkload, terms: Iterable[Obj]) -> Edit:
     present = required_terms(workload.pod_spec)
     required = [*present, *(t for t in terms if t not in present)]
-    return patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: required}}})
+    return edit_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: required}}})
 
 
-def with_replaced_term(workload: AuditedWorkload, rule: SpreadRule, term: Obj) -> Change:
+def with_replaced_term(workload: AuditedWorkload, rule: SpreadRule, term: Obj) -> Edit:
     if rule.is_constraint:
         constraints = [term if c == rule.term else c for c in workload.pod_spec[CONSTRAINTS]]
-        return patched_pod_spec(workload.obj, {CONSTRAINTS: constraints})
+        return edit_pod_spec(workload.obj, {CONSTRAINTS: constraints})
     terms = workload.pod_spec["affinity"]["podAntiAffinity"]
     if rule.is_required:
         new = {REQUIRED: [term if t == rule.term else t for t in terms[REQUIRED]]}
@@ -197,7 +197,7 @@ def with_replaced_term(workload: AuditedWorkload, rule: SpreadRule, term: Obj) -
                 {**t, "podAffinityTerm": term} if t.get("podAffinityTerm") == rule.term else t for t in terms[PREFERRED]
             ]
         }
-    return patched_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": new}})
+    return edit_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": new}})
 
 
 def constraint_patch(pod_spec: Obj, key: str, selector: Obj, max_skew: int, **fields: str | int) -> Obj:

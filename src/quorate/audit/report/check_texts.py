@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from textwrap import fill
 from typing import Any
 
-from quorate.checks import Check
+from quorate.checks.check import Check
 
 
 def check_data(check: Check) -> dict[str, Any]:
@@ -13,7 +13,7 @@ def check_data(check: Check) -> dict[str, Any]:
         "title": check.title,
         "description": description(check),
         "severity": check.severity,
-        "evidence": check.evidence,
+        "evidence": check.reads,
         "proof": check.proof,
         "fix": check.fix,
         "silent": check.silent,
@@ -43,7 +43,7 @@ def description(check: Check) -> str:
 
 def facts(check: Check) -> list[tuple[str, str]]:
     """Return what else there is to know about a check, each with its heading."""
-    pairs = (("Reads", check.evidence), ("Proof", check.proof), ("Fix", check.fix), ("Silent", check.silent))
+    pairs = (("Reads", check.reads), ("Proof", check.proof), ("Fix", check.fix), ("Silent", check.silent))
     return [(heading, text) for heading, text in pairs if text.strip(" -")]
 
 

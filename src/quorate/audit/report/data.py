@@ -2,13 +2,12 @@
 
 from typing import Any
 
-from quorate.audit.changes import Change, ObjectRef
-from quorate.audit.finding import SEVERITIES, Finding, Undecided
-from quorate.audit.report.commands import changed_fields
 from quorate.audit.report.fix_steps import fix_steps
 from quorate.audit.report.places import shown_place
-from quorate.audit.report.report import Report
+from quorate.audit.report.report import Report, advice_text
 from quorate.audit.result import Ignored
+from quorate.model.finding import SEVERITIES, Finding, Simulated
+from quorate.model.fix import Edit, ObjectRef
 
 Data = dict[str, Any]
 
@@ -43,21 +42,22 @@ def report_data(report: Report) -> Data:
 
 def _ignored(ignored: Ignored, report: Report) -> Data:
     what = ignored.what
-    found = {"finding": _finding(what, report)} if isinstance(what, Finding) else {"couldNotTell": _undecided(what)}
+    found = {"finding": _finding(what, report)} if not what.is_undecided else {"couldNotTell": _undecided(what)}
     return {"reason": ignored.reason, "by": str(ignored.by), **found}
 
 
 def ref_data(ref: ObjectRef | None) -> Data | None:
-    return None if ref is None else {"kind": ref.kind, "namespace": ref.namespace, "name": ref.name}
+    return None if ref is None or not ref.kind else {"kind": ref.kind, "namespace": ref.namespace, "name": ref.name}
 
 
 def _finding(finding: Finding, report: Report) -> Data:
-    proof, fix = finding.proven, finding.fix
+    proof, fix, steps = finding.proof, finding.fix, fix_steps(finding, report)
+    simulated = proof if isinstance(proof, Simulated) else Simulated("")
     return {
         "key": finding.key,
         "check": finding.check,
         "severity": finding.severity,
-        "object": ref_data(finding.object),
+        "object": ref_data(finding.subject),
         "workload": ref_data(finding.workload),
         "field": finding.field,
         "place": shown_place(finding.place),
@@ -66,40 +66,37 @@ def _finding(finding: Finding, report: Report) -> Data:
         "proof": {
             "kind": proof.kind,
             "text": proof.text,
-            "drill": proof.drill,
-            "before": proof.before,
-            "after": proof.after,
-            "detail": proof.detail,
+            "drill": simulated.drill,
+            "before": simulated.before,
+            "after": simulated.after,
+            "detail": simulated.detail,
         },
         "fix": {
             "title": fix.title,
-            "played": proof.fix_helps,
-            "caveat": fix.caveat,
+            "played": simulated.fix_helps,
+            "caveat": fix.risk,
             "immutable": fix.immutable,
-            "changes": [_change(c) for c in fix.changes],
-            "commands": list(fix.commands),
-            "steps": [
-                {"text": s.text, "code": s.code, "language": s.language if s.code else ""}
-                for s in fix_steps(finding, report)
-            ],
+            "changes": [_change(c) for c in fix.edits],
+            "commands": [step.code for step in steps if step.code and step.language == "sh"],
+            "steps": [{"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in steps],
         },
     }
 
 
-def _change(change: Change) -> Data:
+def _change(change: Edit) -> Data:
     return {
-        "object": ref_data(ObjectRef.of(change.new)),
+        "object": ref_data(change.ref),
         "new": change.old is None,
         "place": shown_place(change.place),
-        "patch": changed_fields(change),
+        "patch": change.body,
     }
 
 
-def _undecided(undecided: Undecided) -> Data:
+def _undecided(undecided: Finding) -> Data:
     return {
         "check": undecided.check,
-        "namespace": undecided.namespace,
-        "object": ref_data(undecided.object),
-        "reason": undecided.reason,
-        "advice": undecided.advice,
+        "namespace": undecided.subject.namespace,
+        "object": ref_data(undecided.subject),
+        "reason": undecided.proof.text,
+        "advice": advice_text(undecided.fix),
     }

@@ -1,26 +1,18 @@
 """How to fix a finding, step by step: YAML for manifests, commands for a cluster, the source for what others write."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
-from shlex import quote
 
-from quorate.audit.changes import Change, ObjectRef, merge_three
-from quorate.audit.finding import Finding
-from quorate.audit.report.commands import (
-    changed_fields,
-    compact_yaml,
-    for_cluster,
-    kubectl_command,
-    namespace_option,
-    writes,
-)
 from quorate.audit.report.owners import Writer
 from quorate.audit.report.places import file_of, is_written
 from quorate.audit.report.report import Report
-from quorate.audit.restarts import restarts_pods
+from quorate.model.command import Command, quorate
+from quorate.model.disruption import restarts_pods
+from quorate.model.finding import Finding
+from quorate.model.fix import Edit, Manual, Patch, Wait, one_for_each_object, value_at
+from quorate.model.kubectl import commands_for, compact_yaml
 from quorate.simulator.runtime.plan import Obj
 
-RESIZE = "quorate resize"
 SETTABLE = ("podManagementPolicy", "serviceName")
 """The immutable fields of a StatefulSet that `quorate resize --set` changes."""
 
@@ -36,34 +28,30 @@ class Step:
 
 def fix_title(finding: Finding) -> str:
     """Return what to do, and whether that was played."""
-    return finding.fix.title + (" (played: it helps)" if finding.proven.fix_helps else "")
+    return finding.fix.title + (" (played: it helps)" if finding.fix_helps else "")
 
 
 def fix_steps(finding: Finding, report: Report) -> list[Step]:
-    """Return the steps. The caveat comes first: it is read before anything is pasted."""
+    """Return the steps. The risk comes first: it is read before anything is pasted."""
     fix = finding.fix
-    steps = [Step(f"Mind: {fix.caveat}")] if fix.caveat else []
-    owned = {
-        ref: report.writers[ref]
-        for ref in (finding.object, finding.workload)
-        if ref is not None and ref in report.writers
-    }
-    for change in _one_for_each_object(fix.changes):
-        if report.result.kind == "manifests":
-            steps.append(_in_manifest(change))
-        else:
-            steps += _in_cluster(change, finding, report)
-        if (writer := _writer_of(change, finding, report)) is not None:
-            owned[ObjectRef.of(change.new)] = writer
+    steps = [Step(f"Mind: {fix.risk}")] if fix.risk else []
+    for change in one_for_each_object(fix.edits):
+        steps += [_in_manifest(change)] if report.result.kind == "manifests" else _in_cluster(change, finding, report)
     if fix.immutable:
         steps.append(_immutable(finding, report))
-    futile = {command: ref for command in fix.commands for ref in owned if writes(command, ref)}
-    for ref in dict.fromkeys(futile.values()) if not fix.changes else ():
-        text = f"Change {ref.label} through {owned[ref].source}" + (":" if owned[ref].command else ".")
-        steps.append(Step(text, _source_command(owned[ref], report)))
-    if commands := [for_cluster(command, report.kubeconfig) for command in fix.commands if command not in futile]:
-        steps.append(Step("", "\n".join(commands)))
+    others = [step for step in fix.steps if step not in fix.edits]
+    futile = [step for step in others if isinstance(step, Patch) and step.ref in report.writers]
+    for ref in dict.fromkeys(patch.ref for patch in futile):
+        writer = report.writers[ref]
+        text = f"Change {ref.argument} through {writer.source}" + (":" if writer.command else ".")
+        steps.append(Step(text, _code(report, writer.command)))
+    if code := _code(report, *commands_for(step for step in others if step not in futile)):
+        steps.append(Step("", code))
     return steps
+
+
+def _code(report: Report, *commands: Command | None) -> str:
+    return "\n".join(str(command.for_cluster(report.kubeconfig)) for command in commands if command is not None)
 
 
 def as_text(finding: Finding, report: Report) -> str:
@@ -72,19 +60,8 @@ def as_text(finding: Finding, report: Report) -> str:
     return "\n".join((f"Fix: {fix_title(finding)}", *parts))
 
 
-def _one_for_each_object(changes: Sequence[Change]) -> list[Change]:
-    """Two commands for one pod template would restart its pods twice."""
-    merged: dict[ObjectRef, Change] = {}
-    for change in changes:
-        first = merged.setdefault(ObjectRef.of(change.new), change)
-        if first is not change:
-            new = merge_three(first.new, change.old, change.new)
-            merged[ObjectRef.of(change.new)] = Change(first.old, new, first.place)
-    return list(merged.values())
-
-
-def _in_manifest(change: Change) -> Step:
-    label, file, text = ObjectRef.of(change.new).label, file_of(change.place), compact_yaml(changed_fields(change))
+def _in_manifest(change: Edit) -> Step:
+    label, file, text = change.ref.argument, file_of(change.place), compact_yaml(change.body)
     if change.old is None:
         where = file if is_written(change.place) else f"what is rendered{f', beside {file}' if file else ''}"
         return Step(f"Add to {where}:", text, "yaml")
@@ -93,20 +70,16 @@ def _in_manifest(change: Change) -> Step:
     return Step(f"In {label}{where}{hint}:", text, "yaml")
 
 
-def _writer_of(change: Change, finding: Finding, report: Report) -> Writer | None:
+def _writer_of(change: Edit, finding: Finding, report: Report) -> Writer | None:
     """A new object belongs where its workload is written, unless it is for the whole cluster."""
-    ref = ObjectRef.of(change.new)
+    ref = change.ref
     if change.old is None and not ref.namespace:
         return None
-    return report.writers.get(ref if change.old is not None else finding.workload or finding.object)
+    return report.writers.get(ref if change.old is not None else finding.workload or finding.subject)
 
 
-def _source_command(writer: Writer, report: Report) -> str:
-    return for_cluster(writer.command, report.kubeconfig)
-
-
-def _in_cluster(change: Change, finding: Finding, report: Report) -> Iterator[Step]:
-    label, writer, fields = ObjectRef.of(change.new).label, _writer_of(change, finding, report), changed_fields(change)
+def _in_cluster(change: Edit, finding: Finding, report: Report) -> Iterator[Step]:
+    label, writer, fields = change.ref.argument, _writer_of(change, finding, report), change.body
     if writer is not None:
         text = (
             f"Add this through {writer.source}:"
@@ -115,58 +88,57 @@ def _in_cluster(change: Change, finding: Finding, report: Report) -> Iterator[St
         )
         yield Step(text, compact_yaml(fields), "yaml")
         if writer.command:
-            yield Step("", _source_command(writer, report))
-    elif any(writes(command, ObjectRef.of(change.new)) for command in finding.fix.commands):
-        yield from [Step("This restarts its pods.")] if restarts_pods(change) else ()
-    elif finding.fix.is_risky or (change.old is not None and _is_immutable(change, finding)):
-        why = " (no command is given, as it is not safe now)" if finding.fix.is_risky else ""
+            yield Step("", _code(report, writer.command))
+    elif finding.fix.withheld or (_is_immutable(change, finding) and not _recreates(change)):
+        why = " (no command is given, as it is not safe now)" if finding.fix.withheld else ""
         yield Step(f"In {label}{why}:", compact_yaml(fields), "yaml")
     else:
-        command = kubectl_command(change, report.kubeconfig)
-        restarted = {ObjectRef.of(c.new) for c in finding.fix.changes if restarts_pods(c)}
-        if restarts_pods(change) and len(restarted) > 1:  # else each of the sets would stop a member at the same time
-            wait = f"kubectl rollout status {quote(label)}{namespace_option(ObjectRef.of(change.new))}"
-            command += f"\n{for_cluster(wait, report.kubeconfig)}"
-        yield Step("This restarts its pods:" if restarts_pods(change) else "", command)
+        restarted = {c.ref for c in finding.fix.edits if restarts_pods(c, c.new)}
+        # Without the wait each of the sets would stop a member at the same time.
+        wait = [Wait(change.ref, "rolled-out")] if change.ref in restarted and len(restarted) > 1 else []
+        commands = commands_for((change, *wait), as_yaml=True)
+        yield Step("This restarts its pods:" if change.ref in restarted else "", _code(report, *commands))
 
 
-def _is_immutable(change: Change, finding: Finding) -> bool:
+def _recreates(change: Edit) -> bool:
+    return isinstance(change, Patch) and bool(change.recreate)
+
+
+def _is_immutable(change: Edit, finding: Finding) -> bool:
     """Whether this change of a fix touches its immutable field."""
-    found: object = changed_fields(change)
-    for key in finding.fix.immutable.partition("[")[0].split(".")[:2]:
-        if not isinstance(found, dict) or key not in found:
-            return False
-        found = found[key]
-    return True
+    path = finding.fix.immutable.partition("[")[0].split(".")[:2]
+    return change.old is not None and value_at(change.body, path) is not None
 
 
 def _immutable(finding: Finding, report: Report) -> Step:
     """Say that the field is immutable, and whether `quorate resize` can change it."""
     text = f"{finding.fix.immutable} is immutable in a cluster"
-    if any(command.startswith(RESIZE) for command in finding.fix.commands):
-        return Step(f"{text}; {RESIZE} changes it without a restart.")
-    change = next((c for c in finding.fix.changes if c.old is not None and _is_immutable(c, finding)), None)
+    if any(isinstance(step, Manual) for step in finding.fix.steps):
+        return Step(f"{text}; quorate resize changes it without a restart.")
+    change = next((c for c in finding.fix.edits if _is_immutable(c, finding)), None)
+    if change is not None and _recreates(change) and report.result.kind != "manifests":
+        return Step(f"{text}, so {change.ref.argument} is deleted and created again.")
     if change is None or change.old is None or change.new["kind"] != "StatefulSet":
         return Step(f"{text}: it takes a new object.")
-    ref, writer = ObjectRef.of(change.new), _writer_of(change, finding, report)
+    ref, writer = change.ref, _writer_of(change, finding, report)
     options = list(_resize_options(change.old["spec"], change.new["spec"]))
     if writer is not None and writer.is_operator:
-        return Step(f"{text}: only its operator can replace {ref.label}.")
+        return Step(f"{text}: only its operator can replace {ref.argument}.")
     if not options:
-        return Step(f"{text}, and {RESIZE} cannot change it: this is for a new StatefulSet.")
+        return Step(f"{text}, and quorate resize cannot change it: this is for a new StatefulSet.")
     options += ["--committed"] if writer is not None and writer.is_gitops else []
-    command = f"{RESIZE} {quote(ref.label)}{namespace_option(ref)} {' '.join(options)}"
-    return Step(f"{text}; this changes it there without a restart:", for_cluster(command, report.kubeconfig))
+    command = quorate("resize", ref.argument, n=ref.namespace).followed_by(*options)
+    return Step(f"{text}; this changes it there without a restart:", _code(report, command))
 
 
 def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
     for field in SETTABLE:
         if new.get(field) and old.get(field) != new[field]:
-            yield f"--set {quote(f'{field}={new[field]}')}"
+            yield from ("--set", f"{field}={new[field]}")
     before, after = _sizes(old), _sizes(new)
     for name, size in after.items():
         if size and before.get(name, size) != size:
-            yield f"--storage {quote(f'{name}={size}')}"
+            yield from ("--storage", f"{name}={size}")
 
 
 def _sizes(spec: Obj) -> dict[str, object]:

@@ -6,10 +6,18 @@ Only findings that fail the command are failures. What could not be told is an e
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
-from quorate.audit.finding import Finding, Undecided, is_at_least
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.places import shown_place
-from quorate.audit.report.report import Report, evidence, object_name, place_of_undecided, statement, why_ignored
+from quorate.audit.report.report import (
+    Report,
+    advice_text,
+    evidence,
+    object_name,
+    place_of_undecided,
+    statement,
+    why_ignored,
+)
+from quorate.model.finding import Finding, is_at_least
 from quorate.rehearse.report.junit import xml_text
 
 ALL = "all stateful workloads"
@@ -47,18 +55,18 @@ def _cases(check: str, report: Report) -> Iterator[Element]:
         yield _case(check, _name(ignored.what), "skipped", f"ignored: {why_ignored(ignored)}")
     for undecided in (u for u in result.undecided if u.check == check):
         element = "error" if result.could_fail(check, report.fail_on) else "skipped"
-        yield _case(check, _name(undecided), element, f"could not tell: {undecided.reason}", undecided.advice)
+        yield _case(
+            check, _name(undecided), element, f"could not tell: {undecided.proof.text}", advice_text(undecided.fix)
+        )
     if status == "skipped":
         yield _case(check, ALL, "skipped", result.skipped[check])
     elif status == "passed":
         yield _case(check, ALL) if result.workloads else _case(check, ALL, "skipped", "there is no stateful workload")
 
 
-def _name(what: Finding | Undecided) -> str:
+def _name(what: Finding) -> str:
     return (
-        f"{object_name(what.object)}: {what.field}".rstrip(": ")
-        if isinstance(what, Finding)
-        else place_of_undecided(what)
+        f"{object_name(what.subject)}: {what.field}".rstrip(": ") if not what.is_undecided else place_of_undecided(what)
     )
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from quorate.audit.finding import Finding
 from quorate.audit.report.fix_steps import fix_steps, fix_title
 from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import (
@@ -17,6 +16,7 @@ from quorate.audit.report.report import (
 )
 from quorate.audit.report.rows import fixes_to_show, more_fixes, rows_of
 from quorate.diagnose.case import plural
+from quorate.model.finding import Finding
 from quorate.rehearse.report.markdown import code_block, escaped, folded, table_row
 
 SIGNS = {"error": "❌", "warning": "⚠️", "note": "💡", "could not tell": "❓", "passed": "✅", "nothing to audit": "➖"}
@@ -41,14 +41,16 @@ def _lines(report: Report) -> Iterator[str]:
         )
     for row in shown:
         number, f = row.number, row.finding
-        where = "<br>".join(escaped(text) for text in (object_name(f.object), shown_place(f.place), row.others) if text)
+        where = "<br>".join(
+            escaped(text) for text in (object_name(f.subject), shown_place(f.place), row.others) if text
+        )
         yield table_row(
             (str(number), f"{SIGNS[f.severity]} {f.severity}", f.check, where, escaped(statement(f, result)))
         )
     if result.findings:
         yield from ("", "### Fixes")
     for number, finding, more in fixes_to_show(report, shown):
-        yield from folded(f"{number}. {finding.object.label}: {fix_title(finding)}", _fix(finding, more, report))
+        yield from folded(f"{number}. {finding.subject.argument}: {fix_title(finding)}", _fix(finding, more, report))
     if found := gaps(report):
         yield from (
             "",

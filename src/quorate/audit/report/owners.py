@@ -3,12 +3,13 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.finding import Finding
 from quorate.audit.ignoring import objects_by_ref
 from quorate.audit.scope import Scope
 from quorate.diagnose.external_owners import helm_release, owner_of_object
+from quorate.model.command import Command, command
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
+from quorate.model.fix import ObjectRef, Patch
 from quorate.simulator.runtime.plan import Obj
 
 
@@ -17,11 +18,11 @@ class Writer:
     """An operator, a GitOps tool or Helm.
 
     source    where people change the object: "the repository that Argo CD applies"
-    command   that opens or shows the source; "" if there is none
+    command   that opens or shows the source; None if there is none
     """
 
     source: str
-    command: str = ""
+    command: Command | None = None
     is_operator: bool = False
     is_gitops: bool = False
 
@@ -34,9 +35,9 @@ def writers_of(findings: Sequence[Finding], given: Evidence) -> dict[ObjectRef, 
     namespaces = {f.workload.namespace for f in findings if f.workload is not None}
     operated = {w.ref: w for name in namespaces for w in Scope(given, name).workloads if w.operator}
     for finding in findings:
-        for ref in (finding.object, finding.workload, *(ObjectRef.of(c.old) for c in finding.fix.changes if c.old)):
+        for ref in (finding.subject, finding.workload, *(a.ref for a in finding.fix.actions if isinstance(a, Patch))):
             if ref is not None and (workload := operated.get(ref)) is not None:
-                edit = workload.owner.edit if workload.owner is not None else ""
+                edit = Command.from_template(workload.owner.edit) if workload.owner and workload.owner.edit else None
                 writers[ref] = Writer(f"{workload.operator}, from which an operator makes it", edit, is_operator=True)
             elif ref in objects and (writer := _writer(objects[ref], given)) is not None:
                 writers[ref] = writer
@@ -49,9 +50,10 @@ def _writer(obj: Obj, evidence: Evidence) -> Writer | None:
         return Writer(f"the repository that {owner.name} applies", is_gitops=True)
     if owner is not None:
         source = f"{owner.label}, from which an operator makes it" if owner.label else owner.name
-        return Writer(source, owner.edit, is_operator=True)
+        return Writer(source, Command.from_template(owner.edit) if owner.edit else None, is_operator=True)
     if release is not None:
         return Writer(
-            f"the values or the chart of the Helm release {release[0]}", "helm get values {} -n {}".format(*release)
+            f"the values or the chart of the Helm release {release[0]}",
+            command("helm", "get", "values", release[0], n=release[1]),
         )
     return None

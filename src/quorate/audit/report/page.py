@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from quorate.audit.finding import Finding
 from quorate.audit.report.check_texts import description
 from quorate.audit.report.fix_steps import fix_steps, fix_title
 from quorate.audit.report.places import shown_place
@@ -11,6 +10,7 @@ from quorate.audit.report.report import Report, accepted, evidence, gaps, object
 from quorate.audit.report.rows import MAX_FIXES
 from quorate.checks import check_named
 from quorate.diagnose.case import plural
+from quorate.model.finding import Finding
 from quorate.rehearse.report.page.document import badge, copyable, document, table
 from quorate.rehearse.report.page.markup import Markup, join, tag
 
@@ -78,7 +78,7 @@ def _parts(report: Report) -> Iterator[Markup]:
 
 def _object(finding: Finding) -> Markup:
     place = shown_place(finding.place)
-    kind, slash, name = object_name(finding.object).partition("/")
+    kind, slash, name = object_name(finding.subject).partition("/")
     return join(kind, slash, Markup("<wbr>"), name, tag("div", place, class_="place") if place else "")
 
 
@@ -88,7 +88,7 @@ def _with_code(text: str) -> Markup:
 
 
 def _finding(number: int, finding: Finding, report: Report) -> Markup:
-    title = join(_badge(finding.severity), " ", tag("h3", f"{finding.check}: {object_name(finding.object)}"))
+    title = join(_badge(finding.severity), " ", tag("h3", f"{finding.check}: {object_name(finding.subject)}"))
     steps = (copyable(s.text, s.code) if s.code else tag("p", _with_code(s.text)) for s in fix_steps(finding, report))
     return tag(
         "details",

@@ -1,18 +1,18 @@
 """What all formats show: the result, for whom it is, and the sentences about it."""
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from quorate.audit.changes import ObjectRef
-from quorate.audit.complete_dump import DUMP_COMMAND, NOT_IN_DUMP
-from quorate.audit.finding import SEVERITIES, Finding, Severity, Undecided
-from quorate.audit.report.commands import KubeconfigOptions, for_cluster
+from quorate.audit.complete_dump import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
 from quorate.diagnose.case import plural
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, KubeconfigOptions
+from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.kubectl import commands_for
 from quorate.model.wording import join_words
 
 MAX_CHECKS = 8
@@ -77,18 +77,20 @@ def subject_of(source: str, namespaces: tuple[str, ...] | None) -> str:
 
 def object_name(ref: ObjectRef) -> str:
     """Return "statefulset/db in prod"."""
-    return f"{ref.label} in {ref.namespace}" if ref.namespace else ref.label
+    return f"{ref.argument} in {ref.namespace}" if ref.namespace else ref.argument
 
 
 def statement(finding: Finding, result: AuditResult) -> str:
     """Return what is wrong, with its proof, on one line."""
     before = result.worsened.get(finding.key)
     worse = f" (only a {before} in the baseline)" if before else ""
-    return " ".join(f"{finding.message}; {finding.proven.line}{worse}".split())
+    return " ".join(f"{finding.message}; {finding.proof_line}{worse}".split())
 
 
 def evidence(finding: Finding) -> list[str]:
-    proof = finding.proven
+    proof = finding.proof
+    if not isinstance(proof, Simulated):
+        return list(finding.evidence)
     verdicts = f"{proof.before} as it is, {proof.after} with the fix" if proof.before and proof.after else proof.before
     played = [f"{proof.drill}: {'; '.join(filter(None, (verdicts, proof.detail)))}"] if proof.drill and verdicts else []
     return [*finding.evidence, *played]
@@ -96,34 +98,41 @@ def evidence(finding: Finding) -> list[str]:
 
 def gaps(report: Report) -> list[Gap]:
     """Return what could not be told, by reason. Reasons that differ only in numbers and objects are one, unless verbose."""
-    by_reason: dict[str, list[Undecided]] = {}
+    by_reason: dict[str, list[Finding]] = {}
     for undecided in report.result.undecided:
-        like = undecided.reason if report.verbose else VARYING.sub(r"\1", undecided.reason)
-        by_reason.setdefault(NOT_IN_DUMP if undecided.advice == DUMP_COMMAND else like, []).append(undecided)
+        like = undecided.proof.text if report.verbose else VARYING.sub(r"\1", undecided.proof.text)
+        by_reason.setdefault(NOT_IN_DUMP if undecided.fix == DUMP_AGAIN else like, []).append(undecided)
     found = [Gap(reason, "no check has seen it") for reason in report.result.unread]
     for group in by_reason.values():
-        first, *others = _distinct(u.reason for u in group)
+        first, *others = _distinct(u.proof.text for u in group)
         reason = f"{first} (and {len(others)} like it)" if others else first
-        if group[0].advice == DUMP_COMMAND and others:
+        if group[0].fix == DUMP_AGAIN and others:
             reason = f"{', '.join(r.partition(':')[0].partition('.')[0] for r in (first, *others))}: {NOT_IN_DUMP}"
         checks, places = _distinct(u.check for u in group), _distinct(map(place_of_undecided, group))
         which = ", ".join(checks) if report.verbose or len(checks) <= MAX_CHECKS else plural(len(checks), "check")
-        found.append(Gap(reason, f"{which}, for {join_words(places)}", for_cluster(_advice(group), report.kubeconfig)))
+        found.append(Gap(reason, f"{which}, for {join_words(places)}", advice_text(_advice(group), report.kubeconfig)))
     return found
 
 
-def _advice(group: Sequence[Undecided]) -> str:
+def _advice(group: Sequence[Finding]) -> Fix:
     """Return the first advice; for all namespaces if each has been given the same for itself."""
-    own = _distinct(u.advice for u in group if u.advice)
-    general = _distinct(re.sub(r" -n [\w-]+", " -A", advice) for advice in own)
-    is_listing = len(own) > 1 and len(general) == 1 and re.match(r"kubectl (auth can-i list|get) [\w.]+ -A", general[0])
-    return general[0] if is_listing else next(iter(own), "")
+    own = list(dict.fromkeys(u.fix for u in group if u.fix != NO_FIX))
+    listings = {c.words[:5] for fix in own for c in commands_for(fix.steps) if c.starts_with("kubectl", "auth")}
+    if len(own) > 1 and len(listings) == 1:
+        return Fix("", (Command((*listings.pop(), "-A")),))
+    return next(iter(own), NO_FIX)
 
 
-def place_of_undecided(undecided: Undecided) -> str:
-    if undecided.object is not None:
-        return object_name(undecided.object)
-    return f"namespace {undecided.namespace}" if undecided.namespace else "the cluster"
+def advice_text(fix: Fix, kubeconfig: KubeconfigOptions | None = None) -> str:
+    """Return what would let a check tell: a sentence or a command; "" if nothing is known."""
+    commands = (command.for_cluster(kubeconfig or KubeconfigOptions()) for command in commands_for(fix.steps))
+    return fix.title or "\n".join(map(str, commands))
+
+
+def place_of_undecided(undecided: Finding) -> str:
+    if undecided.subject.kind:
+        return object_name(undecided.subject)
+    return f"namespace {undecided.subject.namespace}" if undecided.subject.namespace else "the cluster"
 
 
 def _distinct(texts: Iterable[str]) -> Sequence[str]:
@@ -131,7 +140,7 @@ def _distinct(texts: Iterable[str]) -> Sequence[str]:
 
 
 def why_ignored(ignored: Ignored) -> str:
-    by = ignored.by if isinstance(ignored.by, str) else f"annotation of {ignored.by.label}"
+    by = ignored.by if isinstance(ignored.by, str) else f"annotation of {ignored.by.argument}"
     return f"{ignored.reason} ({by})"
 
 
@@ -140,12 +149,12 @@ def accepted(result: AuditResult) -> list[tuple[str, str, str]]:
     rows = []
     for ignored in result.ignored:
         what = ignored.what
-        if isinstance(what, Finding):
-            rows.append((what.check, object_name(what.object), f"{what.message}; ignored: {why_ignored(ignored)}"))
+        if not what.is_undecided:
+            rows.append((what.check, object_name(what.subject), f"{what.message}; ignored: {why_ignored(ignored)}"))
         else:
-            text = f"could not tell: {what.reason}; ignored: {why_ignored(ignored)}"
+            text = f"could not tell: {what.proof.text}; ignored: {why_ignored(ignored)}"
             rows.append((what.check, place_of_undecided(what), text))
-    rows += [(f.check, object_name(f.object), f"{f.message}; in the baseline") for f in result.baselined]
+    rows += [(f.check, object_name(f.subject), f"{f.message}; in the baseline") for f in result.baselined]
     for key in result.gone:
         check, kind, namespace, name, _ = key.split("/", 4)
         rows.append((check, object_name(ObjectRef(kind, namespace, name)), "in the baseline, and no longer found"))

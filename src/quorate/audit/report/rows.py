@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.audit.finding import Finding
 from quorate.audit.report.report import Report
 from quorate.diagnose.case import plural
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.finding import Finding
 
 MAX_FIXES = 12
 """With more findings than these, text shows one fix for each check, and findings may share a row."""
@@ -30,7 +30,7 @@ class Row:
         """Such as "likewise 3 more: db, logs in prod; db in test"; "" if there are none."""
         names: dict[str, list[str]] = {}
         for finding in self.alike[:MAX_NAMES]:
-            names.setdefault(finding.object.namespace, []).append(finding.object.name)
+            names.setdefault(finding.subject.namespace, []).append(finding.subject.name)
         listed = "; ".join(
             ", ".join(own) + (f" in {namespace}" if namespace else "") for namespace, own in names.items()
         )
@@ -52,7 +52,7 @@ def _likeness(finding: Finding, report: Report) -> tuple[str, ...]:
     """Return what findings of one row have in common; () for one that needs its own, as each error and each line of a file does."""
     if _shows_all(report) or finding.severity == "error" or finding.place or finding.key in report.result.worsened:
         return ()
-    return finding.check, finding.severity, VARYING.sub("", f"{finding.message}; {finding.proven.line}")
+    return finding.check, finding.severity, VARYING.sub("", f"{finding.message}; {finding.proof_line}")
 
 
 def _shows_all(report: Report) -> bool:

@@ -7,12 +7,12 @@ from pathlib import PurePath
 from typing import Any
 
 from quorate import __version__
-from quorate.audit.finding import Finding
 from quorate.audit.report.check_texts import description, facts
 from quorate.audit.report.fix_steps import fix_title
 from quorate.audit.report.places import shown_place
 from quorate.audit.report.report import Report, gaps, object_name, statement
 from quorate.checks import check_named
+from quorate.model.finding import Finding
 from quorate.rehearse.report.markdown import escaped
 from quorate.rehearse.report.sarif import SCHEMA, location
 
@@ -49,7 +49,7 @@ def _findings(report: Report) -> Iterator[tuple[Finding, list[Obj]]]:
     """Yield each finding with its suppressions."""
     yield from ((finding, []) for finding in report.result.findings)
     for ignored in report.result.ignored:
-        if isinstance(ignored.what, Finding):
+        if not ignored.what.is_undecided:
             kind = "external" if isinstance(ignored.by, str) else "inSource"
             yield ignored.what, [{"kind": kind, "status": "accepted", "justification": ignored.reason}]
     for finding in report.result.baselined:
@@ -76,7 +76,7 @@ def _rule(id: str, report: Report) -> Obj:
 
 
 def _result(finding: Finding, suppressions: Sequence[Obj], report: Report, folder: PurePath, root: PurePath) -> Obj:
-    ref, caveat = finding.object, f" Mind: {finding.fix.caveat}" if finding.fix.caveat else ""
+    ref, caveat = finding.subject, f" Mind: {finding.fix.risk}" if finding.fix.risk else ""
     text = f"{object_name(ref)}: {statement(finding, report.result)}. Fix: {fix_title(finding)}.{caveat}"
     # GitHub refuses a result without a file. An object of a cluster or a pipe has its name in that place.
     name = "/".join(filter(None, (ref.namespace, ref.kind, ref.name)))

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 
 from rich.text import Text
 
-from quorate.audit.finding import Finding
 from quorate.audit.report.fix_steps import fix_steps, fix_title
 from quorate.audit.report.places import file_of, shown_place
 from quorate.audit.report.report import (
@@ -21,6 +20,7 @@ from quorate.audit.report.report import (
 from quorate.audit.report.rows import Row, fixes_to_show, more_fixes, rows_of
 from quorate.diagnose.case import plural
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.finding import Finding
 from quorate.rehearse.report.terminal import GAP, wrap
 
 COLOURS = {"error": "bold red", "warning": "yellow", "note": "cyan", "could not tell": "yellow", "passed": "green"}
@@ -102,11 +102,11 @@ def _table(report: Report, shown: Sequence[Row], width: int) -> Iterator[Text]:
 def _names(report: Report, rows: Sequence[Row]) -> list[str]:
     """Name the object of each row: with its namespace if there are several, with its file if another has its name."""
     findings = report.result.findings
-    several = len({ref.namespace for ref in (*report.result.workloads, *(f.object for f in findings))} - {""}) > 1
-    files = Counter(ref for ref, _ in {(f.object, file_of(f.place)) for f in findings})
+    several = len({ref.namespace for ref in (*report.result.workloads, *(f.subject for f in findings))} - {""}) > 1
+    files = Counter(ref for ref, _ in {(f.subject, file_of(f.place)) for f in findings})
     return [
-        (object_name(f.object) if several else f.object.label)
-        + (f" ({file_of(f.place)})" if files[f.object] > 1 else "")
+        (object_name(f.subject) if several else f.subject.argument)
+        + (f" ({file_of(f.place)})" if files[f.subject] > 1 else "")
         for f in (row.finding for row in rows)
     ]
 
@@ -130,7 +130,7 @@ def _fixes(report: Report, rows: Sequence[Row], width: int) -> Iterator[Text]:
 def _fix(number: str, name: str, finding: Finding, report: Report, width: int) -> Iterator[Text]:
     indent, steps = " " * len(number), fix_steps(finding, report)
     yield from _wrapped(f"{name}: {fix_title(finding)}", width, number, indent, "bold")
-    if not finding.fix.changes and (place := shown_place(finding.place)):
+    if not finding.fix.edits and (place := shown_place(finding.place)):
         yield from _wrapped(f"In {place}", width, indent, style="dim")
     for fact in evidence(finding) if report.verbose else ():
         yield from _wrapped(fact, width, f"{indent}- ", f"{indent}  ", "dim")

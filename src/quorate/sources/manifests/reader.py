@@ -9,15 +9,15 @@ from operator import itemgetter
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.changes import ObjectRef
 from quorate.errors import QuorateError
 from quorate.kube import yaml_documents
-from quorate.kube.api_resources import built_in_resources
+from quorate.kube.api_resources import built_in_resources, resource_of
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.indexer import Indexer
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.well_formed import well_formed
-from quorate.model.evidence import Evidence, is_namespaced, resource_of
+from quorate.model.evidence import Evidence, is_namespaced
+from quorate.model.fix import ObjectRef
 from quorate.model.manifests import HELM_HOOK, Chart, Manifest, is_helm_test, latest, name_of
 from quorate.model.retired_versions import read_as_successors
 from quorate.simulator.runtime.plan import Obj

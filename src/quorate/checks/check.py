@@ -1,0 +1,52 @@
+"""What a check is, and how one is declared."""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, replace
+from inspect import getdoc
+from typing import Any
+
+from quorate.audit.resources import SETS
+from quorate.audit.scope import Scope
+from quorate.model.finding import Finding, Severity
+
+Detect = Callable[[Scope], Iterable[Finding]]
+
+
+@dataclass(frozen=True, slots=True)
+class Check:
+    """One known mistake. Its texts are what `quorate audit --explain` and docs/checks.md say.
+
+    id              with hyphens; that of the diagnosis' cause if they are the same thing
+    title           the mistake in a few words; `description` says what is wrong, and why that matters
+    severity        the worst that its findings can have
+    reads           its evidence; `proof`: how a finding is proven; `fix`: the safe fix; `silent`: when it finds nothing
+    sources         the mistakes and checklist items of the guides that it covers (docs/audit.md): "b2", "r1"
+    needs           resources without which it cannot tell anything about a cluster
+    live            manifests cannot show the mistake
+    only_manifests  only manifests can show it
+    passes_live     manifests can show the mistake, but not that it is absent
+    """
+
+    id: str
+    title: str
+    description: str
+    function: Detect
+    severity: Severity
+    reads: str
+    proof: str
+    fix: str
+    silent: str
+    sources: tuple[str, ...] = ()
+    needs: tuple[str, ...] = (SETS,)
+    live: bool = False
+    only_manifests: bool = False
+    passes_live: bool = False
+
+    def detect(self, scope: Scope) -> Iterator[Finding]:
+        """Yield its findings in a namespace, also the undecided ones. Nothing is simulated."""
+        return (replace(finding, check=self.id, title=self.title) for finding in self.function(scope))
+
+
+def check(id: str, title: str, **declaration: Any) -> Callable[[Detect], Check]:
+    """Make a check of a function from a scope to findings. Its docstring is the description; the rest is as in `Check`."""
+    return lambda function: Check(id, title, getdoc(function) or "", function, **declaration)
