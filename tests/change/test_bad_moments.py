@@ -15,12 +15,13 @@ from quorate.change import record, resize, rollout
 from quorate.change.changing import Members, begin_and_run, rehearse_change, send_first
 from quorate.change.decision import Done, RefusedError, Stop
 from quorate.change.drains import check_drains
-from quorate.change.leadership import Leaders, Leads
+from quorate.change.leadership import Leads
 from quorate.change.rollout_state import Plan, change_of
 from quorate.change.run import Event, run
 from quorate.change.view import SetView
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.fix import Create, Patch
+from quorate.model.leaders import Leaders
 from quorate.simulator.world import World
 from quorate.sources.cluster.cluster_writer import RequestError
 

@@ -24,7 +24,7 @@ from quorate.change import rollout
 from quorate.change.changing import Members, rehearse_change
 from quorate.change.decision import Done, Stop
 from quorate.change.guards import notes_on_restarts
-from quorate.change.leadership import LEASES, Leaders, notes_on_leader, read_leaders
+from quorate.change.leadership import notes_on_leader, read_leaders
 from quorate.change.rollout_state import Plan
 from quorate.diagnose.diagnosing import diagnose_world
 from quorate.diagnose.request import DiagnosisRequest
@@ -32,6 +32,7 @@ from quorate.diagnose.target import Target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.times import time_text
 from quorate.model.fix import Delete
+from quorate.model.leaders import LEASES, Leaders
 from quorate.simulator.world import World, world_from_bytes
 from quorate.sources.cluster.cluster_writer import RequestError
 

@@ -144,5 +144,5 @@ def test_they_are_rehearsed(rehearse) -> None:
     ]
     report = rehearse(objects, "node-drain", "pod-delete")
     ((workload,),) = (a.workloads for a in report.workloads)
-    assert (workload.title, workload.first_ordinal, workload.claim_templates) == ("shop/pg", 1, ("pgdata",))
+    assert (workload.title, workload.ordinals.start, workload.claim_templates) == ("shop/pg", 1, ("pgdata",))
     assert [o.verdict for o in report.outcomes] == ["pass", "pass"]

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.change.decision import Decision, Do, Done, Stop, Wait
-from quorate.change.leadership import Leaders, Leads
+from quorate.change.leadership import Leads
 from quorate.change.machine import Begin, Machine
 from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
 from quorate.change.view import SetView, read_view
@@ -21,6 +21,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.evidence_time import cluster_time
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
+from quorate.model.leaders import Leaders
 from quorate.simulator.apiserver.store.store import Change
 from quorate.simulator.cluster_copy import copy_of_cluster, read_objects, simulated
 from quorate.simulator.controllers import statefulset

@@ -9,6 +9,7 @@ from typing import Any
 
 from quorate.change.decision import Do, RefusedError, Wait
 from quorate.change.view import SetView
+from quorate.kube.budgets import holds_orphans
 from quorate.kube.clock import MINUTE
 
 Obj = dict[str, Any]
@@ -36,14 +37,10 @@ def _exposed(view: SetView, nodes: Sequence[Obj]) -> Iterator[str]:
     drained = {n["metadata"]["name"]: state for n in nodes if (state := _drain_of(n.get("spec") or {}))}
     for _, pod in sorted(view.pods.items()):
         node = pod["spec"].get("nodeName")
-        if node in drained and not any(_holds_orphans(b["spec"]) for b in view.budgets_of(pod)):
+        if node in drained and not any(holds_orphans(b["spec"]) for b in view.budgets_of(pod)):
             yield f"{pod['metadata']['name']} ({node} {drained[node]})"
 
 
 def _drain_of(spec: Obj) -> str:
     taint = next((t["key"] for t in spec.get("taints") or () if t["key"] in DRAINING), "")
     return "is cordoned" if spec.get("unschedulable") else f"has the taint {taint}" if taint else ""
-
-
-def _holds_orphans(budget: Obj) -> bool:
-    return not isinstance(budget.get("minAvailable"), int)

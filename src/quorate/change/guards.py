@@ -16,9 +16,9 @@ from quorate.kube.claims import STORAGE_PROVISIONER, annotation, requested_stora
 from quorate.kube.images import repository
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.quantity import canonical, compare
+from quorate.model.application import Application
+from quorate.model.workload import Workload
 from quorate.simulator.controllers.statefulset.names import pod_name
-from quorate.software.configuration import configuration_of
-from quorate.software.recognition import UNKNOWN, recognise
 
 Obj = dict[str, Any]
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -247,16 +247,12 @@ def notes_on_driver(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[
 
 def notes_on_restarts(view: SetView, obj: Obj) -> Iterator[str]:
     """Yield a note if the group does not work with one member less."""
-    software, members = recognise(configuration_of(obj, ())).software, len(ordinals(obj))
-    if members == 1:
+    application = Application([Workload(obj)])
+    if application.is_single:
         yield f"{view.ref.label} has one member: nothing serves while it restarts"
-    elif (
-        members == 2
-        and software.needed == "majority"
-        and software.leadership in ("elected", "shared")
-        and software.id != UNKNOWN
-    ):
-        yield f"{software.name} needs a majority, which one of two members is not: it takes no writes while a member restarts"
+    elif application.replicas == application.needed == 2:
+        name = application.software.name
+        yield f"{name} needs a majority, which one of two members is not: it takes no writes while a member restarts"
 
 
 def notes_on_versions(obj: Obj, template: Obj) -> Iterator[str]:

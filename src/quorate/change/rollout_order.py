@@ -24,8 +24,8 @@ from quorate.change.rollout_state import (
     updated_members,
 )
 from quorate.change.view import SetView, ordinals
+from quorate.kube.budgets import refusal
 from quorate.kube.clock import SECOND
-from quorate.kube.pod import is_ready
 from quorate.simulator.controllers.statefulset.names import pod_name
 
 Obj = dict[str, Any]
@@ -107,7 +107,7 @@ def _open(view: SetView, members: list[int]) -> Do:
 def _until_budget_allows(view: SetView, plan: Plan, ordinal: int) -> Wait | None:
     """Rollouts of Kubernetes ask no budget. A pod that is not ready counts in none."""
     pod = view.pods[ordinal]
-    budget = next(view.forbidding_budgets(pod), "") if plan.budgets and is_ready(pod) else ""
+    budget = next((b["metadata"]["name"] for b in view.budgets if plan.budgets and refusal([pod], [b])), "")
     if not budget:
         return None
     hint = f"see kubectl get poddisruptionbudget {budget} -n {view.namespace}; if it never allows that, add --ignore-budgets"

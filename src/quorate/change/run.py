@@ -9,11 +9,11 @@ from typing import Any, Literal
 from quorate.change.decision import Check, Decision, Do, Done, Stop, Wait, WhichNodes, WhoLeads
 from quorate.change.leadership import KnownLeaders, Leads, read_leaders
 from quorate.change.record import reason_to_leave
-from quorate.change.view import SetView, listed_if_allowed, read_view
+from quorate.change.view import SetView, read_view
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.model.fix import Create, Delete, Patch
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError, listed_if_allowed
 
 Obj = dict[str, Any]
 Decide = Callable[[Any], Decision]

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.owners import controller_of
@@ -13,10 +14,10 @@ from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
 from quorate.model.fix import ObjectRef
 from quorate.simulator.controllers.statefulset.names import CLAIMS, PODS, claim_name, parse_pod_name, pod_name
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.cluster_writer import ClusterWriter, listed_if_allowed
 
 Obj = dict[str, Any]
-CONFIG_MAPS, BUDGETS = "configmaps", "poddisruptionbudgets.policy"
+CONFIG_MAPS = "configmaps"
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,16 +68,13 @@ class SetView:
         """Return those that do not exist or are being deleted: the controller has yet to choose their revision."""
         return [i for i in members if i not in self.pods or is_terminating(self.pods[i])]
 
-    def forbidding_budgets(self, pod: Obj) -> Iterator[str]:
-        """Yield the names of the budgets that would refuse the eviction of this ready pod now."""
-        for budget in self.budgets_of(pod):
-            meta, status = budget["metadata"], budget.get("status") or {}
-            is_current = int(status.get("observedGeneration") or 0) >= int(meta.get("generation") or 0)
-            if not is_current or int(status.get("disruptionsAllowed") or 0) <= 0:
-                yield meta["name"]
+    @property
+    def members(self) -> dict[int, str]:
+        """The names of the pods that it wants, by ordinal."""
+        return {i: pod_name(self.name, i) for i in (ordinals(self.obj) if self.obj is not None else ())}
 
     def budgets_of(self, pod: Obj) -> list[Obj]:
-        return [b for b in self.budgets if selector(b["spec"].get("selector")).matches(pod["metadata"].get("labels"))]
+        return budgets_selecting(self.budgets, pod["metadata"].get("labels"))
 
     def dying_claims(self, members: Iterable[int]) -> Iterator[str]:
         """Yield a sentence for each claim that is deleted as soon as its pod is: a restart would lose its data."""
@@ -116,16 +114,6 @@ def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     claims = {c["metadata"]["name"]: c for c in writer.list(CLAIMS, namespace)}
     budgets = tuple(listed_if_allowed(writer, BUDGETS, namespace))
     return SetView(namespace, name, obj, pods, claims, record, writer.server_time, budgets)
-
-
-def listed_if_allowed(writer: ClusterWriter, resource: str, namespace: str) -> list[Obj]:
-    """Return none if the user may not list them, or the cluster does not serve them. Raises RequestError."""
-    try:
-        return writer.list(resource, namespace)
-    except RequestError as error:
-        if error.code not in (403, 404):
-            raise
-        return []
 
 
 def is_growing(claim: Obj) -> bool:

@@ -17,12 +17,13 @@ def blast_radius_of(case: Case, findings: list[Finding]) -> BlastRadius:
     may_be_more = bool(case.status.get(AT_LEAST))
     # Of a group whose size is not known, only this is: no members serve, if all that exist were seen.
     is_known = not may_be_more or (not case.ready and case.evidence.was_read("pods", case.namespace))
-    quorum = case.quorum if case.is_ready_known and is_known else None
+    quorum = case.needed if case.is_ready_known and is_known else None
     return BlastRadius(
         ready=serving,
         desired=case.desired,
         quorum=quorum,
         has_quorum=None if quorum is None else case.ready >= quorum,
+        software=case.application.software.name if case.needed and case.application else "",
         pods=(*unhealthy, *case.missing),
         claims_at_risk=tuple(_claims_at_risk(case)),
         services_without_endpoints=tuple(_empty_services(case)),
@@ -37,8 +38,8 @@ def _between_crashes(case: Case) -> int:
 
 
 def quorum_lost_at(case: Case) -> Instant | None:
-    """Return when the majority was lost; None if it holds, or if a missing pod does not tell since when it is missing."""
-    if case.quorum is None or case.ready >= case.quorum or case.missing or not case.is_ready_known:
+    """Return when the quorum was lost; None if it holds, or if a missing pod does not tell since when it is missing."""
+    if case.needed is None or case.ready >= case.needed or case.missing or not case.is_ready_known:
         return None
     times = []
     for pod in case.unhealthy_pods:
@@ -46,7 +47,7 @@ def quorum_lost_at(case: Case) -> Instant | None:
         at = instant(ready.get("lastTransitionTime")) if ready.get("status") != "True" else pod.since
         times.append(at if at is not None else pod.since)
     known = sorted(t for t in times if t is not None)
-    spare = case.desired - case.quorum  # so many members may be lost
+    spare = case.desired - case.needed  # so many members may be lost
     return known[spare] if len(known) == len(times) > spare else None
 
 

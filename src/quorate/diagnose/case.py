@@ -16,11 +16,13 @@ from quorate.diagnose.recovered import fixed_since, has_recovered
 from quorate.diagnose.retries import successful_retry
 from quorate.diagnose.standbys import is_standby
 from quorate.diagnose.workload import desired_pods, pods_of
+from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
 from quorate.kube.claims import storage_class_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import claim_names
-from quorate.kube.selectors import selector
+from quorate.model.application import Application
+from quorate.model.discovery import application_of
 from quorate.model.events import Event, instant
 from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
@@ -332,18 +334,25 @@ class Case(DiagnosedObject):
         return services_selecting(self.evidence, self.namespace, self.pod_labels)
 
     @cached_property
-    def budgets(self) -> list[Obj]:
+    def budgets(self) -> list[Budget]:
         """PodDisruptionBudgets that select its pods."""
         if self.kind not in WORKLOADS and self.kind != "Pod":
             return []
-        found = self.evidence.list("poddisruptionbudgets.policy", self.namespace)
-        return [b for b in found if selector(b["spec"].get("selector")).matches(self.pod_labels)]
+        found = budgets_selecting(self.evidence.list(BUDGETS, self.namespace), self.pod_labels)
+        return [Budget(obj, self.desired, self.ready) for obj in found]
 
-    @property
-    def quorum(self) -> int | None:
-        """The majority of the replicas of a StatefulSet with at least two; None for other objects, and where one leads and others stand by."""
-        is_group = self.kind == "StatefulSet" and self.desired > 1 and not self.in_stage("standby")
-        return self.desired // 2 + 1 if is_group else None
+    @cached_property
+    def application(self) -> Application | None:
+        """The application to which its pods belong; None if they are not stateful."""
+        return application_of(self.evidence, self.obj)
+
+    @cached_property
+    def needed(self) -> int | None:
+        """How many ready pods its application needs of a StatefulSet with several; None for other objects, and with standbys."""
+        if self.kind != "StatefulSet" or self.desired < 2 or self.in_stage("standby") or self.application is None:
+            return None
+        own = next(w for w in self.application.workloads if w.name == self.name)
+        return self.application.needed_in(own) or None
 
 
 def _is_too_soon(pod: PodState, usual: Duration | None) -> bool:

@@ -6,6 +6,7 @@ from typing import Any, Literal
 
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
+from quorate.model.replication import quorum_word
 from quorate.model.unseen import readable
 
 Severity = Literal["problem", "notice", "progress"]
@@ -49,7 +50,7 @@ class Advice:
 class BlastRadius:
     """How far a problem reaches. Fields are None where they do not apply; `pods_counted` is false for objects without pods of their own.
 
-    `quorum_lost_at` is when too few members were left for a majority; None if that is not known. `may_be_more`: `desired` only counts
+    `quorum_lost_at` is when fewer members were left than its software needs; None if that is not known. `may_be_more`: `desired` only counts
     the pods that were seen.
     """
 
@@ -63,16 +64,18 @@ class BlastRadius:
     quorum_lost_at: Instant | None = None
     pods_counted: bool = True
     may_be_more: bool = False
+    software: str = ""
 
     def text(self) -> str:
         parts = [f"{self.ready} of {self.desired} ready"] if self.pods_counted else []
         if self.may_be_more and self.pods_counted:
             parts = [f"{self.ready} of the {self.desired} seen ready, and it may have more members"]
+        word = quorum_word(self.quorum or 0, self.desired)
         if self.has_quorum:
-            parts.append(f"majority of {self.quorum} holds")
-        elif self.quorum is not None:
+            parts.append("one member is enough" if self.quorum == 1 else f"{word} of {self.quorum} holds")
+        elif self.quorum is not None and self.quorum > 1:
             since = f" since {time_text(self.quorum_lost_at)}" if self.quorum_lost_at is not None else ""
-            parts = [f"no majority{since}: {self.ready} of {self.desired} members serve, {self.quorum} are needed"]
+            parts = [f"no {word}{since}: {self.ready} of {self.desired} members serve, {self.quorum} are needed"]
         if self.claims_at_risk:
             parts.append(f"data at risk: {', '.join(self.claims_at_risk)}")
         if self.services_without_endpoints:

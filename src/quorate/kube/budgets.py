@@ -15,8 +15,13 @@ LIMITS = ("minAvailable", "maxUnavailable")
 
 
 def needs_scale(spec: Obj) -> bool:
-    """Whether the limit refers to the replicas of the pods' controllers. Such a budget lets no pod without one be evicted."""
+    """Whether the limit refers to the replicas of the pods' controllers."""
     return spec.get("maxUnavailable") is not None or isinstance(spec.get("minAvailable"), str)
+
+
+def holds_orphans(spec: Obj) -> bool:
+    """Whether it lets no pod without a controller be evicted, as it cannot tell how many there should be."""
+    return not expected_and_desired(spec, replicas=0, pods=1)[0]
 
 
 def expected_and_desired(spec: Obj, replicas: int, pods: int) -> tuple[int, int]:
@@ -64,13 +69,25 @@ class Budget:
         return next(((key, spec[key]) for key in LIMITS if spec.get(key) is not None), None)
 
     @property
+    def summary(self) -> str:
+        """E.g. "minAvailable 2 of 3 pods"."""
+        return (
+            f"{self.limit[0]} {self.limit[1]} of {self.pods} pods" if self.limit else f"no limit for {self.pods} pods"
+        )
+
+    @property
+    def never_allows(self) -> bool:
+        """Whether it has pods and allows no eviction even while all are ready, so that it blocks every drain."""
+        return self.pods > 0 and not self.allowed_when_healthy
+
+    @property
     def pods(self) -> int:
         """How many pods it is about."""
         return int(_status(self.obj).get("expectedPods") or self.replicas)
 
     @property
     def allowed_when_healthy(self) -> int:
-        """How many evictions it allows while all pods are ready. With 0 it blocks every drain."""
+        """How many evictions it allows while all pods are ready."""
         return allowed_evictions(self.obj, self.pods)
 
     @property

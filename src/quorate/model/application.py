@@ -18,6 +18,7 @@ from quorate.model.replication import (
     Member,
     Range,
     copies_needed,
+    depends_on_config_maps,
     majority,
     members_needed,
     members_of,
@@ -182,12 +183,17 @@ class Application:
         return frozenset((*ready, *(m.name for m in self.members if not m.workload.is_live)))
 
     @property
+    def leaders(self) -> list[str]:
+        """The members that lead as the cluster tells, several if each shard has its own; none if it does not tell."""
+        return [w.pod_name(ordinal) for w in self.workloads for ordinal in w.leaders.ordinals]
+
+    @property
     def leader(self) -> str | None:
-        """The pod that leads, as the cluster tells; else a primary that never changes. None if it is unknown, or several lead."""
-        told = [pod for workload in self.workloads for pod in workload.leaders.pods]
-        if not told and self.has_copies_to_promote and not self.recognised.found(COPIES_ONLY):
-            return self.workloads[0].pod_name(self.workloads[0].ordinals[0])
-        return told[0] if len(told) == 1 else None
+        """The one member that leads, as the cluster tells or because the primary never changes; else None."""
+        main = self.workloads[0]
+        if not self.leaders and self.has_copies_to_promote and not self.recognised.found(COPIES_ONLY):
+            return main.pod_name(main.ordinals[0])
+        return self.leaders[0] if len(self.leaders) == 1 else None
 
     @cached_property
     def budgets(self) -> tuple[Budget, ...]:
@@ -233,11 +239,10 @@ class Application:
         for quorum in (q for q in self._quorums if any(m.name in lost for m in q.members)):
             remaining, total = sum(m.name in left for m in quorum.members), len(quorum.members)
             # Unknown software may vote, and may have only two copies of a piece of data.
-            is_guess = not self.is_known and self.workloads[0].kind != "Deployment"
-            needed = max(majority(total), total - 1) if is_guess else quorum.needed
+            needed = max(majority(total), total - 1) if self._is_guess else quorum.needed
             if remaining < needed:
                 rule = f"its majority is {needed}" if needed == majority(total) else f"it needs {needed}"
-                guess = " (its software is not known)" if is_guess and needed > quorum.needed else ""
+                guess = " (its software is not known)" if self._is_guess and needed > quorum.needed else ""
                 count = f"{remaining} of {total} pods of {self.name}"
                 return Decision(False, f"without {names} {count} would be ready, and {rule}{guess}")
         away = [m.name for m in self.members if m.name not in left]
@@ -248,13 +253,22 @@ class Application:
     def _can_lose_data_of(self, lost: set[str], away: int, names: str) -> Decision:
         """Decide for members whose loss leaves a quorum. Which of them share a piece of data is unknown, so only numbers count."""
         data = [m.name for m in self.members if not m.arbiter]
-        loses_primary = self.has_copies_to_promote and (self.leader or data[0]) in lost
+        loses_primary = self.has_copies_to_promote and self.leader in lost
         too_few = self.is_known and sum(name in self.up - lost for name in data) < self.rules.quorum
         if lost.isdisjoint(data) or not (loses_primary or too_few):
             return Decision(True)
         what = "accepts no writes" if loses_primary else "may accept no writes for a part of its data"
         outage = f"without {names} {self.name} {what}{self._data_loss()}"
         return Decision(away == 1 and not self._data_loss(), outage)
+
+    @property
+    def _is_guess(self) -> bool:
+        """Whether its members may vote for all we know: its software is unknown, or unread ConfigMaps may change it."""
+        main = self.workloads[0]
+        if main.quorum is not None or main.kind == "Deployment":
+            return False
+        unread = main.config_map_names - {o["metadata"]["name"] for o in main.configuration if o["kind"] == "ConfigMap"}
+        return not self.is_known or (bool(unread) and depends_on_config_maps(main.obj))
 
     def _data_loss(self) -> str:
         return ", and data is lost, as it has no volumes" if self.holds_data and not self.has_volumes else ""

@@ -17,7 +17,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.leaders import leaders_of, lock_holders
 from quorate.model.operator_sets import SETS_OF_OPERATORS, equivalent_sets
 from quorate.model.pod_owner import owner_of
-from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of
+from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
 
 W = TypeVar("W", bound=Workload)
 
@@ -66,8 +66,8 @@ def namespace_in(evidence: Evidence, name: str) -> "Namespace":
 class Namespace:
     """The stateful workloads of one namespace, with the objects that belong to them."""
 
-    def __init__(self, evidence: Evidence, name: str, is_live: bool = True) -> None:
-        self.evidence, self.name, self.is_live = evidence, name, is_live
+    def __init__(self, evidence: Evidence, name: str) -> None:
+        self.evidence, self.name = evidence, name
         self._alone: dict[tuple[str, str], Application | None] = {}
 
     def workloads(self, create: Callable[[Obj], W]) -> list[W]:
@@ -98,12 +98,7 @@ class Namespace:
         return self._alone[key]
 
     def _application_of_workload(self, obj: Obj) -> Application | None:
-        if not (obj["spec"].get("template") or {}).get("spec", {}).get("containers"):
-            # Pasted text may show no template: a pod stands for it.
-            pod: Obj = next(iter(self.evidence.owned("pods", obj)), {})
-            template = {**(obj["spec"].get("template") or {}), "spec": {"containers": [], **pod.get("spec", {})}}
-            obj = {**obj, "spec": {**obj["spec"], "template": template}}
-        workload = Workload(obj)
+        workload = Workload(with_template(obj, self.evidence.owned("pods", obj)))
         found = [self._observed(workload)] if workload.kind == "StatefulSet" else self._if_stateful(workload)
         if not found or not 0 < workload.replicas <= MOST_MEMBERS:
             return None
@@ -133,13 +128,16 @@ class Namespace:
         """Add what the evidence says about the workload."""
         workload.context, workload.is_equivalent = workload.context or self._context(workload), is_equivalent
         workload.budgets = self.budget_index.matching(workload.pod_labels)
-        if not self.is_live:
+        if not self.evidence.is_live:
             return workload
         workload.is_live, workload.pods_read = True, self.evidence.was_read("pods", self.name)
         workload.pods = pods = self._pods_of(workload)
         by_pods = (b for pod in pods for b in self.budget_index.matching(pod["metadata"].get("labels") or {}))
         workload.role_budgets = list({id(b): b for b in by_pods if b not in workload.budgets}.values())
-        workload.leaders = leaders_of([pod["metadata"]["name"] for pod in pods], pods, self._lock_holders)
+        if workload.kind == "StatefulSet":
+            members = {o: workload.pods_by_member.get(workload.pod_name(o)) for o in workload.ordinals[:MOST_MEMBERS]}
+            names = {o: pod["metadata"]["name"] if pod else workload.pod_name(o) for o, pod in members.items()}
+            workload.leaders = leaders_of(names, pods, self._lock_holders)
         if is_equivalent:
             is_own = re.compile(rf"(?:^|-){re.escape(workload.name)}-\d+$").search
             workload.unclaimed = [name for name in self._unused_claims if is_own(name)]

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from quorate.model.workload import CHOSEN, Workload
-from quorate.software.configuration import names_server
 from quorate.software.entry import Software, catalogue
 from quorate.software.recognition import SettingError, as_software
 
@@ -26,15 +25,13 @@ def grouped(workloads: Sequence[Workload]) -> list[list[Workload]]:
 def _recognise_as_primary(one: Workload, replicas: Sequence[Workload]) -> None:
     """Take a server for the primary of another StatefulSet whose members replicate from it: only their configuration says so."""
     for other in replicas if one.own.software.leadership == "separate" else ():
-        if other.namespace == one.namespace and _runs(one, other.own.software) and _names_members(other, one):
+        if (
+            other.namespace == one.namespace
+            and one.may_run(other.own.software.recognise)
+            and _names_members(other, one)
+        ):
             one.recognised, one.is_copied = as_software(other.own.software, one.own.configuration, other.name), True
             return
-
-
-def _runs(one: Workload, software: Software) -> bool:
-    """Whether its server could be this software, by the name of its image."""
-    names = {name for sign in software.recognise for name in sign.images}
-    return any(names_server(image, name) for image in one.own.configuration.images[:1] for name in names)
 
 
 def _groups(workloads: Sequence[Workload]) -> list[list[Workload]]:
@@ -75,7 +72,7 @@ def _with_watchers(groups: list[list[Workload]]) -> list[list[Workload]]:
 
 def _is_watched(one: Workload, watcher: Workload, software: Software) -> bool:
     is_other = one.recognised.software is not watcher.recognised.software and one.recognised.by != CHOSEN
-    may_be = one.namespace == watcher.namespace and is_other and _runs(one, software)
+    may_be = one.namespace == watcher.namespace and is_other and one.may_run(software.recognise)
     return may_be and (_names_members(one, watcher) or _names_members(watcher, one))
 
 

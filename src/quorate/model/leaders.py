@@ -1,7 +1,7 @@
 """Which members of a group lead, as labels, Patroni's lock or a Lease tell."""
 
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain
 
@@ -16,22 +16,27 @@ LEASES = "leases.coordination.k8s.io"
 
 @dataclass(frozen=True, slots=True)
 class Leaders:
-    """The pods that lead, several if each shard has its own; none if that is not known. `by`: what tells it."""
+    """The ordinals that lead, several if each shard has its own; none if that is not known. `by`: what tells it."""
 
-    pods: tuple[str, ...] = ()
+    ordinals: tuple[int, ...] = ()
     by: str = ""
 
 
 NO_LEADERS = Leaders()
 
 
-def leaders_of(members: Collection[str], pods: Iterable[Obj], holders: Iterable[tuple[str, set[str]]]) -> Leaders:
-    """Return the members that lead by the labels of their pods, else by `lock_holders`. What holds of all tells nothing."""
+def leaders_of(members: Mapping[int, str], pods: Iterable[Obj], holders: Iterable[tuple[str, set[str]]]) -> Leaders:
+    """Return who leads by the labels of the pods, else by `lock_holders`. `members`: ordinal -> name of the pod."""
     labelled = {pod["metadata"]["name"] for pod in pods if has_leading_label(pod)}
-    for by, names in chain([("by its label", labelled)], holders):
-        if 0 < len(found := tuple(member for member in members if member in names)) < len(members):
-            return Leaders(found, by)
-    return NO_LEADERS
+    sources = chain([("by its label", labelled)], holders)
+    found = (leaders_among(members, names.__contains__, by) for by, names in sources)
+    return next((leaders for leaders in found if leaders.ordinals), NO_LEADERS)
+
+
+def leaders_among(members: Mapping[int, str], leads: Callable[[str], bool], by: str) -> Leaders:
+    """Return the members of whose names this holds. What holds of all of several tells nothing."""
+    found = tuple(ordinal for ordinal, name in members.items() if leads(name))
+    return Leaders(found, by) if 0 < len(found) < max(2, len(members)) else NO_LEADERS
 
 
 def lock_holders(listed: Callable[[str], Iterable[Obj]], now: Instant) -> Iterator[tuple[str, set[str]]]:

@@ -4,8 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
-from quorate.model.workload import TAKEOVER, Workload
-from quorate.software.entry import Leadership, Loss, Software, Wait
+from quorate.kube.pod import Obj
+from quorate.model.workload import CHOSEN, TAKEOVER, Judgement, Workload, with_template
+from quorate.software.entry import Leadership, Loss, Software, Wait, catalogue
 from quorate.software.recognition import Recognised
 
 MIN_SHARDS = 3
@@ -107,6 +108,11 @@ def majority(members: int) -> int:
     return members // 2 + 1
 
 
+def quorum_word(needed: int, members: int) -> str:
+    """Return what a message calls so many of the members: "majority" only if they are one."""
+    return "majority" if needed == majority(members) else "quorum"
+
+
 def members_of(workloads: Sequence[Workload]) -> tuple[Member, ...]:
     """Return the members in the order in which `GroupRules` numbers them."""
     has_data = any(not w.is_arbiter for w in workloads)  # else their data is in other manifests
@@ -129,8 +135,18 @@ def members_needed(workload: Workload, members: int) -> int:
     if software.leadership in ("separate", "fixed"):
         return 1
     # Whoever runs two members of software that goes on without a vote has the voters elsewhere.
-    votes_count = members > 2 or _stops_without_votes(recognised) == 0
+    votes_count = members > 2 or (_stops_without_votes(recognised) == 0 and not workload.plays(software.no_vote))
     return max(copies_needed(recognised, members), _votes(software, members) if votes_count else 0)
+
+
+def depends_on_config_maps(stateful_set: Obj) -> bool:
+    """Whether they may change how many members it needs: only they tell Vault with Raft from Vault with its storage elsewhere."""
+    workload = Workload(with_template(stateful_set))
+    if workload.replicas < 2 or not workload.config_map_names or workload.own.by == CHOSEN:
+        return False
+    possible = (id for id, entry in catalogue().summaries.items() if workload.may_run(entry.recognise))
+    variants = (Workload(workload.obj, judgement=Judgement(software=id)) for id in possible)
+    return len({members_needed(variant, workload.replicas) for variant in variants}) > 1
 
 
 def copies_needed(recognised: Recognised, data: int, has_arbiters: bool = False) -> int:

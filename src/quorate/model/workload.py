@@ -1,20 +1,21 @@
 """One StatefulSet or Deployment: its software, pods, volumes, probes and update strategy."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from quorate.kube.budgets import budgets_selecting
 from quorate.kube.clock import SECOND, Duration
+from quorate.kube.config_references import config_references
 from quorate.kube.pod import Obj, is_finished
 from quorate.kube.selectors import matches
 from quorate.kube.strings import strings_in
 from quorate.kube.times import parse_duration
 from quorate.model.leaders import NO_LEADERS, Leaders
-from quorate.software.configuration import SET_NAME, configuration_of
-from quorate.software.entry import Software, Tells, catalogue
+from quorate.software.configuration import SET_NAME, configuration_of, names_server
+from quorate.software.entry import Sign, Software, Tells, catalogue
 from quorate.software.recognition import UNKNOWN, Recognised, SettingError, as_software, number_of, recognise
 
 QUORUM = "quorate.dev/quorum"
@@ -292,6 +293,11 @@ class Workload:
         """The ConfigMaps and Secrets of its context."""
         return [o for o in self.context if o.get("kind") in ("ConfigMap", "Secret")]
 
+    @property
+    def config_map_names(self) -> set[str]:
+        """The ConfigMaps that its pods use."""
+        return {name for kind, name, _, _ in config_references(self.pod_spec) if kind == "ConfigMap"}
+
     # -- software
 
     @cached_property
@@ -386,6 +392,11 @@ class Workload:
 
     # -- its role among several workloads
 
+    def may_run(self, signs: Iterable[Sign]) -> bool:
+        """Whether its server could be the software with these signs, by the name of its image."""
+        images = self.own.configuration.images[:1]
+        return any(names_server(image, name) for image in images for sign in signs for name in sign.images)
+
     def plays(self, pattern: str) -> bool:
         """Whether the configuration or the name shows that its members have the role that the pattern describes."""
         return bool(
@@ -441,6 +452,16 @@ def as_rehearsed(obj: Obj) -> Obj:
         return obj
     meta = obj["metadata"]
     return {**obj, "metadata": {**meta, "annotations": {**(meta.get("annotations") or {}), REHEARSED: "true"}}}
+
+
+def with_template(obj: Obj, pods: Iterable[Obj] = ()) -> Obj:
+    """Return the workload with a template. One of its pods stands for it where it was not read, as in pasted text."""
+    spec = obj.get("spec") or {}
+    template = spec.get("template") or {}
+    if (template.get("spec") or {}).get("containers"):
+        return obj
+    pod: Obj = next(iter(pods), {})
+    return {**obj, "spec": {**spec, "template": {**template, "spec": {"containers": [], **pod.get("spec", {})}}}}
 
 
 def title(namespace: str, name: str) -> str:

@@ -9,7 +9,7 @@ from quorate.monitoring.slo.first_file import Candidate
 from quorate.monitoring.slo.objective import Availability
 from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import UNKNOWN
-from quorate.watch.needs import members_needed, needs_of, software_of
+from quorate.watch.needs import application_alone, needs_of
 
 
 def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Candidate], list[str]]:
@@ -28,11 +28,7 @@ def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Ca
 
 
 def _candidate(stateful_set: Obj, config_maps: Iterable[Obj]) -> Candidate:
-    spec, meta = stateful_set.get("spec") or {}, stateful_set["metadata"]
-    wanted = 1 if spec.get("replicas") is None else spec["replicas"]
-    software = software_of({**stateful_set, "spec": {"template": {}, **spec}}, config_maps)
-    needs = needs_of(software, wanted)
-    availability = Availability(meta["namespace"], meta["name"], needs)
-    return Candidate(
-        availability, wanted, members_needed(needs, wanted), "" if software.id == UNKNOWN else software.name
-    )
+    application = application_alone(stateful_set, config_maps)
+    availability = Availability(application.namespace, application.name, needs_of(application))
+    name = "" if application.software.id == UNKNOWN else application.software.name
+    return Candidate(availability, application.replicas, availability.needed(application.replicas), name)

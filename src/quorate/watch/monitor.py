@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.unfinished_change import LABEL
 from quorate.kube.ages import human_duration
+from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.pod import condition, is_ready, is_terminating
@@ -29,7 +30,6 @@ from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.tracker import SLOW_TICK, Tracker
 from quorate.watch.workload import Alert, DisruptionBudget, Workload, workload_id
 
-BUDGETS = "poddisruptionbudgets.policy"
 RESOURCES = (SETS, DEPLOYMENTS, "pods", CLAIMS, BUDGETS, "nodes", ATTACHMENTS, "configmaps", "services", "namespaces")
 RECORD = "quorate-change-"
 """Prefix of the ConfigMap that `quorate rollout` and `quorate resize` keep while they run."""
@@ -308,10 +308,9 @@ class Monitor:
             self._budgets[group.namespace] = SelectorIndex((selector(b["spec"].get("selector")), b) for b in listed)
         index = self._budgets[group.namespace]
         labels = [(pod.get("metadata") or {}).get("labels") or {} for pod in group.pods or (group.template,)]
-        names = {budget["metadata"]["name"] for each in labels for budget in index.matching(each)}
-        statuses = (
-            (name, (self.objects.get(BUDGETS, group.namespace, name) or {}).get("status") or {})
-            for name in sorted(names)
+        names = sorted({budget["metadata"]["name"] for each in labels for budget in index.matching(each)})
+        current = filter(None, (self.objects.get(BUDGETS, group.namespace, name) for name in names))
+        budgets = (
+            DisruptionBudget(obj["metadata"]["name"], Budget(obj, group.wanted, group.ready).allowed) for obj in current
         )
-        budgets = (DisruptionBudget(name, status.get("disruptionsAllowed", 0)) for name, status in statuses)
         return min(budgets, key=lambda budget: budget.allowed, default=None)

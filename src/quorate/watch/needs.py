@@ -1,53 +1,33 @@
-"""How many of its members a workload needs to serve."""
+"""The application that a watched workload is. Each counts for itself, and Secrets are not looked at."""
 
 from collections.abc import Iterable
 
+from quorate.kube.pod import Obj
+from quorate.model.application import Application
+from quorate.model.replication import members_needed
+from quorate.model.workload import Workload, namespace_of, with_template
 from quorate.monitoring.slo.objective import Needs
-from quorate.simulator.runtime.plan import Obj
-from quorate.software.configuration import configuration_of, names_server, referenced_configs
-from quorate.software.entry import Software, catalogue
-from quorate.software.recognition import recognise
 
 
-def software_of(workload: Obj, config_maps: Iterable[Obj] = ()) -> Software:
-    """Recognise the software of an object with a pod template. Secrets are not looked at."""
-    return recognise(configuration_of(workload, config_maps_of(workload, config_maps))).software
+def application_alone(obj: Obj, config_maps: Iterable[Obj] = (), pods: Iterable[Obj] = ()) -> Application:
+    """Return the application of a StatefulSet or Deployment. One of the pods stands for a template that was not read."""
+    obj = with_template(obj, pods)
+    return Application([Workload(obj, config_maps_of(obj, config_maps))])
 
 
-def config_maps_of(workload: Obj, config_maps: Iterable[Obj]) -> tuple[Obj, ...]:
-    """Return those that its pods use."""
-    namespace = workload["metadata"].get("namespace")
-    used = {(namespace, name) for name in _names_of_config_maps(workload)}
-    return tuple(c for c in config_maps if (c["metadata"].get("namespace"), c["metadata"].get("name")) in used)
+def stand_in(kind: str, namespace: str, name: str, replicas: int) -> Obj:
+    """Return an object for an owner that was not read, such as an operator. Only a Deployment's pods have no stable names."""
+    kind = "Deployment" if kind == "Deployment" else "StatefulSet"
+    return {"kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": {"replicas": replicas}}
 
 
-def depends_on_config_maps(stateful_set: Obj) -> bool:
-    """Whether they may change how many members it needs: only they tell Vault with Raft from Vault with its storage elsewhere."""
-    wanted = stateful_set["spec"].get("replicas") or 1
-    if wanted < 2 or not _names_of_config_maps(stateful_set):
-        return False
-    images = configuration_of(stateful_set).images[:1]
-    needs = {
-        needs_of(software, wanted)
-        for software in catalogue().values()
-        if any(names_server(image, name) for sign in software.recognise for name in sign.images for image in images)
-    }
-    return len(needs) > 1
+def config_maps_of(obj: Obj, config_maps: Iterable[Obj]) -> tuple[Obj, ...]:
+    """Return those that the workload's pods use."""
+    used = {(namespace_of(obj), name) for name in Workload(obj).config_map_names}
+    return tuple(c for c in config_maps if (namespace_of(c), c["metadata"].get("name")) in used)
 
 
-def _names_of_config_maps(workload: Obj) -> set[str]:
-    pod_spec = (workload["spec"].get("template") or {}).get("spec") or {}
-    return {name for kind, name in referenced_configs(pod_spec) if kind == "ConfigMap"}
-
-
-def needs_of(software: Software, wanted: int) -> Needs:
-    """Return "one" where members do not vote among themselves. Unknown software needs a majority."""
-    if software.needed != "one":
-        return "majority"
-    votes = software.leadership in ("elected", "shared") and software.votes == "majority"
-    # Two members cannot replace each other by a vote, so whoever runs two has the voters elsewhere.
-    return "majority" if votes and wanted >= 3 else "one"
-
-
-def members_needed(needs: Needs, wanted: int) -> int:
-    return min(wanted, 1) if needs == "one" or not wanted else wanted // 2 + 1
+def needs_of(application: Application) -> Needs:
+    """Return which of the two indicators of an objective fits it; with fewer than two members, which will when it grows."""
+    members = application.replicas if application.replicas > 1 else 3
+    return "one" if members_needed(application.workloads[0], members) == 1 else "majority"

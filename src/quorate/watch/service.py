@@ -1,14 +1,14 @@
 """Whether a workload serves, since when, and whether somebody has planned what happens to it."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.pod import condition, is_ready
 from quorate.model.events import instant
-from quorate.monitoring.slo.objective import Needs
+from quorate.model.replication import majority
 from quorate.simulator.runtime.plan import Obj
 from quorate.watch.groups import Group
-from quorate.watch.needs import members_needed
 from quorate.watch.outages import Outages
 
 TIME_TO_START = 15 * MINUTE
@@ -37,6 +37,7 @@ def short_since(group: Group, needed: int) -> Instant | None:
 class Service:
     """Follows one workload through `observe`.
 
+    needed_of    how many of so many members must be ready
     counted      the number of members by which it is judged: what it wants, once it has served with that or had the time to
     down_since   None while it serves, starts or is stopped
     short_since  since when a member has been missing
@@ -45,7 +46,7 @@ class Service:
     """
 
     outages: Outages = field(default_factory=Outages)
-    needs: Needs = "majority"
+    needed_of: Callable[[int], int] = majority
     wanted: int = 0
     counted: int = 0
     grew_at: Instant = 0
@@ -67,7 +68,7 @@ class Service:
     @property
     def needed(self) -> int:
         counted = max(0, self.counted - self.leaving)
-        return members_needed(self.needs, min(counted, self.leaders) if self.standbys else counted)
+        return self.needed_of(min(counted, self.leaders) if self.standbys else counted)
 
     @property
     def has_quorum_to_lose(self) -> bool:
@@ -138,7 +139,7 @@ class Service:
         elif group.wanted > self.wanted and self.counted == self.wanted:
             self.grew_at = at
         self.wanted, self.leaving = group.wanted, group.leaving if self.down_since is None else 0
-        if group.ready >= members_needed(self.needs, group.wanted) or at >= self.grew_at + TIME_TO_START:
+        if group.ready >= self.needed_of(group.wanted) or at >= self.grew_at + TIME_TO_START:
             self.counted = group.wanted
         self.counted = min(self.counted, group.wanted)
         if group.ready >= group.wanted:

@@ -2,17 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer
-from quorate.monitoring.slo.objective import Objective
+from quorate.model.application import Application
+from quorate.model.replication import members_needed
+from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.simulator.runtime.plan import Obj
-from quorate.software.entry import Software
 from quorate.watch import own_alerts
 from quorate.watch.groups import Group, parts_of
 from quorate.watch.members import members_of, revisions_of
-from quorate.watch.needs import needs_of, software_of
+from quorate.watch.needs import application_alone, needs_of, stand_in
 from quorate.watch.problem import in_context, problem_of
 from quorate.watch.service import Service
 from quorate.watch.workload import Alert, DisruptionBudget, Member, Problem, State, Workload
@@ -45,19 +47,22 @@ class Tracker:
     _suspected: str | None = None
     _crashing: tuple[str, Instant] | None = None
     """The last member that waited in a crash loop, and when."""
-    _software: tuple[object, Software] | None = None
+    _application: tuple[object, Application] | None = None
     _pending: dict[str, Instant] = field(default_factory=dict)
     _burning: dict[str, tuple[Alert, ...]] = field(default_factory=dict)
 
     def observe(self, group: Group, at: Instant, unsure_since: Instant) -> None:
-        software = self._software_of(group)
-        chosen = next((o.availability.needs for o in self.objectives if o.availability is not None), None)
-        # The pods of a Deployment have no names by which they could vote.
-        self.service.needs = chosen or ("one" if group.kind == "Deployment" else needs_of(software, group.wanted))
+        workload = self._application_of(group).workloads[0]
+        self.service.needed_of = self._chosen.needed if self._chosen else partial(members_needed, workload)
         self.service.observe(group, at, unsure_since)
 
+    @property
+    def _chosen(self) -> Availability | None:
+        """What an objective says about the members that it needs. That has precedence over its software."""
+        return next((o.availability for o in self.objectives if o.availability is not None), None)
+
     def take_config_maps(self, config_maps: tuple[Obj, ...]) -> None:
-        self.config_maps, self._software = config_maps, None
+        self.config_maps, self._application = config_maps, None
 
     def take(self, diagnosis: Diagnosis, context: str) -> None:
         if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
@@ -95,7 +100,8 @@ class Tracker:
             alerts += burning
         names = {(alert.name, alert.severity) for alert in alerts}
         alerts += [alert for alert in self.received if (alert.name, alert.severity) not in names]
-        software = self._software_of(group)
+        application = self._application_of(group)
+        software, needs = application.software, self._chosen.needs if self._chosen else needs_of(application)
         shown = Workload(
             self.id,
             group.kind,
@@ -105,7 +111,7 @@ class Tracker:
             group.wanted,
             group.ready,
             service.needed,
-            "one" if service.standbys and service.leaders == 1 else service.needs,
+            "one" if service.standbys and service.leaders == 1 else needs,
             "" if software.id == "unknown" else software.name,
             service.changed_at,
             members,
@@ -167,11 +173,11 @@ class Tracker:
         is_updated = shown.revisions.current != shown.revisions.update
         return "changing" if is_updated and self.problem is None else "degraded"
 
-    def _software_of(self, group: Group) -> Software:
-        template = group.template
-        key = [container.get("image") for container in (template.get("spec") or {}).get("containers") or ()]
-        if self._software is None or (key and self._software[0] != key):
-            meta = {"name": group.name, "namespace": group.namespace}
-            workload = group.owner or {"metadata": meta, "spec": {"template": template or {"spec": {"containers": []}}}}
-            self._software = key, software_of(workload, self.config_maps)
-        return self._software[1]
+    def _application_of(self, group: Group) -> Application:
+        """It is kept while its images, annotations and replicas stay: to recognise software takes a millisecond."""
+        obj = group.owner or stand_in(group.kind, group.namespace, group.name, group.wanted)
+        images = [container.get("image") for container in (group.template.get("spec") or {}).get("containers") or ()]
+        key = images, obj["metadata"].get("annotations"), obj["spec"].get("replicas")
+        if self._application is None or (images and self._application[0] != key):
+            self._application = key, application_alone(obj, self.config_maps, group.pods)
+        return self._application[1]

@@ -10,7 +10,6 @@ from quorate.audit.checklist.ticking import unread
 from quorate.audit.member_volumes import own_volumes
 from quorate.audit.resources import CLAIMS, PODS
 from quorate.audit.scope import scopes_of
-from quorate.change.leadership import claims_to_lead
 from quorate.diagnose.attachments import ATTACHMENTS
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
@@ -165,13 +164,13 @@ def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
 
 
 def _leader(diagnosed: DiagnosedWorkload, serving: set[str]) -> ItemEntry:
-    workload, scope = diagnosed.workload, diagnosed.workload.scope
-    pods = [pod for peer in workload.peers for pod in peer.pods]
-    members = {pod["metadata"]["name"] for pod in pods}
-    for by, names in claims_to_lead(pods, scope.list, scope.now):
-        if len(leaders := sorted(names & members)) == 1 and leaders[0] in serving:
+    workload = diagnosed.workload
+    if application := workload.application:
+        by = next((w.leaders.by for w in application.workloads if w.leaders.by), "")
+        leaders = [application.pods[m]["metadata"]["name"] if m in application.pods else m for m in application.leaders]
+        if len(leaders) == 1 and leaders[0] in serving:
             return ItemEntry("done", f"{leaders[0]} leads, {by}")
-        if leaders and len(leaders) < len(members):
+        if leaders:
             doubt = "which is not ready" if len(leaders) == 1 else "all at the same time"
             return ItemEntry("needs a person", f"{' and '.join(leaders)} should lead, {by}, {doubt}: ask the software")
     lines = kubectl(

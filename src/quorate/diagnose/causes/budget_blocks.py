@@ -3,11 +3,11 @@
 import re
 from dataclasses import replace
 
-from quorate.diagnose.budgets import Budget, budgets
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.concerned import concerned_objects
 from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef, Severity, Subject
 from quorate.diagnose.node_states import node_states
+from quorate.kube.budgets import Budget
 from quorate.model.events import REFUSED
 from quorate.model.pod_state import state_of
 
@@ -28,7 +28,7 @@ def detect(case: Case) -> Finding | None:
     blocked_pods = (
         [p for p in case.pods if p.stage != "terminating" and _is_drained(case, p.node)] if case.budgets else []
     )
-    for budget in budgets(case):
+    for budget in case.budgets:
         none_allowed = budget.allowed == 0
         if not budget.never_allows and not (none_allowed and blocked_pods and case.unhealthy_pods):
             continue
@@ -38,12 +38,12 @@ def detect(case: Case) -> Finding | None:
             assessment.supports(
                 0.75, f"{budget.summary}: no pod may be evicted, even while all are ready", f"{budget.label} spec"
             )
-            quorum = case.quorum
+            quorum = case.needed
             if case.desired <= 1 and not blocked_pods:
                 severity = "notice"
             if quorum is not None and budget.required > quorum:
                 assessment.supports(
-                    0.2, f"a majority is {quorum}, and the budget requires {budget.required}", f"{budget.label} spec"
+                    0.2, f"its quorum is {quorum}, and the budget requires {budget.required}", f"{budget.label} spec"
                 )
         else:
             assessment.supports(
@@ -192,6 +192,6 @@ def _advice(case: Case, budget: Budget) -> Advice:
         else "A single replica cannot be drained without an interruption: allow that (maxUnavailable: 1), or run more replicas",
         (f"kubectl patch pdb {budget.name} -n {case.namespace} --type=merge -p '{ONE_UNAVAILABLE}'",),
         "while one pod is down for maintenance, "
-        + ("the other has no majority" if case.quorum == case.desired else "there is less room for another failure"),
+        + ("the other has no majority" if case.needed == case.desired else "there is less room for another failure"),
         (RemedyRef("budget", budget.label),),
     )

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Any
 
-from quorate.diagnose.budgets import Budget, budgets
 from quorate.diagnose.case import Case
 from quorate.diagnose.commands import patch_command
 from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.kube.budgets import Budget
 
 ID = "budgets-overlap"
 TITLE = "Two disruption budgets select the same pods"
@@ -15,7 +15,7 @@ EXPLAINS = ("budget-blocks",)
 
 
 def detect(case: Case) -> Finding | None:
-    overlapping = budgets(case)
+    overlapping = case.budgets
     if len(overlapping) < 2 or case.kind == "PersistentVolumeClaim":
         return None
     budget_names = " and ".join(b.name for b in overlapping[:3])

@@ -6,6 +6,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Advice, Assessment, Finding
 from quorate.model.logs.messages import messages_of
+from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unseen import AT_LEAST
 
 ID = "scaled-below-members"
@@ -63,8 +64,8 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(0.65, f"{pod.name} says: {message.text[:250]}", f"log of {pod.label}", message.since)
     for event in case.events_of(case.obj, "SuccessfulDelete")[-1:]:
         assessment.supports(0.4, f"{event.reason}: {event.message}", f"event on {case.label}", event.last)
-    majority = members // 2 + 1
-    lacks = f", and a majority of {majority} is needed" if case.desired < majority else ""
+    needed = members_needed(case.application.workloads[0], members) if case.application else 0
+    lacks = f", and a {quorum_word(needed, members)} of {needed} is needed" if case.desired < needed else ""
     sentence = f"{case.label} was scaled to {case.desired}, but its group has {members} members{lacks}"
     templates = [t["metadata"]["name"] for t in case.spec.get("volumeClaimTemplates") or ()]
     claims = [f"{t}-{case.name}-{o}" for t in templates for o in sorted(beyond)]

@@ -9,18 +9,18 @@ from dataclasses import dataclass, replace
 from typing import Any, Literal
 
 from quorate.diagnose.fixing.diff import diff
-from quorate.diagnose.fixing.disruption import disruption_blocker
 from quorate.diagnose.fixing.drift import find_drift
 from quorate.diagnose.fixing.forbidden import forbidden_reason
 from quorate.diagnose.fixing.steps import Plan, PlanStep
 from quorate.diagnose.fixing.wait_conditions import CONDITION_TEXTS, is_met
-from quorate.diagnose.workload import KINDS
 from quorate.kube.ages import human_duration
+from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_ready
+from quorate.model.discovery import can_lose
+from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Wait
-from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError
+from quorate.sources.cluster.cluster_writer import ClusterWriter, RequestError, listed_if_allowed
 
 Obj = dict[str, Any]
 State = Literal["would", "done", "failed", "left"]
@@ -170,15 +170,12 @@ def _preconditions(step: PlanStep, obj: Obj) -> tuple[str, str]:
 def _check_disruption(step: PlanStep, writer: ClusterWriter, pod: Obj) -> None:
     """Raise StepError if a disruption budget or the quorum does not allow the disruption now."""
     namespace = step.action.ref.namespace
-    ref = controller_of(pod)
-    owner = None
-    if ref is not None and ref.get("kind") in KINDS:
-        owner = writer.read(ObjectRef(ref["kind"], namespace, ref["name"], KINDS[ref["kind"]]))
-    pods = writer.list("pods", namespace)
-    budgets = writer.list("poddisruptionbudgets.policy", namespace)
-    blocker = disruption_blocker(pod, pods, budgets, owner, isinstance(step.action, Evict))
-    if blocker is not None:
-        raise StepError(blocker)
+    objects = [obj for resource in ("pods", BUDGETS, "statefulsets.apps") for obj in writer.list(resource, namespace)]
+    for resource in ("deployments.apps", "configmaps", "services", "persistentvolumeclaims"):
+        objects += listed_if_allowed(writer, resource, namespace)
+    decision = can_lose(Evidence(collect(objects), writer.server_time), [pod], evict=isinstance(step.action, Evict))
+    if not decision:
+        raise StepError(decision.reason)
 
 
 def _wait_until_allowed(step: PlanStep, writer: ClusterWriter, pod: Obj, until: Instant) -> bool:

@@ -189,7 +189,7 @@ def delete_blocking_pods(case: Case, keep: str = "") -> tuple[PlanStep, ...]:
 
 def reached_too_late(case: Case) -> list[PodState]:
     """Return the broken pods, if a rolling update would reach them only after a pod that the majority needs, or maybe never."""
-    if case.quorum is None or case.ordered or case.strategy != "RollingUpdate" or case.ready > case.quorum:
+    if case.needed is None or case.ordered or case.strategy != "RollingUpdate" or case.ready > case.needed:
         return []
     unready = [p for p in case.unhealthy_pods if _blocks(case, p) and p.stage != "unseen"]
     # One that runs beside broken ones may only lack the majority.
@@ -197,7 +197,7 @@ def reached_too_late(case: Case) -> list[PodState]:
     others = [p for p in (*case.in_stage("ready"), *unready) if p not in broken]
     is_behind = any(p.ordinal < other.ordinal for p in broken for other in others)
     has_probe = any(c.get("readinessProbe") for c in (case.template.get("spec") or {}).get("containers") or ())
-    return broken if is_behind or (has_probe and len(broken) > 1 and len(others) + 1 < case.quorum) else []
+    return broken if is_behind or (has_probe and len(broken) > 1 and len(others) + 1 < case.needed) else []
 
 
 def come_back_unchanged(case: Case) -> list[PodState]:

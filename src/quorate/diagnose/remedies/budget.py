@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from quorate.diagnose.budgets import budgets
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.model.fix import ObjectRef, Patch
@@ -18,7 +17,7 @@ NEEDS = ()
 def plan(context: RemedyContext) -> Plan:
     case = context.case
     name = context.name_of("PodDisruptionBudget", "budget")
-    budget = next((b for b in budgets(case) if b.name == name), None)
+    budget = next((b for b in case.budgets if b.name == name), None)
     if budget is None:
         raise RemedyError(f"no budget {name} selects the pods of {case.label}")
     if not budget.never_allows:

@@ -132,6 +132,7 @@ def _blast(blast: BlastRadius) -> Data:
     return {
         "ready": blast.ready,
         "wanted": blast.desired,
+        "software": blast.software,
         "quorum": blast.quorum,
         "hasQuorum": blast.has_quorum,
         "quorumLostSince": _time(blast.quorum_lost_at),

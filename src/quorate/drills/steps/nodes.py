@@ -175,7 +175,7 @@ def _prohibitive_budget(run: "DrillRunner", pods: list[Obj]) -> Budget | None:
     for meta in (pod["metadata"] for pod in pods):
         for obj in budgets_selecting(run.world.reader.list(BUDGETS, meta["namespace"]), meta.get("labels")):
             budget = Budget(obj, run.workload.replicas)
-            if not (budget.allowed_when_healthy or has_failed_sync(obj)):
+            if budget.never_allows and not has_failed_sync(obj):
                 return budget
     return None
 

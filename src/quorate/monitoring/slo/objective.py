@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from quorate.kube.clock import HOUR, Duration
+from quorate.model.replication import majority
 
 DAY = 24 * HOUR
 DEFAULT_TARGET, DEFAULT_PERIOD = 99.9, 30 * DAY
@@ -22,6 +23,10 @@ class Availability:
     namespace: str
     statefulset: str
     needs: Needs = "majority"
+
+    def needed(self, members: int) -> int:
+        """Return how many of so many members must be ready."""
+        return min(members, 1 if self.needs == "one" else majority(members))
 
 
 @dataclass(frozen=True, slots=True)

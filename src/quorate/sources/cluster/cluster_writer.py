@@ -41,3 +41,13 @@ class ClusterWriter(Protocol):
     def send(self, do: Patch | Delete | Evict | Create, uid: str, version: str, dry_run: bool) -> Obj:
         """Send the action and return the resulting object. `uid` and `version` are preconditions unless ""."""
         ...
+
+
+def listed_if_allowed(writer: ClusterWriter, resource: str, namespace: str) -> list[Obj]:
+    """Return none if the user may not list them, or the cluster does not serve them. Raises RequestError."""
+    try:
+        return writer.list(resource, namespace)
+    except RequestError as error:
+        if error.code not in (403, 404):
+            raise
+        return []

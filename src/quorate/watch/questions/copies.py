@@ -4,8 +4,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 
 from quorate.kube.attachments import CSI_DRIVERS
+from quorate.kube.budgets import Budget, has_failed_sync, is_observed
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.int_or_percent import scaled_value
 from quorate.kube.owners import controller_reference
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.pod_resources import amounts, pod_requests
@@ -189,12 +189,9 @@ def _budget(real: Obj, selector: Obj, required: int) -> Entry:
 
 
 def _required(cluster: LiveCluster, budget: Obj, pods: list[Obj]) -> int:
-    spec, status = budget["spec"], budget.get("status") or {}
-    if (condition(budget, "DisruptionAllowed") or {}).get("reason") == "SyncFailed":
+    if has_failed_sync(budget):
         return len(pods)
-    if status.get("expectedPods") and status.get("observedGeneration") == budget["metadata"].get("generation"):
-        return int(status.get("desiredHealthy") or 0)
-    expected = sum({(owner := cluster.owner_of[key_of(pod)]).id: owner.wanted for pod in pods}.values())
-    if spec.get("maxUnavailable") is not None:
-        return expected - scaled_value(spec["maxUnavailable"], expected, round_up=True)
-    return scaled_value(spec.get("minAvailable") or 0, expected, round_up=True)
+    if (budget.get("status") or {}).get("expectedPods") and is_observed(budget):
+        return int(budget["status"].get("desiredHealthy") or 0)
+    replicas = sum({(owner := cluster.owner_of[key_of(pod)]).id: owner.wanted for pod in pods}.values())
+    return Budget({**budget, "status": {}}, replicas).required

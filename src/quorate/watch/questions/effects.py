@@ -8,11 +8,9 @@ from quorate.kube.pod import is_terminating
 from quorate.model.pod_owner import REPLICATED
 from quorate.model.wording import join_words, short_duration
 from quorate.simulator.runtime.plan import Obj
-from quorate.software.recognition import Recognised
-from quorate.watch.needs import members_needed, needs_of
 from quorate.watch.questions.owners import name_of, node_of
 from quorate.watch.questions.play import PLAYED, Play, Record
-from quorate.watch.questions.software import cautions, fixed_primary, software_of_owner
+from quorate.watch.questions.software import cautions
 from quorate.watch.questions.targets import Target
 from quorate.watch.what_if import Effect
 
@@ -25,9 +23,9 @@ def effect_of(record: Record, play: Play, target: Target) -> Effect | None:
     blocking = _blocking(record, play, target)
     if not blocking and not (record.lost and owner.is_stateful):
         return None
-    found = software_of_owner(owner)
-    needed = members_needed("one" if not owner.is_stateful else needs_of(found.software, owner.wanted), owner.wanted)
-    primary = fixed_primary(owner, found)
+    application = owner.application
+    needed = application.needed if owner.is_stateful else min(1, owner.wanted)
+    primary = application.leader if owner.is_set else None
 
     def serves(members: frozenset[str]) -> bool:
         return len(members) >= needed and (not primary or primary in members)
@@ -59,7 +57,7 @@ def effect_of(record: Record, play: Play, target: Target) -> Effect | None:
         sentences.append(
             f"Serves with {count}{spare}" + (f"; as before after {short_duration(back)}." if back else ".")
         )
-        sentences += cautions(owner, found, record.lost, "hung" if target.loses_power else "stopped")
+        sentences += cautions(owner, record.lost, "hung" if target.loses_power else "stopped")
     if before < owner.wanted and not was_down:
         sentences.append(f"Only {before} of {owner.wanted} {'is' if before == 1 else 'are'} ready now.")
     if blocking:
@@ -78,7 +76,7 @@ def effect_of(record: Record, play: Play, target: Target) -> Effect | None:
         _story(record, outages),
         before,
         needed,
-        " ".join(_remedies(record, found, target)),
+        " ".join(_remedies(record, target)),
     )
 
 
@@ -135,7 +133,7 @@ def _still_missing(record: Record, play: Play, target: Target) -> Iterator[str]:
         yield f"No pod has taken the place of {join_words(record.lost)} after {short_duration(PLAYED)}."
 
 
-def _remedies(record: Record, found: Recognised, target: Target) -> Iterator[str]:
+def _remedies(record: Record, target: Target) -> Iterator[str]:
     """Yield what a person would have to do, except about pods that stay on a dead node."""
     if record.refusals:
         if len(record.serving) < record.owner.wanted:
@@ -146,7 +144,7 @@ def _remedies(record: Record, found: Recognised, target: Target) -> Iterator[str
         yield f"It needs room on a node that can use its volumes, if need be: `kubectl uncordon {target.question.target}`."
     elif record.unplaced and not target.loses_power:
         yield "It needs room on a node that can use its volumes."
-    if record.lost and (step := found.manual_step("restart")):
+    if record.lost and (step := record.owner.application.recognised.manual_step("restart")):
         yield f"Unless its ConfigMaps say otherwise, a member that has restarted waits for a person to {step.do}."
 
 

@@ -8,10 +8,12 @@ from statistics import median_low
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
 from quorate.kube.times import parse_time
+from quorate.model.application import Application
 from quorate.model.pod_owner import REPLICATED, owner_of
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
 from quorate.simulator.runtime.plan import Obj
+from quorate.watch.needs import application_alone, stand_in
 from quorate.watch.workload import workload_id
 
 Objects = Mapping[str, Sequence[Obj]]
@@ -70,6 +72,11 @@ class Owner:
             return {}
         start = (self.obj["spec"].get("ordinals") or {}).get("start") or 0
         return {f"{self.name}-{i}": i for i in range(start, start + self.wanted)}
+
+    @cached_property
+    def application(self) -> Application:
+        obj = self.obj or stand_in(self.kind, self.namespace, self.name, self.wanted)
+        return application_alone(obj, self.config_maps, self.pods)
 
     def is_member(self, pod: str) -> bool:
         """Whether the pod is wanted: a StatefulSet that shrinks has others, too."""
