@@ -1,28 +1,19 @@
 """What a check sees: one namespace with its stateful workloads, and the objects of the cluster."""
 
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
-from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.audited_workload import audited_workloads
-from quorate.audit.complete_dump import DUMP_AGAIN
-from quorate.audit.complete_dump import NOT_IN_DUMP
+from typing import TypeVar
+
+from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
+from quorate.audit.complete_dump import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.audit.resources import VOLUMES
 from quorate.kube.clock import Instant
-from quorate.model.command import Command
-from quorate.model.command import kubectl
-from quorate.model.command import quorate
-from quorate.model.discovery import Namespace
-from quorate.model.discovery import namespace_in
-from quorate.model.evidence import Evidence
-from quorate.model.evidence import is_namespaced
-from quorate.model.finding import Finding
-from quorate.model.finding import undecided
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
+from quorate.model.command import Command, kubectl, quorate
+from quorate.model.discovery import Namespace, namespace_in
+from quorate.model.evidence import Evidence, is_namespaced
+from quorate.model.finding import Finding, undecided
+from quorate.model.fix import Fix, ObjectRef
 from quorate.simulator.runtime.plan import Obj
-from typing import TypeVar
 
 T = TypeVar("T")
 

@@ -1,27 +1,26 @@
 """on-delete-drift"""
 
 from collections.abc import Iterator
+
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.resources import PODS
-from quorate.audit.scope import Scope
-from quorate.audit.scope import diagnose_command
-from quorate.checks._updates import CONFIG_MAPS
-from quorate.checks._updates import is_being_changed
-from quorate.checks._updates import is_on_delete
-from quorate.checks._updates import least_age
-from quorate.checks._updates import member_pods
-from quorate.checks._updates import outdated_pods
-from quorate.checks._updates import pod_names
-from quorate.checks._updates import revision_evidence
-from quorate.checks._updates import rollout_command
+from quorate.audit.scope import Scope, diagnose_command
+from quorate.checks._updates import (
+    CONFIG_MAPS,
+    is_being_changed,
+    is_on_delete,
+    least_age,
+    member_pods,
+    outdated_pods,
+    pod_names,
+    revision_evidence,
+    rollout_command,
+)
 from quorate.checks.check import check
 from quorate.kube.ages import human_duration
 from quorate.kube.pod import is_ready
-from quorate.model.finding import Finding
-from quorate.model.finding import Observed
-from quorate.model.fix import Delete
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
+from quorate.model.finding import Finding, Observed
+from quorate.model.fix import Delete, Fix, ObjectRef
 from quorate.model.leaders import has_leading_label
 from quorate.simulator.runtime.plan import Obj
 

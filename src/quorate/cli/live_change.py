@@ -1,42 +1,28 @@
 """What commands that change a live StatefulSet share: try it in a copy of the cluster, show the plan, ask, do it, report."""
 
-from collections.abc import Callable
-from collections.abc import Collection
-from collections.abc import Iterator
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
-from quorate.change import resize
-from quorate.change import rollout
-from quorate.change.changing import Rehearsal
-from quorate.change.changing import begin_and_run
-from quorate.change.changing import copy_of
-from quorate.change.changing import rehearse_change
-from quorate.change.decision import Done
-from quorate.change.decision import Stop
+from typing import TYPE_CHECKING, Any
+
+from quorate.change import resize, rollout
+from quorate.change.changing import Rehearsal, begin_and_run, copy_of, rehearse_change
+from quorate.change.decision import Done, Stop
 from quorate.change.guards import notes_on_nodes
 from quorate.change.leadership import Leads
-from quorate.change.machine import Begin
-from quorate.change.machine import Machine
+from quorate.change.machine import Begin, Machine
 from quorate.change.record import kind_of
-from quorate.change.run import Judge
-from quorate.change.run import MANAGER
-from quorate.change.view import SetView
-from quorate.change.view import ordinals
-from quorate.change.view import read_view
+from quorate.change.run import MANAGER, Judge
+from quorate.change.view import SetView, ordinals, read_view
 from quorate.cli.change_output import ChangePrinter
 from quorate.kube.ages import human_duration
 from quorate.model.leaders import Leaders
 from quorate.report.output import progress
 from quorate.simulator.cluster_copy import CopyError
 from quorate.sources.cluster.api_writer import live_writer
-from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.client import ClusterError
-from quorate.sources.cluster.cluster_writer import RequestError
-from quorate.sources.cluster.cluster_writer import listed_if_allowed
+from quorate.sources.cluster.client import ClusterClient, ClusterError
+from quorate.sources.cluster.cluster_writer import RequestError, listed_if_allowed
 from quorate.system.signals import interrupted_by_signals
-from typing import Any
-from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from quorate.watch.silencing import Silencer

@@ -92,8 +92,8 @@ def resize(
     from quorate.change.decision import RefusedError
     from quorate.change.drains import check_drains
     from quorate.change.replacement import with_changes
-    from quorate.change.view import listed_if_allowed
     from quorate.cli.live_change import LiveChange
+    from quorate.sources.cluster.cluster_writer import listed_if_allowed
 
     check_consent(yes=yes, dry_run=dry_run)
     has_values = storage or values or volumes

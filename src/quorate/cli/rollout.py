@@ -21,10 +21,11 @@ from quorate.cli.parsing import DURATION, PATH, POSITIVE, command, flag, option,
 from quorate.errors import UsageError
 
 if TYPE_CHECKING:
-    from quorate.change.leadership import Leaders, Leads
+    from quorate.change.leadership import Leads
     from quorate.change.run import Judge
     from quorate.change.view import SetView
     from quorate.cli.live_change import LiveChange
+    from quorate.model.leaders import Leaders
     from quorate.sources.cluster.cluster_writer import ClusterWriter
 
 EPILOG = """\
@@ -177,10 +178,11 @@ def _leadership(
 
     The command's answer is added to `fields`, for whoever goes on without it.
     """
-    from quorate.change.leadership import NOBODY, leaders_among, read_leaders
+    from quorate.change.leadership import NOBODY, read_leaders
     from quorate.change.rollout_state import Plan, change_of
     from quorate.change.user_checks import UserChecks
     from quorate.change.view import ordinals
+    from quorate.model.leaders import leaders_among
     from quorate.simulator.controllers.statefulset.names import pod_name
 
     view = change.view
@@ -193,7 +195,7 @@ def _leadership(
     objection = UserChecks(change.cluster, view.namespace, (), None, command)
 
     def leads(seen: SetView, _: str = "") -> Leaders:
-        return leaders_among(seen, lambda pod: not objection(pod), "by your command")
+        return leaders_among(seen.members, lambda pod: not objection(pod), "by your command")
 
     leaders = leads(view)
     if leaders.ordinals:

@@ -34,9 +34,9 @@ def leaders_of(members: Mapping[int, str], pods: Iterable[Obj], holders: Iterabl
 
 
 def leaders_among(members: Mapping[int, str], leads: Callable[[str], bool], by: str) -> Leaders:
-    """Return the members of whose names this holds. What holds of all of several tells nothing."""
+    """Return the members of whose names this holds. What holds of all tells nothing."""
     found = tuple(ordinal for ordinal, name in members.items() if leads(name))
-    return Leaders(found, by) if 0 < len(found) < max(2, len(members)) else NO_LEADERS
+    return Leaders(found, by) if 0 < len(found) < len(members) else NO_LEADERS
 
 
 def lock_holders(listed: Callable[[str], Iterable[Obj]], now: Instant) -> Iterator[tuple[str, set[str]]]:

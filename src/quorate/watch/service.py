@@ -68,7 +68,8 @@ class Service:
     @property
     def needed(self) -> int:
         counted = max(0, self.counted - self.leaving)
-        return self.needed_of(min(counted, self.leaders) if self.standbys else counted)
+        needed = self.needed_of(counted)
+        return min(needed, majority(self.leaders)) if self.standbys else needed
 
     @property
     def has_quorum_to_lose(self) -> bool:

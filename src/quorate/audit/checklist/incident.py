@@ -159,7 +159,7 @@ def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         yield ItemEntry("done", count)
     else:
         yield ItemEntry("not done", f"too few for writes: {count}")
-    if application.is_known and application.rules.leadership == "elected":
+    if application.is_known and application.rules.leadership == "elected" and not application.is_single:
         yield _leader(diagnosed, serving)
 
 
