@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Iterator
-from typing import Any
 
 from quorate.kube.api_resources import by_resource
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.logs.quoted_errors import is_known
@@ -12,8 +12,8 @@ from quorate.model.operator_status import complaints
 from quorate.model.unseen import UNNAMED
 from quorate.sources.dump.documents import unfold
 from quorate.sources.kubectl_text.bare_rows import parse_bare_row
-from quorate.sources.kubectl_text.blocks import Block
-from quorate.sources.kubectl_text.commands import Command, kind_named
+from quorate.sources.kubectl_text.blocks import LOG_MARK, Block
+from quorate.sources.kubectl_text.commands import NAME, Command
 from quorate.sources.kubectl_text.content import Pasted
 from quorate.sources.kubectl_text.controller_logs import own_lines, recorded_events
 from quorate.sources.kubectl_text.custom_resources import custom_resource, logged_failures, row_of
@@ -22,6 +22,7 @@ from quorate.sources.kubectl_text.describe_data import start_of_data, with_data
 from quorate.sources.kubectl_text.describe_kinds import described, metadata
 from quorate.sources.kubectl_text.event_messages import copied_messages
 from quorate.sources.kubectl_text.events import described_events, event, set_ages
+from quorate.sources.kubectl_text.fields import kind_named, new_object
 from quorate.sources.kubectl_text.fragments import described_part, whole
 from quorate.sources.kubectl_text.manifests import parse_manifest
 from quorate.sources.kubectl_text.node_logs import is_kubelet_line, kubelet_objects, runtime_pods
@@ -32,8 +33,6 @@ from quorate.sources.kubectl_text.tables import parse_header, parse_row
 from quorate.sources.kubectl_text.times import parse_age
 from quorate.sources.kubectl_text.unnamed import UnnamedLog
 
-Obj = dict[str, Any]
-_NAME = lazy_regex(r"[a-z0-9](?:[a-z0-9.:-]*[a-z0-9])?$")
 _MENTIONED = lazy_regex(
     r"\b(pod|deployment|statefulset|daemonset|job|node|pvc)s?(?:[ /:]*[/:`'\"]+ ?|[ ]+(?=\S*\d))"
     r"(?:[a-z0-9-]+/)?(?![0-9a-f]{8}-[0-9a-f]{4}-)([a-z0-9]+(?:[-.][a-z0-9]+)+)(?![\w/-])(?!\W+is forbidden)",
@@ -43,7 +42,6 @@ _MENTIONED = lazy_regex(
 
 What is forbidden to create does not exist."""
 _OF_NODE = lazy_regex(r"^\s*(?:(?:Memory|Disk|PID)Pressure|Ready\s+\w+\s+\w{3},)\s|^Taints:|^System Info:", re.M)
-_MARKED_LOG = lazy_regex(r"==== START logs for container (\S+) of pod (\S+?)/(\S+) ====$")
 _EVENT_HEADER = lazy_regex(r"\s*(?:Type\s+Reason\s+Age\s+From\s+Message|FirstSeen\s+LastSeen\s+Count)\b")
 
 
@@ -62,14 +60,12 @@ def read_block(block: Block, out: Pasted) -> Iterator[Statement]:
         case "events":
             yield from (Statement(1, e) for e in described_events(block.lines, _requested(block), out.now))
         case "log":
-            yield from (Statement(1, e) for e in recorded_events(block.lines, out.now))
-            yield from (Statement(0, o) for o in logged_failures(block.lines))
+            yield from _logged_by_controllers(block, out)
             _log(block, out)
         case "text":
             lines = [line for line in block.lines if is_kubelet_line(line)]
             yield from (Statement(1, o) for o in kubelet_objects(lines, out.now))
-            yield from (Statement(1, e) for e in recorded_events(block.lines, out.now))
-            yield from (Statement(0, o) for o in logged_failures(block.lines))
+            yield from _logged_by_controllers(block, out)
             yield from (Statement(1, e) for e in copied_messages(block.lines, _requested(block), out.now))
             if block.command is not None and "No resources found" in block.text:
                 for kind in block.command.kinds:
@@ -79,6 +75,11 @@ def read_block(block: Block, out: Pasted) -> Iterator[Statement]:
             out.mentioned += _MENTIONED.findall(block.text[:10_000])
 
 
+def _logged_by_controllers(block: Block, out: Pasted) -> Iterator[Statement]:
+    yield from (Statement(1, e) for e in recorded_events(block.lines, out.now))
+    yield from (Statement(0, o) for o in logged_failures(block.lines))
+
+
 def _requested(block: Block) -> Obj | None:
     """Return the object that the command above a block names, if it names one."""
     command = block.command
@@ -86,8 +87,7 @@ def _requested(block: Block) -> Obj | None:
         return custom_resource(command.custom, command.names[0], command.namespace)
     if command is None or len(command.kinds) != 1 or len(command.names) != 1:
         return None
-    meta = {"name": command.names[0], **({"namespace": command.namespace} if command.namespace else {})}
-    return {"apiVersion": command.kinds[0].api_version, "kind": command.kinds[0].kind, "metadata": meta}
+    return new_object(command.kinds[0].kind, command.names[0], command.namespace)
 
 
 def _list(out: Pasted, resource: str, command: Command | None) -> None:
@@ -100,7 +100,7 @@ def _list(out: Pasted, resource: str, command: Command | None) -> None:
 
 def _manifest(block: Block, out: Pasted) -> Iterator[Statement]:
     documents, cut = parse_manifest(block.text)
-    hint = block.command.kinds[0] if block.command is not None and len(block.command.kinds) == 1 else None
+    hint = block.requested_kind
     for document in documents:
         is_part = not isinstance(document, dict) or not ({"metadata", "items"} & document.keys())
         part = whole(document, _requested(block)) if is_part else None
@@ -123,18 +123,16 @@ def _description(block: Block, out: Pasted) -> Iterator[Statement]:
         return
     head, events = _before_events(block.lines)
     section = described_part(head)
-    requested = block.command.kinds[0] if block.command is not None and len(block.command.kinds) == 1 else None
+    requested = block.requested_kind
     about = _requested(block)
     is_node = section.section("Name") is None and _OF_NODE.search("\n".join(head))
     kind = requested.kind if requested is not None else "Node" if is_node else "" if section.section("Name") else "Pod"
     obj = described(section, kind, out.now)
-    if obj is None and requested is not None and _NAME.match(section.get("Name")):
-        obj = {"apiVersion": requested.api_version, "kind": requested.kind, "metadata": {"name": section.get("Name")}}
-        if section.get("Namespace"):
-            obj["metadata"]["namespace"] = section.get("Namespace")
+    if obj is None and requested is not None and NAME.match(section.get("Name")):
+        obj = new_object(requested.kind, section.get("Name"), section.get("Namespace"))
     if obj is not None and "name" not in obj["metadata"]:
         obj["metadata"] |= about["metadata"] if about is not None else {"name": UNNAMED}
-    if obj is None or not (_NAME.match(obj["metadata"]["name"]) or obj["metadata"]["name"] == UNNAMED):
+    if obj is None or not (NAME.match(obj["metadata"]["name"]) or obj["metadata"]["name"] == UNNAMED):
         yield from (Statement(1, e) for e in described_events(events, about, out.now))
         return
     yield Statement(2, obj)
@@ -153,7 +151,7 @@ def _configuration(block: Block, at: int, out: Pasted) -> Iterator[Statement]:
     """Yield the ConfigMap or Secret whose data begins at this line."""
     section = parse_sections(block.lines[:at])
     (kind,) = kind_named("Secret" if section.get("Type") else "ConfigMap")
-    if _NAME.match(section.get("Name")):
+    if NAME.match(section.get("Name")):
         meta = metadata(section)
         yield Statement(
             2, {"apiVersion": "v1", "kind": kind.kind, "metadata": meta, **with_data(kind.kind, block.lines[at:])}
@@ -192,7 +190,7 @@ def _table(block: Block, out: Pasted) -> Iterator[Statement]:
 def _rows(rows: list[dict[str, str]], block: Block, out: Pasted) -> Iterator[Statement]:
     """Yield the objects of rows. What the columns do not tell, the command above does."""
     command = block.command
-    requested = command.kinds[0] if command is not None and len(command.kinds) == 1 else None
+    requested = block.requested_kind
     yield from (Statement(1, pod) for pod in runtime_pods(row for row in rows if "POD ID" in row))
     set_ages(rows)
     for row in rows:
@@ -203,10 +201,10 @@ def _rows(rows: list[dict[str, str]], block: Block, out: Pasted) -> Iterator[Sta
             continue
         if "POD ID" in row:
             continue
-        if _NAME.match(row.get("NAME", "")) and (custom := custom_row(row["NAME"], row, out.now)) is not None:
+        if NAME.match(row.get("NAME", "")) and (custom := custom_row(row["NAME"], row, out.now)) is not None:
             yield Statement(0, custom)
             continue
-        if command is not None and command.custom and _NAME.match(row.get("NAME", "")):
+        if command is not None and command.custom and NAME.match(row.get("NAME", "")):
             made_of_row = row_of(command.custom, row)
             out.custom.append(made_of_row)
             yield from [Statement(0, made_of_row)] if complaints(made_of_row) else []
@@ -214,7 +212,7 @@ def _rows(rows: list[dict[str, str]], block: Block, out: Pasted) -> Iterator[Sta
         prefix, slash, name = row.get("NAME", "").rpartition("/")
         named = kind_named(prefix) if slash else ()
         kind = named[0] if named else None if slash else kind_of_table(tuple(row), requested)
-        if kind is None or not _NAME.match(name):
+        if kind is None or not NAME.match(name):
             continue
         obj = row_object(kind, name, row, out.now)
         if command is not None and command.labels and out.has_unserved:
@@ -228,15 +226,10 @@ def _event(row: dict[str, str], out: Pasted) -> Obj | None:
         # Up to 1.13 the columns were the name of the event, which is that of the object and a number, and the kind.
         prefix, name = row["KIND"], re.sub(r"\.[0-9a-f]{14,16}$", "", prefix)
     kind = kind_named(prefix)
-    if not prefix or not _NAME.match(name):
+    if not prefix or not NAME.match(name):
         return None
-    about: Obj = {
-        "apiVersion": kind[0].api_version if kind else "",
-        "kind": kind[0].kind if kind else prefix,
-        "metadata": {"name": name},
-    }
-    if row.get("NAMESPACE") and (not kind or kind[0].namespaced):
-        about["metadata"]["namespace"] = row["NAMESPACE"]
+    namespace = row.get("NAMESPACE") if not kind or kind[0].namespaced else ""
+    about = new_object(kind[0].kind, name, namespace) if kind else new_object(prefix, name, namespace, apiVersion="")
     age = row.get("LAST SEEN", row.get("AGE", "")) or "0s"
     if "(" not in age and row.get("COUNT", "").isdecimal() and parse_age(row.get("FIRST SEEN", "")) is not None:
         age = f"{age} (x{row['COUNT']} over {row['FIRST SEEN']})"
@@ -247,7 +240,7 @@ def _event(row: dict[str, str], out: Pasted) -> Obj | None:
 
 
 def _log(block: Block, out: Pasted) -> None:
-    marked = _MARKED_LOG.match(block.lines[0]) if block.lines else None
+    marked = LOG_MARK.match(block.lines[0]) if block.lines else None
     if marked is not None:
         text = "\n".join(line for line in block.lines[1:] if not line.startswith("==== END logs"))
         out.logs[marked[2], marked[3], marked[1], False] = text

@@ -7,11 +7,13 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Literal
 
+from quorate.kube.api_resources import APIResource
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.sources.kubectl_text.bare_rows import parse_bare_row
-from quorate.sources.kubectl_text.commands import Command, is_prompt, kind_named, parse_command
+from quorate.sources.kubectl_text.commands import Command, is_prompt, parse_command
 from quorate.sources.kubectl_text.describe_data import is_within_data
 from quorate.sources.kubectl_text.events import parse_event_row
+from quorate.sources.kubectl_text.fields import kind_named
 from quorate.sources.kubectl_text.tables import is_header
 
 Form = Literal["manifest", "description", "table", "events", "rows", "log", "text"]
@@ -40,7 +42,7 @@ _FRAME = lazy_regex(r"^\s*[│┃|║]\s?(.*?)\s*[│┃|║]?\s*$|^[\s┌┐└
 _QUOTED = lazy_regex(r"^\s{0,3}(?:> ?)+")
 _HELM_KIND = lazy_regex(r"==> (?:\S+/)?([A-Z]\w+)(?:\(\w+\))?\s*$")
 """The line above each table of `helm status`."""
-_LOG_MARK = lazy_regex(r"^==== START logs for container (\S+) of pod (\S+?)/(\S+) ====$")
+LOG_MARK = lazy_regex(r"^==== START logs for container (\S+) of pod (\S+?)/(\S+) ====$")
 
 _MANIFEST = lazy_regex(
     r"(?:- )?(?:apiVersion|kind): *['\"]?[\w./-]+['\"]?\s*$|(?:items|metadata|spec|status):\s*$|[{\[]\s*$|\{\s*\""
@@ -83,6 +85,11 @@ class Block:
     @property
     def text(self) -> str:
         return "\n".join(self.lines)
+
+    @property
+    def requested_kind(self) -> APIResource | None:
+        """The kind that its command names, if that names one."""
+        return self.command.kinds[0] if self.command is not None and len(self.command.kinds) == 1 else None
 
 
 def blocks(text: str) -> Iterator[Block]:
@@ -209,7 +216,7 @@ def _form_of(line: str, block: Block) -> Form | None:
     if not stripped:
         return "text" if block.form in ("table", "rows") else None
     indent = len(line) - len(line.lstrip())
-    if _LOG_MARK.match(stripped):
+    if LOG_MARK.match(stripped):
         return "log"
     if block.form == "log" or (block.form == "description" and is_within_data(block.lines)):
         return None
@@ -223,20 +230,12 @@ def _form_of(line: str, block: Block) -> Form | None:
         and (indent == 0 or block.form not in ("description", "manifest"))
     ):
         return "description"
-    if block.form == "description" and indent == 0 and LOG_LINE.match(stripped):
-        return "text"
-    if block.form == "description":
-        return "manifest" if indent == 0 and _MANIFEST.match(stripped) and "piVersion" in stripped else None
+    if block.form in ("description", "manifest"):
+        return _form_after_object(line, block)
     if block.form in ("text", "table", "rows") and _PART.match(stripped):
         return "description"
     if block.form == "text" and LOG_LINE.match(stripped):
         return None
-    if block.form == "manifest" and not indent and LOG_LINE.match(stripped):
-        return None if stripped.startswith("{") else "text"
-    if block.form == "manifest" and _EVENTS.match(stripped):
-        return "events"
-    if block.form == "manifest":
-        return "manifest" if stripped == "---" or _begins_again(line, block) else None
     if _MANIFEST.match(stripped):
         return "manifest"
     is_event = _EVENTS.match(stripped) is not None or parse_event_row(stripped) is not None
@@ -249,6 +248,18 @@ def _form_of(line: str, block: Block) -> Form | None:
         is_row = parse_bare_row(stripped) is not None
         return "rows" if is_row and block.form == "text" else "text" if block.form == "rows" and not is_row else None
     return None
+
+
+def _form_after_object(line: str, block: Block) -> Form | None:
+    """As `_form_of`, within a description or a manifest, whose indented lines may hold anything."""
+    stripped, at_margin = line.strip(), not line[:1].isspace()
+    if at_margin and LOG_LINE.match(stripped):
+        return None if block.form == "manifest" and stripped.startswith("{") else "text"
+    if block.form == "description":
+        return "manifest" if at_margin and _MANIFEST.match(stripped) and "piVersion" in stripped else None
+    if _EVENTS.match(stripped):
+        return "events"
+    return "manifest" if stripped == "---" or _begins_again(line, block) else None
 
 
 def _begins_again(line: str, block: Block) -> bool:

@@ -2,11 +2,10 @@
 
 import re
 from dataclasses import dataclass
-from functools import lru_cache
 
-from quorate.kube import api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.sources.kubectl_text.fields import kind_named
 
 _COMMAND = lazy_regex(
     r"(?:^|(?<=[\s`$#>%❯➜»)]))(?P<tool>(?:\S*/)?kubectl(?:\.sh)?|oc|kubecolor|crictl|docker|nerdctl|podman|journalctl|stern|kc|k)(?:\.exe)?"
@@ -51,7 +50,7 @@ _WITH_VALUE = frozenset(
     )
 )
 _EQUALS = lazy_regex(r"([\w./-]+)==?([\w.-]+)$")
-_NAME = lazy_regex(r"[a-z0-9]([a-z0-9.:-]*[a-z0-9])?$")
+NAME = lazy_regex(r"[a-z0-9]([a-z0-9.:-]*[a-z0-9])?$")
 _KIND = lazy_regex(r"[a-z][a-z0-9]+(?:\.[a-z0-9.-]+)?$", re.I)
 
 
@@ -172,22 +171,9 @@ def _objects(words: list[str]) -> tuple[tuple[APIResource, ...], tuple[str, ...]
         kind, slash, name = word.partition("/")
         if slash and kind_named(kind):
             kinds += [k for k in kind_named(kind) if k not in kinds]
-            names += [name] if _NAME.match(name) else []
+            names += [name] if NAME.match(name) else []
         elif number == 0:
             kinds += [k for part in word.split(",") for k in kind_named(part)]
-        elif _NAME.match(word):
+        elif NAME.match(word):
             names.append(word)
     return tuple(kinds), tuple(names)
-
-
-@lru_cache(maxsize=256)
-def kind_named(word: str) -> tuple[APIResource, ...]:
-    """Return the resources that kubectl understands by a word: "po", "deployment.apps", "all"; none if it is not built in."""
-    word = word.lower()
-    if word == "all":
-        return tuple(r for r in api_resources.built_in_resources() if r.stored and "all" in r.categories)
-    plain, _, group = word.partition(".")
-    for found in api_resources.built_in_resources():
-        if found.stored and plain in (found.plural, found.singular, *found.short_names) and group in ("", found.group):
-            return (found,)
-    return ()

@@ -1,23 +1,13 @@
 """Complete objects that were read from text with what the rest of the text tells."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
 
+from quorate.kube.indexer import Obj, key_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import is_ready
-
-Obj = dict[str, Any]
-Key = tuple[str, str, str]
-"""(kind, namespace, name)."""
-WORKLOADS = {
-    "StatefulSet": "apps/v1",
-    "Deployment": "apps/v1",
-    "DaemonSet": "apps/v1",
-    "ReplicaSet": "apps/v1",
-    "Job": "batch/v1",
-    "ReplicationController": "v1",
-}
-
+from quorate.sources.kubectl_text.fields import controlled_by, new_object, of_kind, status_of, statuses_of
+from quorate.sources.kubectl_text.statements import Key
 
 _NAMED_AFTER = ("ReplicaSet", "DaemonSet", "Job", "ReplicationController")
 """Controllers that add only a random part to their names."""
@@ -59,19 +49,11 @@ def _explain_scheduling(objects: Sequence[Obj]) -> None:
             key = (str(about.get("namespace")), str(about.get("name")))
             if key not in latest or str(obj.get("lastTimestamp")) >= str(latest[key].get("lastTimestamp")):
                 latest[key] = obj
-    for obj in objects:
-        event = (
-            latest.get((obj["metadata"].get("namespace", ""), obj["metadata"]["name"]))
-            if obj["kind"] == "Pod"
-            else None
-        )
-        for condition in ((obj.get("status") or {}).get("conditions") or ()) if event is not None else ():
-            if (
-                condition.get("type") == "PodScheduled"
-                and condition.get("status") == "False"
-                and not condition.get("message")
-            ):
-                assert event is not None
+    for pod in of_kind(objects, "Pod"):
+        event = latest.get(key_of(pod))
+        for condition in status_of(pod).get("conditions") or ():
+            is_unscheduled = event and (condition.get("type"), condition.get("status")) == ("PodScheduled", "False")
+            if event and is_unscheduled and not condition.get("message"):
                 condition["message"], condition["reason"] = event["message"], condition.get("reason") or "Unschedulable"
 
 
@@ -82,9 +64,9 @@ def _explain_waiting(objects: Sequence[Obj]) -> None:
         for e in objects
         if e["kind"] == "Event" and e.get("reason") == "Failed" and str(e.get("message")).startswith("Error: ")
     }
-    for obj in objects:
-        message = messages.get((obj["metadata"].get("namespace", ""), obj["metadata"]["name"]))
-        statuses = (obj.get("status") or {}).get("containerStatuses") or () if obj["kind"] == "Pod" and message else ()
+    for pod in of_kind(objects, "Pod"):
+        message = messages.get(key_of(pod))
+        statuses = statuses_of(pod) if message else ()
         for waiting in ((s.get("state") or {}).get("waiting") or {} for s in statuses):
             if str(waiting.get("reason")).startswith("CreateContainer") and not waiting.get("message"):
                 waiting["message"] = message
@@ -95,34 +77,23 @@ def _link_owners(objs: Sequence[Obj], expected: Iterable[Key]) -> None:
 
     A description names only kind and name of an owner. A table names none, but controllers name their pods after themselves.
     """
-    by_key: dict[Key, Obj] = {(o["kind"], o["metadata"].get("namespace", ""), o["metadata"]["name"]): o for o in objs}
+    by_key: dict[Key, Obj] = {(o["kind"], *key_of(o)): o for o in objs}
     mentioned = [(o, o.get("involvedObject") or {}) for o in objs if o["kind"] == "Event"]
     mentioned += [(o, ref) for o in objs for ref in o["metadata"].get("ownerReferences") or () if isinstance(ref, dict)]
     keys = [
         *expected,
         *((str(m.get("kind")), o["metadata"].get("namespace", ""), str(m.get("name"))) for o, m in mentioned),
     ]
-    for kind, namespace, name in keys:
+    for kind, namespace, name in (*keys, *implied(objs)):
         if kind in WORKLOADS:
-            meta = {"name": name, "namespace": namespace}
-            by_key.setdefault((kind, namespace, name), {"apiVersion": WORKLOADS[kind], "kind": kind, "metadata": meta})
-    for kind, namespace, name in implied(objs):
-        meta = {"name": name, "namespace": namespace}
-        by_key.setdefault((kind, namespace, name), {"apiVersion": WORKLOADS[kind], "kind": kind, "metadata": meta})
+            by_key.setdefault((kind, namespace, name), new_object(kind, name, namespace))
     for obj in objs:
         meta = obj["metadata"]
         namespace = meta.get("namespace", "")
         if obj["kind"] in ("Pod", "ReplicaSet") and not meta.get("ownerReferences") and not meta.get("uid"):
             owner = _owner_by_name(by_key, obj, namespace)
             if owner is not None:
-                meta["ownerReferences"] = [
-                    {
-                        "apiVersion": owner["apiVersion"],
-                        "kind": owner["kind"],
-                        "name": owner["metadata"]["name"],
-                        "controller": True,
-                    }
-                ]
+                meta["ownerReferences"] = [controlled_by(owner["apiVersion"], owner["kind"], owner["metadata"]["name"])]
         for ref in meta.get("ownerReferences") or ():
             if isinstance(ref, dict) and ref.get("kind") == "Job" and isinstance(obj.get("spec"), dict):
                 obj["spec"].setdefault("restartPolicy", "OnFailure")  # a Job allows no Always
@@ -140,8 +111,8 @@ _OF_DEPLOYMENT = lazy_regex(rf"(.+)-(?=[a-z]*\d){_SAFE}{{7,10}}-{_SAFE}{{5}}$")
 
 def implied(objs: Iterable[Obj]) -> Iterator[Key]:
     """Yield the workloads after which pods in trouble are named: web-6d4b75cb6d-x7k2p, or db-0 beside db-1."""
-    found_pods = [o for o in objs if o["kind"] == "Pod"]
-    pods = {(o["metadata"].get("namespace", ""), o["metadata"]["name"]): o.get("status") or {} for o in found_pods}
+    found_pods = of_kind(objs, "Pod")
+    pods = {key_of(o): o.get("status") or {} for o in found_pods}
     yield from _with_replaced_pod(found_pods)
     for (namespace, name), status in pods.items():
         containers = [*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())]
@@ -163,7 +134,7 @@ def _with_replaced_pod(pods: Iterable[Obj]) -> Iterator[Key]:
         if (found := _OF_DEPLOYMENT.match(pod["metadata"]["name"])) is not None:
             groups.setdefault(("Deployment", pod["metadata"].get("namespace", ""), found[1]), []).append(pod)
     for key, group in groups.items():
-        evicted = [p["status"] for p in group if (p.get("status") or {}).get("reason") == "Evicted"]
+        evicted = [p["status"] for p in group if status_of(p).get("reason") == "Evicted"]
         ready = [p for p in group if is_ready(p)]
         if len(evicted) == 1 and not evicted[0].get("message") and ready:
             yield key
@@ -188,4 +159,4 @@ def _owner_by_name(by_key: dict[Key, Obj], obj: Obj, namespace: str) -> Obj | No
     labels = ((found.get("spec") or {}).get("selector") or {}).get("matchLabels") or {}
     meta = obj["metadata"]
     meta["labels"] = {**labels, "pod-template-hash": hashed, **(meta.get("labels") or {})}
-    return {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": base}}
+    return new_object("ReplicaSet", base)

@@ -1,15 +1,14 @@
 """What a pasted text tells."""
 
 from dataclasses import dataclass, field
-from typing import Any
 
 from quorate.kube.clock import Instant
-from quorate.sources.kubectl_text.commands import Command, kind_named
+from quorate.kube.indexer import Obj
+from quorate.model.evidence import LogKey
+from quorate.sources.kubectl_text.commands import Command
+from quorate.sources.kubectl_text.fields import kind_named
 from quorate.sources.kubectl_text.unnamed import UnnamedLog
 
-Obj = dict[str, Any]
-LogKey = tuple[str, str, str, bool]
-"""(namespace, pod, container, whether it is the log of the previous run)."""
 MAX_TOLD = 100_000
 
 

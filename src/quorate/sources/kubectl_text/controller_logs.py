@@ -2,15 +2,13 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.custom_resources import failure_in
 from quorate.sources.kubectl_text.events import event
-
-Obj = dict[str, Any]
+from quorate.sources.kubectl_text.fields import kind_named, new_object
 
 _RECORDED = (
     # record.EventRecorder up to 1.18, and since then
@@ -93,9 +91,8 @@ def recorded_events(lines: Iterable[str], now: Instant) -> Iterator[Obj]:
         kind = kind_named(cells["kind"])
         if not kind:
             continue
-        meta = {"name": cells["name"], **({"namespace": cells["namespace"]} if cells["namespace"] else {})}
-        about: Obj = {"apiVersion": kind[0].api_version, "kind": kind[0].kind, "metadata": meta}
+        about = new_object(kind[0].kind, cells["name"], cells["namespace"])
         message = cells["message"].replace('\\"', '"')
         made = event(about, cells["type"], cells["reason"], "0s", message, "", now)
-        found[kind[0].kind, meta["name"], cells["reason"], cells.get("group") or ""] = made
+        found[kind[0].kind, cells["name"], cells["reason"], cells.get("group") or ""] = made
     yield from found.values()

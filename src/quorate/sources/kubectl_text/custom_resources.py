@@ -1,14 +1,13 @@
 """Custom resources that a text shows in part: rows of kinds that are not built in, events, and what their operators log."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.logs.quoted_errors import is_known
 from quorate.model.operator_status import complaints, is_custom
 from quorate.model.unseen import UNNAMED, UNSEEN_GROUP
-
-Obj = dict[str, Any]
+from quorate.sources.kubectl_text.fields import given, new_object
 
 _RECONCILER = lazy_regex(r"\bReconciler error\b")
 _FIELD = lazy_regex(
@@ -34,15 +33,14 @@ _WRITES = lazy_regex(r"(?:[\w-]+-)?(?:controller|operator)$")
 def custom_resource(word: str, name: str, namespace: str = "", status: Obj | None = None) -> Obj:
     """Return a custom resource by the word that kubectl was asked for: its group was not seen."""
     kind, _, group = word.partition(".")
-    meta = {"name": name, **({"namespace": namespace} if namespace else {})}
-    return {"apiVersion": f"{group or UNSEEN_GROUP}/v1", "kind": kind, "metadata": meta, "status": status or {}}
+    return new_object(kind, name, namespace, apiVersion=f"{group or UNSEEN_GROUP}/v1", status=status or {})
 
 
 def row_of(word: str, cells: Mapping[str, str]) -> Obj:
     """Return the custom resource of a row below `kubectl get WORD`, with the phase that its columns show."""
     phase = next((cells[column] for column in _PHASES if cells.get(column)), "")
     message = cells.get("MESSAGE") or cells.get("REASON") or ""
-    status = {k: v for k, v in (("phase", phase), ("message", message)) if v}
+    status = given(phase=phase, message=message)
     return custom_resource(word, cells["NAME"], cells.get("NAMESPACE", ""), status)
 
 
@@ -50,7 +48,7 @@ def subject_of(source: str) -> Obj | None:
     """Return the custom resource, which is not named, that the events of an operator are about; None if others write them."""
     if source in _KINDS:
         group, kind = _KINDS[source]
-        return {**custom_resource(group, UNNAMED), "apiVersion": f"{group}/v1", "kind": kind}
+        return custom_resource(f"{kind}.{group}", UNNAMED)
     return custom_resource("Resource", UNNAMED) if _WRITES.match(source) else None
 
 
@@ -75,8 +73,7 @@ def failure_in(line: str) -> Obj | None:
     if not (kind and fields.get("name") and fields.get("error")) or _OF_OPERATOR.search(fields["error"]):
         return None
     status = {"error": {"message": fields["error"]}}
-    named = custom_resource(group, fields["name"], fields.get("namespace", ""), status)
-    obj = {**named, "apiVersion": f"{group}/v1", "kind": kind}
+    obj = new_object(kind, fields["name"], fields.get("namespace"), apiVersion=f"{group}/v1", status=status)
     return obj if is_custom(obj) else None
 
 
@@ -123,8 +120,7 @@ def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
         message = next((e["message"] for e in reversed(bad) if is_known(e["message"])), events[-1]["message"])
         obj = known.get(key)
         if obj is None:
-            obj = custom_resource(about["kind"], about["name"], about.get("namespace", ""))
-            obj["apiVersion"] = about["apiVersion"]
+            obj = new_object(about["kind"], about["name"], about.get("namespace"), apiVersion=about["apiVersion"])
             more.append(obj)
         status = obj.setdefault("status", {})
         if isinstance(status, dict) and not complaints(obj) and not _is_well(status):

@@ -1,11 +1,9 @@
 """Rows of `kubectl get` for custom resources of well-known operators: their columns show a condition or a state."""
 
-from typing import Any
-
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
+from quorate.sources.kubectl_text.fields import given, new_object
 from quorate.sources.kubectl_text.times import before
-
-Obj = dict[str, Any]
 
 KINDS = (
     (("APPROVED", "READY", "ISSUER"), "cert-manager.io/v1", "CertificateRequest"),
@@ -54,8 +52,9 @@ def custom_row(name: str, cells: dict[str, str], now: Instant) -> Obj | None:
             status["conditions"] = [{"type": c, "message": ""} for c in named]
     else:
         status = {"state": cells["STATE"], "reason": cells.get("REASON", "")}
-    meta = {"name": name, "creationTimestamp": before(now, cells.get("AGE", "")), "namespace": cells.get("NAMESPACE")}
-    return {"apiVersion": api_version, "kind": kind, "metadata": {k: v for k, v in meta.items() if v}, "status": status}
+    obj = new_object(kind, name, cells.get("NAMESPACE"), apiVersion=api_version, status=status)
+    obj["metadata"] |= given(creationTimestamp=before(now, cells.get("AGE", "")))
+    return obj
 
 
 def _api_service(name: str, cells: dict[str, str]) -> Obj:
@@ -65,10 +64,6 @@ def _api_service(name: str, cells: dict[str, str]) -> Obj:
     version, _, group = name.partition(".")
     service = {"service": {"namespace": namespace, "name": server}} if slash else {}
     condition = {"type": "Available", "status": value, "reason": reason.strip("()")}
-    return {
-        "apiVersion": "apiregistration.k8s.io/v1",
-        "kind": "APIService",
-        "metadata": {"name": name},
-        "spec": {"group": group, "version": version, **service},
-        "status": {"conditions": [condition]},
-    }
+    return new_object(
+        "APIService", name, spec={"group": group, "version": version, **service}, status={"conditions": [condition]}
+    )

@@ -2,17 +2,15 @@
 
 import re
 from itertools import pairwise
-from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import NO_ENDPOINTS
-from quorate.sources.kubectl_text.describe_pod import parse_labels, rows_of
 from quorate.sources.kubectl_text.describe_policy import node_affinity
-from quorate.sources.kubectl_text.fields import given
-from quorate.sources.kubectl_text.sections import Section
+from quorate.sources.kubectl_text.fields import given, number_or_text
+from quorate.sources.kubectl_text.sections import Section, cells_of
 from quorate.sources.kubectl_text.times import described_time
 
-Obj = dict[str, Any]
 MODES = {"RWO": "ReadWriteOnce", "ROX": "ReadOnlyMany", "RWX": "ReadWriteMany", "RWOP": "ReadWriteOncePod"}
 
 
@@ -31,9 +29,7 @@ def claim(section: Section) -> Obj:
     if section.get("Capacity"):
         status["capacity"] = {"storage": section.get("Capacity")}
         spec["resources"] = {"requests": {"storage": section.get("Capacity")}}
-    conditions = [
-        {"type": row[0], "status": row[1], "message": row[-1]} for row in rows_of(section.section("Conditions"))
-    ]
+    conditions = [{"type": row[0], "status": row[1], "message": row[-1]} for row in section.rows("Conditions")]
     return {"spec": spec, "status": {**status, **given(conditions=conditions)}}
 
 
@@ -59,19 +55,12 @@ def service(section: Section) -> Obj:
     for child in section.children:
         number = re.search(r"(\S+)\s+(\d+)/(\w+)$", child.value) or re.search(r"()(\d+)/(\w+)$", child.value)
         if child.key == "Port" and number is not None:
-            ports.append(
-                {
-                    "port": int(number[2]),
-                    "protocol": number[3],
-                    **({"name": number[1]} if number[1] not in ("", "<unset>") else {}),
-                }
-            )
+            ports.append(given(port=int(number[2]), protocol=number[3], name=number[1].removeprefix("<unset>")))
         elif child.key == "TargetPort" and ports:
-            target = child.value.partition("/")[0]
-            ports[-1]["targetPort"] = int(target) if target.isdecimal() else target
+            ports[-1]["targetPort"] = number_or_text(child.value.partition("/")[0])
         elif child.key == "NodePort" and ports and number is not None:
             ports[-1]["nodePort"] = int(number[2])
-    labels = parse_labels(section.section("Selector"))
+    labels = section.labels("Selector")
     spec = given(
         selector=labels,
         type=section.get("Type"),
@@ -111,7 +100,7 @@ def _conditions_of_node(section: Section) -> list[list[str]]:
     text = "  ".join(lines[first : first + count])
     starts = [m.start() for m in _CONDITION.finditer(text)]
     rows = (text[start:end] for start, end in pairwise([*starts, None]))
-    return [re.split(r"\s{2,}|\s+(?=(?:True|False|Unknown)\b)", row.strip()) for row in rows]
+    return [*map(cells_of, rows)]
 
 
 _HEADING = lazy_regex(
@@ -122,22 +111,12 @@ _HEADING = lazy_regex(
 def node(section: Section) -> Obj:
     conditions = []
     for row in _conditions_of_node(section):
-        times = [described_time(cell) for cell in row if described_time(cell)]
-        rest = [cell for cell in row[2:] if not described_time(cell)]
-        conditions.append(
-            {
-                "type": row[0],
-                "status": row[1],
-                **given(
-                    lastHeartbeatTime=times[0] if times else None,
-                    lastTransitionTime=times[-1] if times else None,
-                    reason=rest[0] if rest else "",
-                    message=" ".join(rest[1:]),
-                ),
-            }
-        )
+        times = [*filter(None, map(described_time, row))] or [""]
+        reason, *message = [cell for cell in row[2:] if not described_time(cell)] or [""]
+        told = given(lastHeartbeatTime=times[0], lastTransitionTime=times[-1], reason=reason, message=" ".join(message))
+        conditions.append({"type": row[0], "status": row[1], **told})
     taints = []
-    for line in (section.section("Taints") or Section("")).lines():
+    for line in section.lines_of("Taints"):
         found = re.match(r"([^=:\s]+)(?:=([^:\s]*))?:(\w+)$", line)
         if found is not None:
             taints.append(given(key=found[1], value=found[2], effect=found[3]))
@@ -145,10 +124,7 @@ def node(section: Section) -> Obj:
         condition = CONDITIONS_OF_TAINTS.get(taint["key"].removeprefix("node.kubernetes.io/"))
         if condition is not None and not any(c["type"] == condition[0] for c in conditions):
             conditions.append({"type": condition[0], "status": condition[1]})  # only the taints were pasted
-    room = {
-        name: {c.key: c.value for c in section.below(key) if c.key}
-        for key, name in (("Capacity", "capacity"), ("Allocatable", "allocatable"))
-    }
+    room = {"capacity": section.pairs("Capacity"), "allocatable": section.pairs("Allocatable")}
     info = section.section("System Info") or Section("")
     node_info = given(
         architecture=info.get("Architecture"),
@@ -168,7 +144,7 @@ def node(section: Section) -> Obj:
 
 
 def namespace(section: Section) -> Obj:
-    rows = rows_of(section.section("Conditions"))
+    rows = section.rows("Conditions")
     conditions = [
         given(type=row[0], status=row[1], message=row[-1], lastTransitionTime=described_time(" ".join(row)))
         for row in rows
@@ -185,7 +161,7 @@ def storage_class(section: Section) -> Obj:
         provisioner=section.get("Provisioner"),
         reclaimPolicy=section.get("ReclaimPolicy"),
         volumeBindingMode=section.get("VolumeBindingMode"),
-        parameters=parse_labels(section.section("Parameters")),
+        parameters=section.labels("Parameters"),
     )
     if section.get("AllowVolumeExpansion"):
         out["allowVolumeExpansion"] = section.get("AllowVolumeExpansion") == "True"

@@ -3,11 +3,9 @@
 import re
 from collections.abc import Sequence
 from itertools import pairwise
-from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
-
-Obj = dict[str, Any]
 
 _KEY = lazy_regex(r"^([\w.-]+):\n----\n", re.M)
 _END = lazy_regex(r"^(?:BinaryData\n====|Events:)", re.M)

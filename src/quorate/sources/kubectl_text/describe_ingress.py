@@ -1,11 +1,8 @@
 """Read `kubectl describe ingress`, which shows behind each path whether pods are there."""
 
-from typing import Any
-
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.sources.kubectl_text.sections import Section
-
-Obj = dict[str, Any]
 
 _BACKEND = lazy_regex(
     r"(?P<path>/\S*)?\s*(?P<service>[a-z0-9][a-z0-9-]*):(?P<port>[\w-]+) \((?P<pods><error: .*?>|[^)]*)\)\s*$"
@@ -18,8 +15,7 @@ def ingress(section: Section) -> Obj:
     """Return an Ingress. Its status names the backends without pods: {"service": ..., "port": ..., "pods": what stood there}."""
     rules: list[Obj] = []
     empty: list[Obj] = []
-    rules_section = section.section("Rules")
-    for line in rules_section.all_text() if rules_section is not None else ():
+    for line in section.lines_of("Rules"):
         text = line.strip()
         if (host := _HOST.match(text)) is not None:
             rules.append({"http": {"paths": []}, **({"host": host["host"]} if host["host"] != "*" else {})})

@@ -5,50 +5,47 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.sources.kubectl_text import describe_cluster as cluster
 from quorate.sources.kubectl_text import describe_workloads as workloads
-from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.describe_ingress import ingress
-from quorate.sources.kubectl_text.describe_pod import parse_annotations, parse_labels, pod
+from quorate.sources.kubectl_text.describe_pod import pod
 from quorate.sources.kubectl_text.describe_policy import network_policy
-from quorate.sources.kubectl_text.fields import given
+from quorate.sources.kubectl_text.fields import controlled_by, given, kind_named
 from quorate.sources.kubectl_text.sections import Section
 from quorate.sources.kubectl_text.times import UNKNOWN, before, described_time
-
-Obj = dict[str, Any]
 
 
 class Description(NamedTuple):
     """A kind with the keys by which its description is known."""
 
-    api_version: str
     kind: str
     keys: tuple[str, ...]
     read: Callable[[Section], Obj]
 
 
 KINDS = (
-    Description("v1", "Node", ("System Info",), cluster.node),
-    Description("v1", "Node", ("Roles",), cluster.node),
-    Description("apps/v1", "Deployment", ("StrategyType",), workloads.deployment),
-    Description("apps/v1", "Deployment", ("NewReplicaSet",), workloads.deployment),
-    Description("apps/v1", "DaemonSet", ("Desired Number of Nodes Scheduled",), workloads.daemon_set),
-    Description("apps/v1", "StatefulSet", ("Update Strategy",), workloads.stateful_set),
-    Description("apps/v1", "StatefulSet", ("Volume Claims",), workloads.stateful_set),
-    Description("batch/v1", "CronJob", ("Concurrency Policy",), workloads.cron_job),
-    Description("batch/v1", "Job", ("Pods Statuses",), workloads.job),
-    Description("apps/v1", "ReplicaSet", ("Replicas", "Pods Status"), workloads.replica_set),
-    Description("autoscaling/v2", "HorizontalPodAutoscaler", ("Reference",), workloads.autoscaler),
-    Description("policy/v1", "PodDisruptionBudget", ("Min available",), workloads.budget),
-    Description("policy/v1", "PodDisruptionBudget", ("Max unavailable",), workloads.budget),
-    Description("storage.k8s.io/v1", "StorageClass", ("Provisioner",), cluster.storage_class),
-    Description("v1", "PersistentVolume", ("Reclaim Policy",), cluster.volume),
-    Description("v1", "PersistentVolumeClaim", ("Volume", "StorageClass"), cluster.claim),
-    Description("networking.k8s.io/v1", "Ingress", ("Rules", "Address"), ingress),
-    Description("networking.k8s.io/v1", "NetworkPolicy", ("Created on", "Spec"), network_policy),
-    Description("v1", "Service", ("Session Affinity",), cluster.service),
-    Description("v1", "Service", ("Endpoints", "IP"), cluster.service),
+    Description("Node", ("System Info",), cluster.node),
+    Description("Node", ("Roles",), cluster.node),
+    Description("Deployment", ("StrategyType",), workloads.deployment),
+    Description("Deployment", ("NewReplicaSet",), workloads.deployment),
+    Description("DaemonSet", ("Desired Number of Nodes Scheduled",), workloads.daemon_set),
+    Description("StatefulSet", ("Update Strategy",), workloads.stateful_set),
+    Description("StatefulSet", ("Volume Claims",), workloads.stateful_set),
+    Description("CronJob", ("Concurrency Policy",), workloads.cron_job),
+    Description("Job", ("Pods Statuses",), workloads.job),
+    Description("ReplicaSet", ("Replicas", "Pods Status"), workloads.replica_set),
+    Description("HorizontalPodAutoscaler", ("Reference",), workloads.autoscaler),
+    Description("PodDisruptionBudget", ("Min available",), workloads.budget),
+    Description("PodDisruptionBudget", ("Max unavailable",), workloads.budget),
+    Description("StorageClass", ("Provisioner",), cluster.storage_class),
+    Description("PersistentVolume", ("Reclaim Policy",), cluster.volume),
+    Description("PersistentVolumeClaim", ("Volume", "StorageClass"), cluster.claim),
+    Description("Ingress", ("Rules", "Address"), ingress),
+    Description("NetworkPolicy", ("Created on", "Spec"), network_policy),
+    Description("Service", ("Session Affinity",), cluster.service),
+    Description("Service", ("Endpoints", "IP"), cluster.service),
 )
 
 _CONDITION = lazy_regex(r"(\w+): (True|False|Unknown), Reason: (\w*), Message: (.*)")
@@ -64,7 +61,7 @@ def described(section: Section, requested: str, now: Instant) -> Obj | None:
     if found is None and is_pod:
         obj = pod(section)
     elif found is not None:
-        obj = {"apiVersion": found.api_version, "kind": found.kind, **found.read(section)}
+        obj = {"apiVersion": kind_named(found.kind)[0].api_version, "kind": found.kind, **found.read(section)}
     elif section.section("API Version", "Api Version") is not None:
         obj = _custom(section)
     elif conditions := _conditions(section):
@@ -96,11 +93,12 @@ def described(section: Section, requested: str, now: Instant) -> Obj | None:
 
 def metadata(section: Section) -> Obj:
     replica_set = re.match(r"(\S+)-[a-z0-9]+ \(", section.get("NewReplicaSet"))
+    annotations = (line.partition(": ") for line in section.lines_of("Annotations"))
     out = given(
         name=section.get("Name") or (replica_set[1] if replica_set is not None else ""),
         namespace=section.get("Namespace"),
-        labels=parse_labels(section.section("Labels")),
-        annotations=parse_annotations(section.section("Annotations")),
+        labels=section.labels("Labels"),
+        annotations={k.strip().rstrip(":"): v.strip() for k, _, v in annotations if k and " " not in k.strip()},
         creationTimestamp=described_time(section.get("CreationTimestamp")),
         finalizers=section.get("Finalizers").strip("[]").split(),
     )
@@ -114,8 +112,7 @@ def metadata(section: Section) -> Obj:
     kind, slash, name = section.get("Controlled By").partition("/")
     if slash:
         owner = kind_named(kind)
-        version = owner[0].api_version if owner else ""
-        out["ownerReferences"] = [{"apiVersion": version, "kind": kind, "name": name, "controller": True}]
+        out["ownerReferences"] = [controlled_by(owner[0].api_version if owner else "", kind, name)]
     return out
 
 

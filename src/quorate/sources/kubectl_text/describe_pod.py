@@ -1,14 +1,14 @@
 """Pods and pod templates as `kubectl describe` prints them."""
 
 import re
-from typing import Any
+from itertools import chain, repeat
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.sources.kubectl_text.fields import container_status, given, number_or_text
 from quorate.sources.kubectl_text.restart_policies import add_restart_policies
 from quorate.sources.kubectl_text.sections import Section
 from quorate.sources.kubectl_text.times import described_time
-
-Obj = dict[str, Any]
 
 _PROBE = lazy_regex(
     r"(?P<how>http-get|exec|tcp-socket|grpc) (?P<what>.*?) ?delay=(\d+)s timeout=(\d+)s period=(\d+)s #success=(\d+) #failure=(\d+)"
@@ -24,53 +24,26 @@ _TOLERATION = lazy_regex(
 )
 
 
-def parse_labels(section: Section | None) -> dict[str, str]:
-    """Return the labels below a line, each "key=value"."""
-    pairs = (part for line in (section.lines() if section is not None else ()) for part in line.split(","))
-    return {k.strip(): v.strip() for k, equals, v in (pair.partition("=") for pair in pairs) if equals}
-
-
-def parse_annotations(section: Section | None) -> dict[str, str]:
-    pairs = (line.partition(": ") for line in (section.lines() if section is not None else ()))
-    return {k.strip().rstrip(":"): v.strip() for k, _, v in pairs if k and " " not in k.strip()}
-
-
-def rows_of(section: Section | None) -> list[list[str]]:
-    """Return the rows of a table within a description, without its header."""
-    rows = [
-        re.split(r"\s{2,}|\s+(?=(?:True|False|Unknown)\b)", line.strip())
-        for line in (section.lines() if section else ())
-    ]
-    return [row for row in rows if row[0] not in ("Type", "----") and len(row) > 1]
-
-
 def pod(section: Section) -> Obj:
     """Return the pod of a description."""
-    status: Obj = {"phase": section.get("Status").partition(" ")[0]}
-    for key, name in (
-        ("Reason", "reason"),
-        ("Message", "message"),
-        ("IP", "podIP"),
-        ("NominatedNodeName", "nominatedNodeName"),
-    ):
-        if section.get(key):
-            status[name] = section.get(key)
-    started = described_time(section.get("Start Time"))
-    if started:
-        status["startTime"] = started
+    status: Obj = {"phase": section.get("Status").partition(" ")[0]} | given(
+        reason=section.get("Reason"),
+        message=section.get("Message"),
+        podIP=section.get("IP"),
+        nominatedNodeName=section.get("NominatedNodeName"),
+        startTime=described_time(section.get("Start Time")),
+    )
     spec = pod_spec(section)
     node, _, host = section.get("Node").partition("/")
     if node:
         spec["nodeName"], status["hostIP"] = node, host
-    conditions = rows_of(section.section("Conditions"))
+    conditions = section.rows("Conditions")
     status["conditions"] = [{"type": row[0], "status": row[1].strip()} for row in conditions]
-    gates = [row[0] for row in rows_of(section.section("Readiness Gates"))]
-    if gates:
-        spec["readinessGates"] = [{"conditionType": gate} for gate in gates]
-    for key, name in (("Init Containers", "initContainerStatuses"), ("Containers", "containerStatuses")):
-        statuses = [s for c in section.below(key) if (s := _container_status(c)) is not None]
-        if statuses:
-            status[name] = statuses
+    spec |= given(readinessGates=[{"conditionType": row[0]} for row in section.rows("Readiness Gates")])
+    status |= given(
+        initContainerStatuses=[*filter(None, map(_container_status, section.below("Init Containers")))],
+        containerStatuses=[*filter(None, map(_container_status, section.below("Containers")))],
+    )
     if "containerStatuses" in status and not status["phase"]:
         status["phase"] = "Running"  # only a part of the description was pasted
     begun = any(
@@ -99,27 +72,20 @@ def template(section: Section | None) -> Obj:
     """Return the pod template below "Pod Template"."""
     if section is None:
         return {}
-    return {"metadata": {"labels": parse_labels(section.section("Labels"))}, "spec": pod_spec(section)}
+    return {"metadata": {"labels": section.labels("Labels")}, "spec": pod_spec(section)}
 
 
 def pod_spec(section: Section) -> Obj:
     spec: Obj = {"containers": [_container(c) for c in section.below("Containers") if c.key]}
     if section.section("Init Containers"):
         spec["initContainers"] = [_container(c) for c in section.below("Init Containers") if c.key]
-    volumes = [_volume(v) for v in section.below("Volumes") if v.key]
-    if volumes:
-        spec["volumes"] = volumes
-    for key, name in (("Service Account", "serviceAccountName"), ("Priority Class Name", "priorityClassName")):
-        if section.get(key):
-            spec[name] = section.get(key)
-    selector = parse_labels(section.section("Node-Selectors"))
-    if selector:
-        spec["nodeSelector"] = selector
-    tolerations = section.section("Tolerations")
-    found = [_toleration(line) for line in (tolerations.lines() if tolerations is not None else ())]
-    if any(found):
-        spec["tolerations"] = [t for t in found if t]
-    return spec
+    return spec | given(
+        volumes=[_volume(v) for v in section.below("Volumes") if v.key],
+        serviceAccountName=section.get("Service Account"),
+        priorityClassName=section.get("Priority Class Name"),
+        nodeSelector=section.labels("Node-Selectors"),
+        tolerations=[*filter(None, map(_toleration, section.lines_of("Tolerations")))],
+    )
 
 
 def _container(section: Section) -> Obj:
@@ -128,45 +94,29 @@ def _container(section: Section) -> Obj:
         if section.section(key):
             out[name] = [line for child in section.below(key) for line in child.all_text()]
     ports = re.findall(r"(\d+)(?: \(([^)]*)\))?/(\w+)", section.get("Ports", "Port"))
-    if ports:
-        host = re.findall(r"(\d+)(?: \([^)]*\))?/\w+", section.get("Host Ports", "Host Port"))
-        out["ports"] = [
-            {
-                "containerPort": int(port),
-                "protocol": protocol,
-                **({"name": name} if name else {}),
-                **({"hostPort": int(host[i])} if i < len(host) and int(host[i]) else {}),
-            }
-            for i, (port, name, protocol) in enumerate(ports)
-        ]
-    resources = {
-        name: {c.key: c.value for c in section.below(key) if c.key}
-        for key, name in (("Limits", "limits"), ("Requests", "requests"))
-        if section.section(key)
-    }
-    out["resources"] = resources
-    for key, name in (("Liveness", "livenessProbe"), ("Readiness", "readinessProbe"), ("Startup", "startupProbe")):
-        probe = _probe(" ".join(section_.lines())) if (section_ := section.section(key)) else None
-        if probe:
-            out[name] = probe
-    env = [_variable(child) for child in section.below("Environment") if child.key]
-    if env:
-        out["env"] = env
-    sources = [s for child in section.below("Environment Variables from") if (s := _env_from(child.text)) is not None]
-    if sources:
-        out["envFrom"] = sources
-    mounts = [m for child in section.below("Mounts") if (m := _MOUNT.match(child.text)) is not None]
-    if mounts:
-        out["volumeMounts"] = [
-            {
-                "mountPath": m["path"],
-                "name": m["name"],
-                **({"readOnly": True} if (m["flags"] or "").startswith("ro") else {}),
-                **({"subPath": part[1]} if (part := re.search(r'path="([^"]+)"', m["flags"] or "")) else {}),
-            }
-            for m in mounts
-        ]
-    return out
+    host_ports = chain(re.findall(r"(\d+)(?: \([^)]*\))?/\w+", section.get("Host Ports", "Host Port")), repeat("0"))
+    out["resources"] = {key.lower(): section.pairs(key) for key in ("Limits", "Requests") if section.section(key)}
+    return out | given(
+        ports=[
+            given(containerPort=int(port), protocol=protocol, name=name, hostPort=int(host) or None)
+            for (port, name, protocol), host in zip(ports, host_ports, strict=False)
+        ],
+        **{
+            f"{key.lower()}Probe": _probe(" ".join(section.lines_of(key)))
+            for key in ("Liveness", "Readiness", "Startup")
+        },
+        env=[_variable(child) for child in section.below("Environment") if child.key],
+        envFrom=[source for child in section.below("Environment Variables from") if (source := _env_from(child.text))],
+        volumeMounts=[_mount(found) for child in section.below("Mounts") if (found := _MOUNT.match(child.text))],
+    )
+
+
+def _mount(found: re.Match[str]) -> Obj:
+    flags = found["flags"] or ""
+    part = re.search(r'path="([^"]+)"', flags)
+    return given(
+        mountPath=found["path"], name=found["name"], readOnly=flags.startswith("ro") or None, subPath=part and part[1]
+    )
 
 
 def _probe(text: str) -> Obj | None:
@@ -180,19 +130,19 @@ def _probe(text: str) -> Obj | None:
     if found["how"] == "exec":
         out["exec"] = {"command": what.strip("[]").split()}
     elif found["how"] == "http-get" and (url := _URL.match(what)) is not None:
-        out["httpGet"] = {"path": url["path"] or "/", "port": _port(url["port"] or ""), "scheme": url["scheme"].upper()}
+        out["httpGet"] = {
+            "path": url["path"] or "/",
+            "port": number_or_text(url["port"] or ""),
+            "scheme": url["scheme"].upper(),
+        }
         if url["host"]:
             out["httpGet"]["host"] = url["host"]
     elif found["how"] == "tcp-socket":
-        out["tcpSocket"] = {"port": _port(what.rpartition(":")[2])}
+        out["tcpSocket"] = {"port": number_or_text(what.rpartition(":")[2])}
     elif found["how"] == "grpc":
         port, _, service = what.removeprefix("<pod>:").partition(" ")
-        out["grpc"] = {"port": _port(port), "service": service.strip()}
+        out["grpc"] = {"port": number_or_text(port), "service": service.strip()}
     return out
-
-
-def _port(text: str) -> int | str:
-    return int(text) if text.isdecimal() else text
 
 
 def _variable(section: Section) -> Obj:
@@ -276,18 +226,15 @@ def _container_status(section: Section) -> Obj | None:
     state = section.section("State") or (last if last is not None and last.value == "Terminated" else None)
     if not section.key or state is None:
         return None
-    restarts = section.get("Restart Count")
-    ready = section.get("Ready") == "True"
-    out: Obj = {
-        "name": section.key,
+    restarts, ready = section.get("Restart Count"), section.get("Ready") == "True"
+    ids = {
         "image": section.get("Image"),
         "imageID": section.get("Image ID"),
         "containerID": section.get("Container ID"),
-        "ready": ready,
-        "restartCount": int(restarts) if restarts.isdecimal() else 0,
-        "state": _state(state),
-        "lastState": {},
     }
+    out = container_status(
+        section.key, _state(state), ready=ready, restarts=int(restarts) if restarts.isdecimal() else 0, **ids
+    )
     if state.value == "Running":
         # Not printed. A running container without a startup probe has started, and so has one that is ready.
         out["started"] = ready or section.section("Startup") is None
@@ -302,17 +249,15 @@ def _state(section: Section) -> Obj:
         return {"running": {"startedAt": started}}
     if section.value != "Terminated":
         return {"waiting": {"reason": section.get("Reason")}}
-    ended: Obj = {}
     code, signal = section.get("Exit Code"), section.get("Signal")
-    ended["exitCode"] = int(code) if re.fullmatch(r"-?\d+", code) else 0
+    ended: Obj = {
+        "exitCode": int(code) if re.fullmatch(r"-?\d+", code) else 0,
+        "reason": section.get("Reason"),
+        "startedAt": described_time(section.get("Started")),
+        "finishedAt": described_time(section.get("Finished")),
+    }
     if signal.isdecimal():
         ended["signal"] = int(signal)
-    ended["reason"] = section.get("Reason")
-    message = section.section("Message")
-    if message is not None:
-        ended["message"] = "\n".join(message.lines())
-    ended["startedAt"], ended["finishedAt"] = (
-        described_time(section.get("Started")),
-        described_time(section.get("Finished")),
-    )
+    if section.section("Message") is not None:
+        ended["message"] = "\n".join(section.lines_of("Message"))
     return {"terminated": ended}

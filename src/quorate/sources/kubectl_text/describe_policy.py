@@ -1,13 +1,11 @@
 """NetworkPolicies as `kubectl describe` prints them."""
 
 import re
-from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.sources.kubectl_text.fields import given
 from quorate.sources.kubectl_text.sections import Section
-
-Obj = dict[str, Any]
 
 _REQUIREMENT = lazy_regex(
     r"(?P<absent>!)?(?P<key>[\w./-]+)(?:=(?P<value>[\w.-]*)| (?P<set>in|notin) [(\[](?P<values>[^)\]]*)[)\]])?"

@@ -1,20 +1,22 @@
 """Workloads as `kubectl describe` prints them, and what scales and protects them."""
 
 import re
-from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.sources.kubectl_text.describe_pod import parse_labels, rows_of, template
-from quorate.sources.kubectl_text.fields import counts, given, number
+from quorate.sources.kubectl_text.describe_pod import template
+from quorate.sources.kubectl_text.fields import counts, given, number, number_or_text
 from quorate.sources.kubectl_text.sections import Section
 from quorate.sources.kubectl_text.times import described_time
 
-Obj = dict[str, Any]
-
 
 def _selector(section: Section) -> Obj:
-    labels = parse_labels(section.section("Selector"))
-    return {"matchLabels": labels} if labels else {}
+    return given(matchLabels=section.labels("Selector"))
+
+
+def _pods(section: Section) -> Obj:
+    """Return the part of a workload's spec that says which pods it has."""
+    return {"selector": _selector(section), "template": template(section.section("Pod Template"))}
 
 
 def stateful_set(section: Section) -> Obj:
@@ -35,13 +37,7 @@ def stateful_set(section: Section) -> Obj:
             claim["spec"]["resources"] = {"requests": {"storage": child.value}}
         elif claim is not None and child.key == "Access Modes":
             claim["spec"]["accessModes"] = child.value.strip("[]").split()
-    spec = {
-        "replicas": desired,
-        "selector": _selector(section),
-        "template": template(section.section("Pod Template")),
-        "updateStrategy": strategy,
-        **given(volumeClaimTemplates=claims),
-    }
+    spec = {"replicas": desired, **_pods(section), "updateStrategy": strategy, **given(volumeClaimTemplates=claims)}
     return {"spec": spec, "status": {"replicas": total}}
 
 
@@ -53,12 +49,11 @@ def deployment(section: Section) -> Obj:
         numbers = {"total": int(created[1]), "desired": int(created[2])}
     conditions = [
         {"type": row[0], "status": row[1], "reason": row[2] if len(row) > 2 else ""}
-        for row in rows_of(section.section("Conditions"))
+        for row in section.rows("Conditions")
     ]
     spec = {
         "replicas": numbers.get("desired", 0),
-        "selector": _selector(section),
-        "template": template(section.section("Pod Template")),
+        **_pods(section),
         "strategy": {"type": section.get("StrategyType") or "RollingUpdate"},
         "minReadySeconds": number(section.get("MinReadySeconds")) or 0,
     }
@@ -77,14 +72,7 @@ def deployment(section: Section) -> Obj:
 
 def replica_set(section: Section) -> Obj:
     current, desired, *_ = [*counts(section.get("Replicas")), 0, 0]
-    return {
-        "spec": {
-            "replicas": desired,
-            "selector": _selector(section),
-            "template": template(section.section("Pod Template")),
-        },
-        "status": {"replicas": current},
-    }
+    return {"spec": {"replicas": desired, **_pods(section)}, "status": {"replicas": current}}
 
 
 def daemon_set(section: Section) -> Obj:
@@ -98,10 +86,7 @@ def daemon_set(section: Section) -> Obj:
             ("Number of Nodes Misscheduled", "numberMisscheduled"),
         )
     }
-    return {
-        "spec": {"selector": _selector(section), "template": template(section.section("Pod Template"))},
-        "status": {**count, "numberReady": count["numberAvailable"]},
-    }
+    return {"spec": {**_pods(section)}, "status": {**count, "numberReady": count["numberAvailable"]}}
 
 
 def _job_spec(section: Section) -> Obj:
@@ -157,7 +142,7 @@ def autoscaler(section: Section) -> Obj:
     current, desired, *_ = [*counts(pods.value if pods is not None else ""), 0, 0]
     conditions = [
         given(type=row[0], status=row[1], reason=row[2] if len(row) > 2 else "", message=" ".join(row[3:]))
-        for row in rows_of(section.section("Conditions"))
+        for row in section.rows("Conditions")
     ]
     api_version = "apps/v1" if kind in ("Deployment", "StatefulSet", "ReplicaSet") else ""
     spec = given(
@@ -196,7 +181,7 @@ def budget(section: Section) -> Obj:
         )
     }
     limits = {
-        name: int(v) if v.isdecimal() else v
+        name: number_or_text(v)
         for key, name in (("Min available", "minAvailable"), ("Max unavailable", "maxUnavailable"))
         if (v := section.get(key))
     }

@@ -2,17 +2,16 @@
 
 import re
 from collections.abc import Iterable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.blocks import LOG_LINE
-from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.events import event, pod_in
+from quorate.sources.kubectl_text.fields import new_object
 from quorate.sources.kubectl_text.node_logs import is_kubelet_line
-
-Obj = dict[str, Any]
 
 
 class Writer(NamedTuple):
@@ -135,9 +134,8 @@ def copied_messages(lines: Iterable[str], about: Obj | None, now: Instant) -> li
     for writer, message, name in messages:
         if is_well and writer.reason == "Unhealthy":
             continue
-        kind = kind_named(writer.kind)[0]
-        unnamed: Obj = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": name or UNNAMED}}
-        requested = about if about is not None and about["kind"] == kind.kind else None
+        unnamed = new_object(writer.kind, name or UNNAMED)
+        requested = about if about is not None and about["kind"] == writer.kind else None
         object_ = (pod_in(message[0]) if writer.kind == "Pod" else None) or requested or unnamed
         type_ = "Normal" if writer.reason == "ExternalProvisioning" else "Warning"
         text = "\n".join(message)

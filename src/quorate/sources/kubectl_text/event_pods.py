@@ -3,16 +3,15 @@
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import chain
-from typing import Any
 
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
 from quorate.model.pod_state import SETTLED
-from quorate.model.unseen import UNNAMED
-
-Obj = dict[str, Any]
+from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.sources.kubectl_text.fields import container_status, given, new_object, scheduled_status, status_of
 
 _CRASH = lazy_regex(r"Back-off restarting failed (?:container(?: (?P<name>[\w.-]+) in pod)?|\w+)")
 _PULL = lazy_regex(r"(?:Back-off pulling image|Failed to pull image) \"(?P<image>[^\"]+)\"")
@@ -77,7 +76,7 @@ QUIET: Duration = 5 * MINUTE
 _STARTS = frozenset(("Scheduled", "Pulling", "Pulled", "Created", "Started"))
 
 
-def objects_of_events(objects: Sequence[Obj], listed: Container[str], unnamed: str, now: Instant) -> list[Obj]:
+def objects_of_events(objects: Sequence[Obj], listed: Container[str], now: Instant) -> list[Obj]:
     """Return the objects that events are about and that the text does not show, unless all of their kind were `listed`.
 
     Pods have the state that their events tell, others only if the last of them is a warning.
@@ -96,24 +95,20 @@ def objects_of_events(objects: Sequence[Obj], listed: Container[str], unnamed: s
         if key not in latest or str(event["lastTimestamp"]) >= str(latest[key]["lastTimestamp"]):
             latest[key] = event
     out = [
-        p
-        for p in pods_of_events(objects, unnamed, now)
-        if ("Pod", p["metadata"]["namespace"], p["metadata"]["name"]) in latest
+        p for p in pods_of_events(objects, now) if ("Pod", p["metadata"]["namespace"], p["metadata"]["name"]) in latest
     ]
     for (kind, namespace, name), event in latest.items():
         if kind == "Node" and (state := _NODE_STATES.get(event["reason"])) is not None:
             condition = {"type": state[0], "status": state[1], "lastTransitionTime": event["lastTimestamp"]}
-            status = {"conditions": [condition]}
-            out.append({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, "spec": {}, "status": status})
+            out.append(new_object(kind, name, spec={}, status={"conditions": [condition]}))
         if (kind not in ("Pod", "Node") and event["type"] == "Warning") or event["reason"] in _UNBOUND:
-            meta = {"name": name, **({"namespace": namespace} if namespace else {})}
-            bare: Obj = {"apiVersion": event["involvedObject"]["apiVersion"], "kind": kind, "metadata": meta}
+            bare = new_object(kind, name, namespace, apiVersion=event["involvedObject"]["apiVersion"])
             if (named := _CLASS.search(str(event["message"]))) and kind == "PersistentVolumeClaim":
                 bare["spec"] = {"storageClassName": named[1]}
             deployment = _DEPLOYED.match(name) if kind == "ReplicaSet" else None
             if deployment is not None and ("Deployment", namespace, deployment[1]) not in known:
                 known.add(("Deployment", namespace, deployment[1]))
-                out.append({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {**meta, "name": deployment[1]}})
+                out.append(new_object("Deployment", deployment[1], namespace))
             if kind == "HorizontalPodAutoscaler" and event["reason"] in _UNMEASURED:
                 if has_ceased([event], now):  # it measures every 15 seconds
                     out.append({**bare, "spec": {}, "status": {}})
@@ -126,13 +121,9 @@ def objects_of_events(objects: Sequence[Obj], listed: Container[str], unnamed: s
 
 def without_waiting(objects: Sequence[Obj]) -> list[Obj]:
     """Leave out that a pod without a name waits for its claims, if the text shows the claims that are not bound."""
-    if not any(o["kind"] == "PersistentVolumeClaim" and _phase(o) == "Pending" for o in objects):
+    if not any(o["kind"] == "PersistentVolumeClaim" and status_of(o).get("phase") == "Pending" for o in objects):
         return [*objects]
     return [o for o in objects if (o.get("involvedObject") or {}).get("name") != UNNAMED or not _waits_for_claim(o)]
-
-
-def _phase(obj: Obj) -> str:
-    return str((obj.get("status") or {}).get("phase"))
 
 
 def _waits_for_claim(event: Obj) -> bool:
@@ -140,7 +131,7 @@ def _waits_for_claim(event: Obj) -> bool:
     return about == ("Pod", "FailedScheduling") and "unbound" in str(event.get("message"))
 
 
-def pods_of_events(objects: Iterable[Obj], unnamed: str, now: Instant) -> Iterator[Obj]:
+def pods_of_events(objects: Iterable[Obj], now: Instant) -> Iterator[Obj]:
     """Yield the pods that events are about. Those whose last events do not tell a state have none."""
     by_pod: dict[tuple[str, str], list[Obj]] = {}
     for event in objects:
@@ -154,15 +145,10 @@ def pods_of_events(objects: Iterable[Obj], unnamed: str, now: Instant) -> Iterat
         sources = (e.get("source") or {} for e in events)
         hosts = (str(s["host"]) for s in sources if s.get("component") == "kubelet" and s.get("host"))
         node = next(chain(assigned, hosts), "")
-        pod: Obj = {
-            "apiVersion": "v1",
-            "kind": "Pod",
-            "metadata": {"name": name, "namespace": namespace},
-            "spec": {"containers": [], **({"nodeName": node} if node else {})},
-        }
+        pod = new_object("Pod", name, namespace, spec={"containers": [], **given(nodeName=node)})
         rejected = next((e for e in reversed(events) if e.get("reason") in _REJECTED), None)
         if rejected is not None:
-            yield {**pod, "status": _status(rejected, unnamed)}
+            yield {**pod, "status": _status(rejected)}
             continue
         if any(e.get("reason") == "Killing" and _DELETED.search(str(e.get("message"))) for e in events[-2:]):
             continue  # it is being deleted, and may be gone
@@ -170,16 +156,15 @@ def pods_of_events(objects: Iterable[Obj], unnamed: str, now: Instant) -> Iterat
         loops = any(_CRASH.search(str(e.get("message"))) and _is_recent(e, events[-1]) for e in events)
         telling = [e for e in reversed(events) if not loops or e.get("reason") not in _STARTS]
         if _READINESS.match(str(telling[0].get("message"))) and has_ceased(telling, now):
-            yield {**pod, "status": _ready(unnamed)}
+            yield {**pod, "status": scheduled_status([container_status(UNNAMED_CONTAINER, ready=True)], ready=True)}
             continue
-        status = next((s for e in telling if (s := _status(e, unnamed)) is not None), None)
+        status = next((s for e in telling if (s := _status(e)) is not None), None)
         yield {**pod, "status": status} if status else pod
 
 
-def _status(event: Obj, unnamed: str) -> Obj | None:
+def _status(event: Obj) -> Obj | None:
     """Return the status that an event tells; {} if the pod has moved on since; None if the event says nothing about it."""
     reason, message = str(event.get("reason")), str(event.get("message"))
-    scheduled = [{"type": "PodScheduled", "status": "True"}, {"type": "Ready", "status": "False"}]
     crash, pull = _CRASH.search(message), _PULL.search(message)
     if reason in ("FailedScheduling", "NotTriggerScaleUp"):
         return {
@@ -189,29 +174,22 @@ def _status(event: Obj, unnamed: str) -> Obj | None:
     if reason in _REJECTED:
         return {"phase": "Failed", "reason": reason, "message": message}
     if crash is not None:
-        return _waiting(crash["name"] or unnamed, "CrashLoopBackOff", message, scheduled)
+        return _waiting(crash["name"] or UNNAMED_CONTAINER, "CrashLoopBackOff", message)
     if pull is not None:
-        return _waiting(unnamed, "ImagePullBackOff", message, scheduled, pull["image"])
+        return _waiting(UNNAMED_CONTAINER, "ImagePullBackOff", message, pull["image"])
     if reason == "Failed" and (config := _CONFIG.match(message)) is not None:
         container = re.search(r"container: ([a-z0-9-]+)\)", message)
-        return _waiting(container[1] if container else unnamed, "CreateContainerConfigError", config[1], scheduled)
+        return _waiting(container[1] if container else UNNAMED_CONTAINER, "CreateContainerConfigError", config[1])
     if (begun := _NOT_STARTED.match(message)) is not None:
-        return _waiting(begun["name"] or unnamed, "RunContainerError", message.removeprefix("Error: "), scheduled)
+        return _waiting(begun["name"] or UNNAMED_CONTAINER, "RunContainerError", message.removeprefix("Error: "))
     if message == "Error: ErrImageNeverPull":
-        return _waiting(unnamed, "ErrImageNeverPull", message, scheduled)
+        return _waiting(UNNAMED_CONTAINER, "ErrImageNeverPull", message)
     if reason == "Failed" and (refused := _NOT_CREATED.match(message)) is not None:
-        return _waiting(unnamed, "CreateContainerError", refused[1], scheduled)
+        return _waiting(UNNAMED_CONTAINER, "CreateContainerError", refused[1])
     if reason in _CREATING:
-        return _waiting(unnamed, "ContainerCreating", "", scheduled)
+        return _waiting(UNNAMED_CONTAINER, "ContainerCreating", "")
     if reason == "Unhealthy" and message.startswith(("Readiness", "Liveness", "Startup")):
-        state = {
-            "name": unnamed,
-            "ready": False,
-            "restartCount": 0,
-            "state": {"running": {"startedAt": None}},
-            "lastState": {},
-        }
-        return {"phase": "Running", "conditions": scheduled, "containerStatuses": [state]}
+        return scheduled_status([container_status(UNNAMED_CONTAINER)], ready=False)
     return {} if reason in _STARTS else None
 
 
@@ -227,35 +205,14 @@ def has_ceased(events: Iterable[Obj], now: Instant) -> bool:
     return now - last > max(QUIET, 2 * (last - first))
 
 
-def _ready(unnamed: str) -> Obj:
-    state = {
-        "name": unnamed,
-        "ready": True,
-        "restartCount": 0,
-        "state": {"running": {"startedAt": None}},
-        "lastState": {},
-    }
-    conditions = [{"type": "PodScheduled", "status": "True"}, {"type": "Ready", "status": "True"}]
-    return {"phase": "Running", "conditions": conditions, "containerStatuses": [state]}
-
-
 def _is_recent(event: Obj, last: Obj) -> bool:
     """Whether an event happened so shortly before the last one that the kubelet has not reset the crash back-off since."""
     times = instant(event.get("lastTimestamp")), instant(last.get("lastTimestamp"))
     return times[0] is not None and times[1] is not None and times[1] - times[0] < SETTLED
 
 
-def _waiting(container: str, reason: str, message: str, conditions: list[Obj], image: str = "") -> Obj:
-    state = {
-        "name": container,
-        "image": image,
-        "ready": False,
-        "restartCount": 0,
-        "lastState": {},
-        "state": {"waiting": {"reason": reason, "message": message}},
-    }
-    return {
-        "phase": "Running" if reason in ("CrashLoopBackOff", "RunContainerError") else "Pending",
-        "conditions": conditions,
-        "containerStatuses": [state],
-    }
+def _waiting(container: str, reason: str, message: str, image: str = "") -> Obj:
+    status = container_status(container, {"waiting": {"reason": reason, "message": message}}, image=image)
+    return scheduled_status(
+        [status], False, "Running" if reason in ("CrashLoopBackOff", "RunContainerError") else "Pending"
+    )

@@ -2,12 +2,11 @@
 
 import re
 from collections.abc import Iterable
-from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import UNNAMED_CONTAINER
-
-Obj = dict[str, Any]
+from quorate.sources.kubectl_text.fields import statuses_of
 
 _FAILED = lazy_regex(
     r"(?P<which>Readiness|Liveness|Startup) probe failed: (?:"
@@ -33,7 +32,7 @@ def add_probes(objects: Iterable[Obj]) -> None:
         probes = found.get((meta.get("namespace") or "default", meta["name"])) if pod["kind"] == "Pod" else None
         if not probes:
             continue
-        statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+        statuses = statuses_of(pod)
         containers = (pod.get("spec") or {}).get("containers") or []
         if len(statuses) > 1 or any(c["name"] != UNNAMED_CONTAINER for c in (*statuses, *containers)):
             continue

@@ -1,17 +1,16 @@
 """Events from tables: at the end of a description, and of `kubectl get events` and `kubectl events`."""
 
 import re
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.unseen import UNNAMED
-from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.custom_resources import subject_of
+from quorate.sources.kubectl_text.fields import given, new_object
 from quorate.sources.kubectl_text.times import before, described_time, parse_age
-
-Obj = dict[str, Any]
 
 _ROW = lazy_regex(
     r"(?P<type>Normal|Warning)\s+(?P<reason>[A-Z]\w*|[a-z]\w+(?=\s\s))\s+"
@@ -132,25 +131,20 @@ def _subject(rows: list[Row]) -> Obj:
         if found is not None:
             return found
         if (node := _NODE.search(row.message[0])) is not None:
-            return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": node[1]}}
+            return new_object("Node", node[1])
     source = next((row.source.partition(",")[0] for row in rows if row.source), "")
     if source not in _KINDS and source not in _OF_PODS and (custom := subject_of(source)) is not None:
         return custom
     is_claim = "provisioner" in source or any("Provisioning" in row.reason for row in rows)
-    kind = kind_named(_KINDS.get(source, "PersistentVolumeClaim" if is_claim else "Pod"))[0]
+    kind = _KINDS.get(source, "PersistentVolumeClaim" if is_claim else "Pod")
     claim = next((f for row in rows if (f := _CLAIM.search(row.message[0]))), None)
-    if claim is not None:
-        return {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": claim.groupdict()}
-    return {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": UNNAMED}}
+    return new_object(kind, claim["name"], claim["namespace"]) if claim is not None else new_object(kind, UNNAMED)
 
 
 def pod_in(message: str) -> Obj | None:
     """Return the pod that a message names."""
     found = next((f for pattern in _NAMED if (f := pattern.search(message))), None)
-    if found is None:
-        return None
-    meta = {"name": found["name"], **({"namespace": found["namespace"]} if found["namespace"] else {})}
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": meta}
+    return new_object("Pod", found["name"], found["namespace"]) if found is not None else None
 
 
 def event(about: Obj, type_: str, reason: str, age: str, message: str, source: str | None, now: Instant) -> Obj:
@@ -165,9 +159,7 @@ def event(about: Obj, type_: str, reason: str, age: str, message: str, source: s
     name = f"{reference['name']}.{reason}.{sum(map(ord, message)) * 31 + len(message):x}"
     component, _, host = (source or "").partition(",")
     return {
-        "apiVersion": "v1",
-        "kind": "Event",
-        "metadata": {"name": name, **({"namespace": namespace} if namespace else {})},
+        **new_object("Event", name, namespace),
         "involvedObject": reference,
         "type": type_,
         "reason": reason,
@@ -175,7 +167,7 @@ def event(about: Obj, type_: str, reason: str, age: str, message: str, source: s
         "firstTimestamp": first or last,
         "lastTimestamp": last,
         "count": int(times["count"] or 1) if times is not None else 1,
-        "source": {"component": component, **({"host": host.strip()} if host else {})},
+        "source": {"component": component, **given(host=host.strip())},
     }
 
 

@@ -3,12 +3,11 @@
 from collections.abc import Mapping
 from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
-from quorate.sources.kubectl_text.commands import kind_named
+from quorate.sources.kubectl_text.fields import container_status, kind_named
 from quorate.sources.kubectl_text.flat_text import indented
 from quorate.sources.kubectl_text.sections import Section, parse_sections
-
-Obj = dict[str, Any]
 
 _STATUS = frozenset(
     ("phase", "conditions", "containerStatuses", "initContainerStatuses", "hostIP", "podIP", "qosClass")
@@ -82,7 +81,7 @@ def _body(document: Any) -> Obj | None:
 
 def _container_status(part: Mapping[str, Any]) -> Obj:
     is_running = isinstance(part.get("state"), dict) and "running" in part["state"]
-    return {"name": UNNAMED_CONTAINER, "ready": is_running, "restartCount": 0, "lastState": {}, "state": {}, **part}
+    return {**container_status(UNNAMED_CONTAINER, {}, ready=is_running), **part}
 
 
 def _kind(body: Obj) -> str:

@@ -2,13 +2,15 @@
 
 import re
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.logs.quoted_errors import is_known
 from quorate.model.operator_status import complaints
-from quorate.model.unseen import CLIENT, OF_NO_POD, UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unseen import CLIENT, OF_NO_POD, UNNAMED
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
+from quorate.sources.kubectl_text.content import Pasted
+from quorate.sources.kubectl_text.fields import bare_pod, status_of
 from quorate.sources.kubectl_text.loose_logs import loose_log
 from quorate.sources.kubectl_text.prefixes import without_prefixes, writers_of
 from quorate.sources.kubectl_text.unnamed import (
@@ -18,11 +20,6 @@ from quorate.sources.kubectl_text.unnamed import (
     only_custom_resource,
     pod_of_custom_resource,
 )
-
-if TYPE_CHECKING:
-    from quorate.sources.kubectl_text.content import Pasted
-
-Obj = dict[str, Any]
 
 _CLIENT = lazy_regex(
     r"Error from server|error when \w+ing \"|^error: |Unable to connect to the server|(?:INSTALLATION|UPGRADE) FAILED",
@@ -89,13 +86,7 @@ def _program(text: str) -> str:
     return next((OF_NO_POD.format(name) for name, form in _PROGRAMS if form.search(text)), UNNAMED)
 
 
-def bare_pod(namespace: str, name: str) -> Obj:
-    """Return a pod of which only the log was pasted."""
-    meta = {"name": name, "namespace": namespace}
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": {"containers": [{"name": UNNAMED_CONTAINER}]}}
-
-
-def take_loose_log(found: list[Block], out: "Pasted", *, alone: bool) -> None:
+def take_loose_log(found: list[Block], out: Pasted, *, alone: bool) -> None:
     """Take lines that a program logged, without the command that printed them, as the log of the only pod in question.
 
     If that can be several, or none, and there is nothing else to read (`alone`), the log is that of a pod that is not known.
@@ -136,7 +127,7 @@ def take_loose_log(found: list[Block], out: "Pasted", *, alone: bool) -> None:
 
 def _is_told(text: str, objects: Iterable[Obj]) -> bool:
     """Whether a sentence, such as a title, only repeats what an object of the text reports."""
-    errors = [(o.get("status") or {}).get("error") for o in objects]
+    errors = [status_of(o).get("error") for o in objects]
     messages = " ".join(str(e.get("message")) for e in errors if isinstance(e, dict)).lower()
     return all(line.strip(" `*\"'.").lower() in messages for line in text.split("\n") if line.strip())
 

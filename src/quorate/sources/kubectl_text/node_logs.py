@@ -2,14 +2,13 @@
 
 import re
 from collections.abc import Iterable
-from typing import Any
 
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import UNNAMED, UNSEEN_EXIT_CODE
 from quorate.sources.kubectl_text.events import event
-
-Obj = dict[str, Any]
+from quorate.sources.kubectl_text.fields import container_status, new_object, scheduled_status
 
 _SYNC = lazy_regex(
     r'failed to \\*"(?:StartContainer|CreatePodSandbox|KillContainer)\\*" for \\*"(?P<container>[^"\\]+)\\*" '
@@ -45,23 +44,14 @@ def kubelet_objects(lines: list[str], now: Instant) -> list[Obj]:
         if about is None:
             continue
         name, namespace = about["name"] or about["name2"], about["namespace"] or about["namespace2"]
-        pod: Obj = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": namespace}}
+        pod = new_object("Pod", name, namespace)
         found, mount = _SYNC.search(line), _MOUNT.search(line)
         if found is not None and not found["container"].startswith(name):
-            state = {
-                "name": found["container"],
-                "ready": False,
-                "restartCount": 0,
-                "lastState": {},
-                "state": {"waiting": {"reason": found["reason"], "message": found["message"]}},
-            }
-            scheduled = {"type": "PodScheduled", "status": "True"}
+            status = container_status(
+                found["container"], {"waiting": {"reason": found["reason"], "message": found["message"]}}
+            )
             out.append(
-                {
-                    **pod,
-                    "spec": {"containers": [{"name": found["container"]}]},
-                    "status": {"phase": "Running", "conditions": [scheduled], "containerStatuses": [state]},
-                }
+                {**pod, "spec": {"containers": [{"name": found["container"]}]}, "status": scheduled_status([status])}
             )
         elif found is not None:
             out.append(event(pod, "Warning", "FailedCreatePodSandBox", "0s", found["message"], "kubelet", now))
@@ -80,7 +70,7 @@ def _unready_node(line: str, message: str) -> Obj:
         "message": f"container runtime network not ready: {message}",
     }
     name = (host["host"] or host["host2"]) if host is not None else UNNAMED
-    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}, "status": {"conditions": [condition]}}
+    return new_object("Node", name, status={"conditions": [condition]})
 
 
 def runtime_pods(rows: Iterable[dict[str, str]]) -> list[Obj]:
@@ -93,18 +83,7 @@ def runtime_pods(rows: Iterable[dict[str, str]]) -> list[Obj]:
     pods: dict[tuple[str, str], Obj] = {}
     for (namespace, name, container), cells in newest.items():
         pod = pods.setdefault(
-            (namespace, name),
-            {
-                "apiVersion": "v1",
-                "kind": "Pod",
-                "metadata": {"name": name, **({"namespace": namespace} if namespace else {})},
-                "spec": {"containers": []},
-                "status": {
-                    "phase": "Running",
-                    "conditions": [{"type": "PodScheduled", "status": "True"}],
-                    "containerStatuses": [],
-                },
-            },
+            (namespace, name), new_object("Pod", name, namespace, spec={"containers": []}, status=scheduled_status([]))
         )
         pod["spec"]["containers"].append({"name": container, "image": cells.get("IMAGE", "")})
         pod["status"]["containerStatuses"].append(_container_status(container, cells))
@@ -126,11 +105,6 @@ def _container_status(name: str, cells: dict[str, str]) -> Obj:
     else:
         ended = {"terminated": {"exitCode": UNSEEN_EXIT_CODE, "reason": "Error"}}
         state = ended if cells.get("STATE") == "Exited" else {"waiting": {"reason": ""}}
-    return {
-        "name": name,
-        "containerID": cells.get("CONTAINER", ""),
-        "ready": is_running,
-        "restartCount": _attempt(cells),
-        "state": state,
-        "lastState": {},
-    }
+    return container_status(
+        name, state, ready=is_running, restarts=_attempt(cells), containerID=cells.get("CONTAINER", "")
+    )

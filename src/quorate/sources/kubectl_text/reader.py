@@ -3,19 +3,20 @@
 import re
 
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import key_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
-from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.block_readers import read_block
 from quorate.sources.kubectl_text.blocks import blocks
-from quorate.sources.kubectl_text.commands import kind_named
 from quorate.sources.kubectl_text.completion import implied
 from quorate.sources.kubectl_text.content import MAX_TOLD, Pasted
 from quorate.sources.kubectl_text.controller_logs import is_own
 from quorate.sources.kubectl_text.custom_resources import add_warnings, without_twins
 from quorate.sources.kubectl_text.event_pods import objects_of_events, without_waiting
 from quorate.sources.kubectl_text.event_probes import add_probes
-from quorate.sources.kubectl_text.log_owners import bare_pod, take_loose_log
+from quorate.sources.kubectl_text.fields import bare_pod, kind_named
+from quorate.sources.kubectl_text.log_owners import take_loose_log
 from quorate.sources.kubectl_text.printing_times import printing_time
 from quorate.sources.kubectl_text.refusals import refusals
 from quorate.sources.kubectl_text.statements import Statement, merge
@@ -69,7 +70,7 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     out.objects += refusals(found, out.objects, out.now)
     out.objects = without_twins(out.objects)
     out.objects += add_warnings(out.objects, out.custom)
-    of_events = objects_of_events(out.objects, out.listed, UNNAMED_CONTAINER, out.now)
+    of_events = objects_of_events(out.objects, out.listed, out.now)
     tell_ready(of_events, out.text)
     out.objects += of_events
     add_probes(out.objects)
@@ -83,13 +84,7 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
         pod = pod_of_log(log, out.objects)
         if pod not in out.objects:
             out.objects.append(pod)
-        key = (
-            pod["metadata"].get("namespace", ""),
-            pod["metadata"]["name"],
-            log.command.container,
-            log.command.previous,
-        )
-        out.logs[key] = log.text
+        out.logs[(*key_of(pod), log.command.container, log.command.previous)] = log.text
     take_loose_log(found, out, alone=alone)
     namespaces = {o["metadata"].get("namespace") for o in out.objects if o["kind"] != "Event"} - {None}
     installed = set(_INSTALLED.findall(text))

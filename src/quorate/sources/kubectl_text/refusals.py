@@ -2,20 +2,19 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
 from quorate.model.logs.lines import SECRET
 from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
-from quorate.sources.kubectl_text.commands import kind_named, parse_command
+from quorate.sources.kubectl_text.commands import parse_command
 from quorate.sources.kubectl_text.events import event
+from quorate.sources.kubectl_text.fields import kind_named, new_object
 from quorate.sources.kubectl_text.unnamed import base_name
-
-Obj = dict[str, Any]
 
 _FORMS = (
     lazy_regex(r'error when evicting (?P<kind>pod)s?[/ ]"(?P<name>[^"]+)"[^:]*: (?P<message>.+)'),
@@ -66,8 +65,7 @@ def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> I
                 )
                 block.is_understood = True
             elif (webhook := _WEBHOOK.search(line) or _CALL.search(line)) is not None:
-                meta = {"name": webhook["name"], "namespace": webhook["namespace"]}
-                service: Obj = {"apiVersion": "v1", "kind": "Service", "metadata": meta}
+                service = new_object("Service", webhook["name"], webhook["namespace"])
                 message = webhook[0].rstrip("`*'")
                 found["Service", webhook["name"]] = event(
                     service, "Warning", WEBHOOK_FAILED, "0s", message, "kubectl", now
@@ -87,8 +85,7 @@ def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> I
             block.is_understood = True
             yield from (event(services[p], "Normal", PINGED, "0s", "it was pinged", "ping", now) for p in pinged)
     if (lookups := _lookups("\n".join(b.text for b in blocks))) is not None:
-        meta = {"name": "kube-dns", "namespace": "kube-system"}
-        dns: Obj = {"apiVersion": "v1", "kind": "Service", "metadata": meta}
+        dns = new_object("Service", "kube-dns", "kube-system")
         for block in blocks:
             block.is_understood |= _SILENT in block.text
         found["Service", "kube-dns"] = event(dns, "Warning", lookups[0], "0s", lookups[1], "nslookup", now)
@@ -110,10 +107,7 @@ def _owner(kind: APIResource, name: str, objects: Iterable[Obj]) -> Obj | None:
         return None
     pods = (o["metadata"] for o in objects if o["kind"] == "Pod" and base_name(o["metadata"]["name"]) == name)
     pod = next(pods, None)
-    if pod is None:
-        return None
-    meta = {"name": name, **({"namespace": pod["namespace"]} if pod.get("namespace") else {})}
-    return {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": meta}
+    return new_object(kind.kind, name, pod.get("namespace")) if pod is not None else None
 
 
 def _lookups(text: str) -> tuple[str, str] | None:
@@ -148,6 +142,5 @@ def _forwarded(blocks: Iterable[Block], known: dict[tuple[str, str], Obj]) -> Ob
     for command in (*(b.command for b in blocks), *map(parse_command, lines)):
         if command is not None and command.verb == "port-forward" and command.names:
             kind, name = command.kinds[-1], command.names[0]
-            meta = {"name": name, "namespace": command.namespace or "default"}
-            return known.get((kind.kind, name)) or {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": meta}
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": UNNAMED, "namespace": "default"}}
+            return known.get((kind.kind, name)) or new_object(kind.kind, name, command.namespace or "default")
+    return new_object("Pod", UNNAMED, "default")

@@ -1,9 +1,8 @@
 """restartPolicy, which `kubectl describe` does not print: the states of the containers tell it."""
 
 from collections.abc import Sequence
-from typing import Any
 
-Obj = dict[str, Any]
+from quorate.kube.indexer import Obj
 
 
 def add_restart_policies(spec: Obj, status: Obj) -> None:

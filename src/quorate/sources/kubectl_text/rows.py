@@ -2,15 +2,15 @@
 
 import re
 from collections.abc import Callable
-from typing import Any
 
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import UNNAMED_CONTAINER, UNSEEN_EXIT_CODE
+from quorate.sources.kubectl_text.fields import container_status, given, new_object, number, number_or_text
 from quorate.sources.kubectl_text.times import UNKNOWN, before, parse_age
 
-Obj = dict[str, Any]
 Cells = dict[str, str]
 
 
@@ -33,6 +33,8 @@ WAITING = lazy_regex(
     r"StartError|ContainerCannotRun|Error|ExitCode:\d+|Signal:\d+|OOMKilled|ContainerStatusUnknown|DeadlineExceeded"
 )
 """Reasons of containers. Others in the column STATUS are reasons of the pod, such as Evicted."""
+EXIT_CODES = {"OOMKilled": 137, "Error": UNSEEN_EXIT_CODE, "Completed": 0}
+"""Of containers that have ended, by their reason."""
 
 KINDS = (
     (("READY", "STATUS", "RESTARTS"), "pods"),
@@ -73,12 +75,8 @@ def kind_of_table(columns: tuple[str, ...], requested: APIResource | None = None
 def row_object(kind: APIResource, name: str, cells: Cells, now: Instant) -> Obj:
     """Return the object of a row."""
     read = READERS.get(kind.kind)
-    out: Obj = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": name}}
-    if cells.get("NAMESPACE") and kind.namespaced:
-        out["metadata"]["namespace"] = cells["NAMESPACE"]
-    created = before(now, cells.get("AGE", ""))
-    if created:
-        out["metadata"]["creationTimestamp"] = created
+    out = new_object(kind.kind, name, cells.get("NAMESPACE") if kind.namespaced else "", apiVersion=kind.api_version)
+    out["metadata"] |= given(creationTimestamp=before(now, cells.get("AGE", "")))
     if read is not None:
         read(out, {k: "" if v in ("<none>", "<unset>") else v for k, v in cells.items()}, now)
     return out
@@ -90,8 +88,7 @@ def _fraction(text: str) -> tuple[int, int]:
 
 
 def _int(text: str | None) -> int:
-    found = re.match(r"\d+", text or "")
-    return int(found[0]) if found is not None else 0
+    return number(text or "") or 0
 
 
 def _pod(out: Obj, cells: Cells, now: Instant) -> None:
@@ -101,10 +98,8 @@ def _pod(out: Obj, cells: Cells, now: Instant) -> None:
     spec: Obj = {"containers": [{"name": UNNAMED_CONTAINER}]}
     status: Obj = {"phase": state if state in PHASES else "Running"}
     out["spec"], out["status"] = spec, status
-    if cells.get("NODE"):
-        spec["nodeName"] = cells["NODE"]
-    if cells.get("IP"):
-        status["podIP"] = cells["IP"]
+    spec |= given(nodeName=cells.get("NODE"))
+    status |= given(podIP=cells.get("IP"))
     if state == "Terminating":
         out["metadata"]["deletionTimestamp"] = UNKNOWN
     if state == "Completed":
@@ -126,8 +121,7 @@ def _pod(out: Obj, cells: Cells, now: Instant) -> None:
     status["conditions"] = [{"type": "PodScheduled", "status": "True"}, {"type": "Ready", "status": str(is_ready)}]
     unready = max(1, total - ready) if not is_ready else 0
     containers = [
-        _container(state, restarts if number == 0 else 0, is_ready=number >= unready)
-        for number in range(min(max(total, 1), 100))
+        _container(state, restarts if i == 0 else 0, is_ready=i >= unready) for i in range(min(max(total, 1), 100))
     ]
     ago = re.search(r"\((\S+) ago\)", cells.get("RESTARTS", ""))
     ended = before(now, ago[1]) if ago is not None else None
@@ -144,21 +138,15 @@ def _pod(out: Obj, cells: Cells, now: Instant) -> None:
 
 
 def _container(state: str, restarts: int, *, is_ready: bool) -> Obj:
-    out: Obj = {"name": UNNAMED_CONTAINER, "ready": is_ready, "restartCount": restarts, "lastState": {}}
     code = re.fullmatch(r"ExitCode:(\d+)|Signal:(\d+)", state)
+    found: Obj | None = {"waiting": {"reason": state}}
     if is_ready or state in ("Running", "NotReady", "Terminating", "") or "/" in state:
-        out["state"] = {"running": {"startedAt": None}}
-    elif state == "OOMKilled":
-        out["state"] = {"terminated": {"reason": state, "exitCode": 137}}
-    elif state == "Error":
-        out["state"] = {"terminated": {"reason": state, "exitCode": UNSEEN_EXIT_CODE}}
-    elif state == "Completed":
-        out["state"] = {"terminated": {"reason": state, "exitCode": 0}}
+        found = None
+    elif state in EXIT_CODES:
+        found = {"terminated": {"reason": state, "exitCode": EXIT_CODES[state]}}
     elif code is not None:
-        out["state"] = {"terminated": {"reason": "", "exitCode": int(code[1] or 128 + int(code[2]))}}
-    else:
-        out["state"] = {"waiting": {"reason": state}}
-    return out
+        found = {"terminated": {"reason": "", "exitCode": int(code[1] or 128 + int(code[2]))}}
+    return container_status(UNNAMED_CONTAINER, found, ready=is_ready, restarts=restarts)
 
 
 def _deployment(out: Obj, cells: Cells, now: Instant) -> None:
@@ -176,9 +164,13 @@ def _deployment(out: Obj, cells: Cells, now: Instant) -> None:
     }
 
 
+def _selected(cells: Cells) -> dict[str, str]:
+    return dict(pair.split("=", 1) for pair in cells.get("SELECTOR", "").split(",") if "=" in pair)
+
+
 def _template(cells: Cells) -> Obj:
     """Return the selector and the containers, which `-o wide` shows."""
-    labels = dict(pair.split("=", 1) for pair in cells.get("SELECTOR", "").split(",") if "=" in pair)
+    labels = _selected(cells)
     images = cells.get("IMAGES", "").split(",")
     containers = [
         {"name": name, "image": image}
@@ -244,9 +236,7 @@ def _node(out: Obj, cells: Cells, now: Instant) -> None:
 
 
 def _claim(out: Obj, cells: Cells, now: Instant) -> None:
-    out["spec"] = {"storageClassName": cells["STORAGECLASS"]} if cells.get("STORAGECLASS") else {}
-    if cells.get("VOLUME"):
-        out["spec"]["volumeName"] = cells["VOLUME"]
+    out["spec"] = given(storageClassName=cells.get("STORAGECLASS"), volumeName=cells.get("VOLUME"))
     _phase(out, cells)
 
 
@@ -275,17 +265,10 @@ def _namespace(out: Obj, cells: Cells, now: Instant) -> None:
 
 
 def _service(out: Obj, cells: Cells, now: Instant) -> None:
-    ports = []
-    for part in cells.get("PORT(S)", "").split(","):
-        found = re.match(r"(\d+)(?::(\d+))?/(\w+)", part)
-        if found is not None:
-            ports.append(
-                {"port": int(found[1]), "protocol": found[3], **({"nodePort": int(found[2])} if found[2] else {})}
-            )
+    found = filter(None, (re.match(r"(\d+)(?::(\d+))?/(\w+)", part) for part in cells.get("PORT(S)", "").split(",")))
+    ports = [given(port=int(port[1]), protocol=port[3], nodePort=port[2] and int(port[2])) for port in found]
     out["spec"] = {"type": cells.get("TYPE", ""), "clusterIP": cells.get("CLUSTER-IP", ""), "ports": ports}
-    labels = dict(pair.split("=", 1) for pair in cells.get("SELECTOR", "").split(",") if "=" in pair)
-    if labels:
-        out["spec"]["selector"] = labels
+    out["spec"] |= given(selector=_selected(cells))
     if re.match(r"[\w:-]+[.:]", address := cells.get("EXTERNAL-IP", "")):
         out["status"] = {"loadBalancer": {"ingress": [{"ip": address}]}}
 
@@ -293,8 +276,7 @@ def _service(out: Obj, cells: Cells, now: Instant) -> None:
 def _ingress(out: Obj, cells: Cells, now: Instant) -> None:
     hosts = [h for h in cells.get("HOSTS", "").split(",") if h not in ("", "*")]
     out["spec"] = {"rules": [{"host": host} for host in hosts]}
-    if cells.get("CLASS"):
-        out["spec"]["ingressClassName"] = cells["CLASS"]
+    out["spec"] |= given(ingressClassName=cells.get("CLASS"))
     if cells.get("ADDRESS"):
         out["status"] = {"loadBalancer": {"ingress": [{"ip": cells["ADDRESS"]}]}}
 
@@ -315,9 +297,7 @@ def _autoscaler(out: Obj, cells: Cells, now: Instant) -> None:
 def _budget(out: Obj, cells: Cells, now: Instant) -> None:
     limits = (("MIN AVAILABLE", "minAvailable"), ("MAX UNAVAILABLE", "maxUnavailable"))
     out["spec"] = {
-        name: _int(v) if v.isdecimal() else v
-        for column, name in limits
-        if (v := cells.get(column, "")) not in ("", "N/A")
+        name: number_or_text(v) for column, name in limits if (v := cells.get(column, "")) not in ("", "N/A")
     }
     out["status"] = {"disruptionsAllowed": _int(cells.get("ALLOWED DISRUPTIONS"))}
 

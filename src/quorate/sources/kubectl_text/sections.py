@@ -1,5 +1,6 @@
 """The tree of a `kubectl describe`: keys with values, and what is indented below them."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
@@ -56,6 +57,25 @@ class Section:
         found = self.section(*keys)
         return found.children if found is not None else []
 
+    def pairs(self, key: str) -> dict[str, str]:
+        """Return the keys and values below a key."""
+        return {child.key: child.value for child in self.below(key) if child.key}
+
+    def lines_of(self, key: str) -> list[str]:
+        """Return the value of a key and all lines below it."""
+        found = self.section(key)
+        return list(found.lines()) if found is not None else []
+
+    def labels(self, key: str) -> dict[str, str]:
+        """Return the labels of a key, each "name=value"."""
+        pairs = (part.partition("=") for line in self.lines_of(key) for part in line.split(","))
+        return {name.strip(): value.strip() for name, equals, value in pairs if equals}
+
+    def rows(self, key: str) -> list[list[str]]:
+        """Return the cells of the table below a key, without its header."""
+        rows = (cells_of(line) for line in self.lines_of(key))
+        return [row for row in rows if row[0] not in ("Type", "----") and len(row) > 1]
+
     def lines(self) -> Iterator[str]:
         """Yield the value and all lines below it."""
         if self.value and self.value != "<none>":
@@ -94,3 +114,8 @@ def parse_sections(lines: list[str]) -> Section:
 def _is_pods_count(key: str) -> bool:
     """The key "Deployment pods" of an autoscaler."""
     return key.endswith(" pods")
+
+
+def cells_of(row: str) -> list[str]:
+    """Split a row of a table within a description, of which a long type of a condition leaves only one space."""
+    return re.split(r"\s{2,}|\s+(?=(?:True|False|Unknown)\b)", row.strip())

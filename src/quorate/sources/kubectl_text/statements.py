@@ -1,11 +1,11 @@
 """Put together what several blocks say of the same object."""
 
 from collections.abc import Iterable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from quorate.kube.api_resources import by_kind
+from quorate.kube.indexer import Obj
 
-Obj = dict[str, Any]
 Key = tuple[str, str, str]
 """(kind, namespace, name)."""
 

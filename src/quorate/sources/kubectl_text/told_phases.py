@@ -2,12 +2,11 @@
 
 import re
 from collections.abc import Sequence
-from typing import Any
 
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import UNNAMED_CONTAINER
-
-Obj = dict[str, Any]
+from quorate.sources.kubectl_text.fields import of_kind, status_of, statuses_of
 
 _RELEASED = lazy_regex(
     r"\b(?:persistent ?volumes?|volumes?|pvs?)\b[^.\n]{0,60}"
@@ -39,7 +38,7 @@ def tell_done(objects: Sequence[Obj], text: str) -> None:
     """
     proxy = next((name for words, name in _PROXIES if words.search(text)), "")
     for pod in objects if proxy else ():
-        statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+        statuses = statuses_of(pod)
         running = [s for s in statuses if s["ready"]]
         is_table = all(s["name"] == UNNAMED_CONTAINER and "running" in s["state"] for s in statuses)
         if pod["kind"] != "Pod" or not _OF_CRON_JOB.search(pod["metadata"]["name"]) or not is_table:
@@ -55,12 +54,12 @@ def tell_done(objects: Sequence[Obj], text: str) -> None:
 
 def tell_ready(objects: Sequence[Obj], text: str) -> None:
     """Set the only pod that events tell of ready if a sentence says that it is so still, in spite of the probe that fails."""
-    pods = [o for o in objects if o["kind"] == "Pod"]
+    pods = of_kind(objects, "Pod")
     if len(pods) != 1 or not _READY.search(text):
         return
-    for condition in (pods[0].get("status") or {}).get("conditions") or ():
+    for condition in status_of(pods[0]).get("conditions") or ():
         condition["status"] = "True"
-    for status in (pods[0].get("status") or {}).get("containerStatuses") or ():
+    for status in statuses_of(pods[0]):
         if "running" in status["state"]:
             status["ready"] = True
 
@@ -70,8 +69,8 @@ def tell_phases(objects: Sequence[Obj], text: str) -> None:
 
     The tables of such a text show how it was before the claim was deleted.
     """
-    volumes = [o for o in objects if o["kind"] == "PersistentVolume"]
-    claims = [o for o in objects if o["kind"] == "PersistentVolumeClaim"]
+    volumes = of_kind(objects, "PersistentVolume")
+    claims = of_kind(objects, "PersistentVolumeClaim")
     if len(volumes) != 1 or len(claims) != 1 or not _RELEASED.search(text) or not _WAITS.search(text):
         return
     meta = claims[0]["metadata"]

@@ -1,15 +1,16 @@
 """Which object a log or event is about that was pasted without a name: the only one of the text that it can be."""
 
 from collections.abc import Iterable, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from quorate.kube.api_resources import by_kind
+from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.commands import Command
 from quorate.sources.kubectl_text.events import pod_in
+from quorate.sources.kubectl_text.fields import bare_pod, controlled_by, new_object, of_kind, statuses_of
 
-Obj = dict[str, Any]
 _FOR_PODS = lazy_regex(r"pods \"(?P<name>[a-z0-9][a-z0-9.-]*?)-\" is forbidden")
 """What a controller calls the pods that it may not create: its own name and a dash."""
 _SCHEDULED = lazy_regex(r"-(?:1[4-9]\d{8}|2[4-9]\d{6})$")
@@ -41,7 +42,7 @@ def in_question(kind: str, objects: Iterable[Obj], named: Sequence[tuple[str, st
         return None
     name = names.pop()
     known = next((o for o in found if o["metadata"]["name"] == name), None)
-    return known or ({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}} if not found else None)
+    return known or (new_object(kind, name, apiVersion="v1") if not found else None)
 
 
 def _is_troubled(obj: Obj) -> bool:
@@ -127,7 +128,7 @@ class UnnamedLog(NamedTuple):
 
 def pod_of_log(log: UnnamedLog, objects: Iterable[Obj]) -> Obj:
     """Return the pod of the text to which a log belongs, or one that is not known but has the owner that the command names."""
-    pods = [o for o in objects if o["kind"] == "Pod"]
+    pods = of_kind(objects, "Pod")
     of_container = [p for p in pods if log.about and any(map(log.about.startswith, _container_ids(p)))]
     of_name = [p for p in pods if log.about and log.about in (p["metadata"]["name"], base_name(p["metadata"]["name"]))]
     found = of_container or [p for p in of_name if _is_troubled(p)] or of_name
@@ -137,20 +138,18 @@ def pod_of_log(log: UnnamedLog, objects: Iterable[Obj]) -> Obj:
         found = found if len(found) == 1 else []
     if found:
         return found[0]
-    meta: Obj = {"name": UNNAMED}
-    if log.command.namespace:
-        meta["namespace"] = log.command.namespace
+    pod = bare_pod(log.command.namespace, UNNAMED)
     kind = log.command.kinds[-1] if log.command.kinds else None
     if kind is not None and kind.kind != "Pod" and log.command.names:
-        meta |= _owned(kind.api_version, kind.kind, log.about)
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": {"containers": [{"name": UNNAMED_CONTAINER}]}}
+        pod["metadata"] |= _owned(kind.api_version, kind.kind, log.about)
+    return pod
 
 
 def _owned(api_version: str, kind: str, name: str) -> Obj:
     """Return the metadata by which a pod belongs to a workload."""
     if kind != "Deployment":
-        return {"ownerReferences": [{"apiVersion": api_version, "kind": kind, "name": name, "controller": True}]}
-    owner = {"apiVersion": api_version, "kind": "ReplicaSet", "name": f"{name}-{UNSEEN_HASH}", "controller": True}
+        return {"ownerReferences": [controlled_by(api_version, kind, name)]}
+    owner = controlled_by(api_version, "ReplicaSet", f"{name}-{UNSEEN_HASH}")
     return {"ownerReferences": [owner], "labels": {"pod-template-hash": UNSEEN_HASH}}
 
 
@@ -184,19 +183,17 @@ def only_custom_resource(objects: Sequence[Obj]) -> Obj | None:
 
 def pod_of_custom_resource(resource: Obj) -> Obj:
     """Return the pod, which is not known, that an operator runs for a custom resource, with the user that this gives it."""
-    owner = _owned(resource["apiVersion"], resource["kind"], resource["metadata"]["name"])
-    meta = {"name": UNNAMED, "namespace": resource["metadata"].get("namespace") or "default", **owner}
-    spec: Obj = {"containers": [{"name": UNNAMED_CONTAINER}]}
-    security = (resource.get("spec") or {}).get("securityContext")
-    if isinstance(security, dict):
-        spec["securityContext"] = security
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
+    pod = bare_pod(resource["metadata"].get("namespace") or "default", UNNAMED)
+    pod["metadata"] |= _owned(resource["apiVersion"], resource["kind"], resource["metadata"]["name"])
+    if isinstance(security := (resource.get("spec") or {}).get("securityContext"), dict):
+        pod["spec"]["securityContext"] = security
+    return pod
 
 
 def adopt(objects: Sequence[Obj]) -> None:
     """Give the pod that is not known to the only workload of the text, if that has no other pods."""
-    workloads = [o for o in objects if o["kind"] in ("Deployment", "StatefulSet", "DaemonSet")]
-    pods = [o for o in objects if o["kind"] == "Pod"]
+    workloads = of_kind(objects, "Deployment", "StatefulSet", "DaemonSet")
+    pods = of_kind(objects, "Pod")
     if len(workloads) != 1 or len(pods) != 1 or pods[0]["metadata"]["name"] != UNNAMED:
         return
     (workload,), meta = workloads, pods[0]["metadata"]
@@ -216,5 +213,5 @@ def adopt(objects: Sequence[Obj]) -> None:
 
 def _container_ids(pod: Obj) -> list[str]:
     """Return the ids of a pod's containers, cut to the length that `ps` prints."""
-    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    statuses = statuses_of(pod)
     return [str(c["containerID"]).rpartition("/")[2][:12] for c in statuses if c.get("containerID")]
