@@ -105,6 +105,6 @@ def _is_error(line: LogLine) -> bool:
     return bool(_ERROR.search(line.text)) or line.level != ""
 
 
-def complaints(lines: Iterable[str]) -> list[str]:
+def complaining_lines(lines: Iterable[str]) -> list[str]:
     """Return the lines that say what went wrong."""
     return [line for line in lines if COMPLAINT.search(line)]

@@ -114,7 +114,7 @@ class Dump:
             self.remarks.append(f"only the end was read of files larger than {MAX_TEXT >> 20} MB: {_some(self._long)}")
         if self.printed:
             from quorate.sources.kubectl_text.completion import complete
-            from quorate.sources.kubectl_text.statements import Statement, merge
+            from quorate.sources.kubectl_text.content import Statement, merge
 
             statements = [Statement(3 if o["metadata"].get("uid") else 2, o) for o in self.objects]
             self.objects = merge(statements, self.namespace)

@@ -1,13 +1,228 @@
-"""What a pasted text tells."""
+"""What a pasted text tells: each object once, and which one a log or an event without a name is about."""
 
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
+from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import Obj
+from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import LogKey
+from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.commands import Command
-from quorate.sources.kubectl_text.fields import kind_named
-from quorate.sources.kubectl_text.unnamed import UnnamedLog
+from quorate.sources.kubectl_text.events import pod_in
+from quorate.sources.kubectl_text.fields import bare_pod, controlled_by, kind_named, new_object, of_kind, statuses_of
+
+# Which object a log or event is about that was pasted without a name: the only one of the text that it can be.
+
+_FOR_PODS = lazy_regex(r"pods \"(?P<name>[a-z0-9][a-z0-9.-]*?)-\" is forbidden")
+"""What a controller calls the pods that it may not create: its own name and a dash."""
+_SCHEDULED = lazy_regex(r"-(?:1[4-9]\d{8}|2[4-9]\d{6})$")
+"""What a CronJob adds to the names of its Jobs: a time in seconds or minutes since 1970."""
+_NAMESPACE = lazy_regex(r"\bin (?:the )?namespace \"?([a-z0-9][a-z0-9-]*)|\bin ([a-z0-9][a-z0-9-]*) namespace\b")
+UNSEEN_HASH = "unseen"
+"""Stands for the hash of a ReplicaSet of which only the Deployment is known."""
+_HASH = lazy_regex(r"(?:-[a-z0-9]{8,10})?-[a-z0-9]{5}$|-\d{1,4}$")
+
+
+def base_name(pod: str) -> str:
+    """Return what the pods of a workload have in common: "web" for web-6d4b75cb6d-x7k2p and web-0."""
+    return _HASH.sub("", pod)
+
+
+def in_question(kind: str, objects: Iterable[Obj], named: Sequence[tuple[str, str]], about: str = "") -> Obj | None:
+    """Return the object of a kind that a text without a name is about; None if it can be several, or none.
+
+    `named` are the (kind, name) in the sentences and commands of the text, `about` is the text itself.
+    """
+    found = [o for o in objects if o["kind"] == kind and o["metadata"]["name"] != UNNAMED]
+    troubled = [o for o in found if _is_troubled(o)]
+    mentioned = [o for o in troubled if base_name(o["metadata"]["name"]) in about.lower()]
+    for group in (mentioned, troubled, found):
+        if group and len({base_name(o["metadata"]["name"]) for o in group}) == 1:
+            return group[0]
+    names = {name for named_kind, name in named if named_kind == kind}
+    if len(names) != 1:
+        return None
+    name = names.pop()
+    known = next((o for o in found if o["metadata"]["name"] == name), None)
+    return known or (new_object(kind, name, apiVersion="v1") if not found else None)
+
+
+def _is_troubled(obj: Obj) -> bool:
+    status = obj.get("status") or {}
+    if obj["kind"] != "Pod":
+        return status.get("phase") not in (None, "Bound", "Available")
+    containers = status.get("containerStatuses") or ()
+    if status.get("phase") == "Succeeded":
+        return False  # none of its containers runs any more, as it should be
+    return status.get("phase") in ("Pending", "Failed") or any(not c.get("ready") for c in containers)
+
+
+def settle_names(objects: Sequence[Obj], named: Sequence[tuple[str, str]]) -> list[Obj]:
+    """Name the objects, and those of events, that were pasted without a name, as far as the text tells it.
+
+    Returns further events: what the scheduler says holds for every pod of the text that waits for a node.
+    """
+    more: list[Obj] = []
+    subjects = [(o.get("involvedObject") or {"kind": o["kind"], "name": o["metadata"]["name"]}) for o in objects]
+    named = [*named, *((str(t["kind"]), str(t["name"])) for t in subjects if t["name"] != UNNAMED)]
+    for obj, about in zip(objects, subjects, strict=True):
+        if about["name"] != UNNAMED:
+            continue
+        message = str(obj.get("message", ""))
+        pods = _FOR_PODS.search(message) if about["kind"] != "Pod" else None
+        others = [o for o in objects if o is not obj]
+        possible = [o for o in others if _can_be_about(obj, o)] or others
+        found = in_question(about["kind"], possible, named, message)
+        if obj.get("reason") == "FailedScheduling" and possible is not others:
+            found, *rest = possible
+            more += [_about(obj, o) for o in rest]
+        if found is None and about["kind"] == "Pod":
+            found = pod_in(str(obj.get("status")))
+        name = pods["name"] if pods is not None else found["metadata"]["name"] if found is not None else UNNAMED
+        namespace = found["metadata"].get("namespace") if found is not None else None
+        if pods is not None:
+            place = _NAMESPACE.search(message)
+            namespace = namespace or (place and (place[1] or place[2]))
+            if _SCHEDULED.search(name):
+                about |= {"kind": "Job", "apiVersion": "batch/v1"}
+        if obj["kind"] != "Event":
+            obj["metadata"] |= {"name": name, **({"namespace": namespace} if namespace else {})}
+            continue
+        about["name"] = name
+        if namespace:
+            about["namespace"] = obj["metadata"]["namespace"] = namespace
+    return more
+
+
+def _can_be_about(event: Obj, obj: Obj) -> bool:
+    """Whether an event fits the state of a pod: the scheduler speaks of those that wait for a node, a probe of those that run."""
+    if obj["kind"] != "Pod" or obj["metadata"]["name"] == UNNAMED:
+        return False
+    status = obj.get("status") or {}
+    if event.get("reason") == "FailedScheduling":
+        conditions = status.get("conditions") or ()
+        is_scheduled = any(c["type"] == "PodScheduled" and c.get("status") == "True" for c in conditions)
+        return status.get("phase") == "Pending" and not is_scheduled
+    containers = status.get("containerStatuses") or ()
+    return event.get("reason") == "Unhealthy" and any(
+        not c.get("ready") and "running" in (c.get("state") or {}) for c in containers
+    )
+
+
+def _about(event: Obj, pod: Obj) -> Obj:
+    """Return the same event about another pod."""
+    place = {k: v for k, v in pod["metadata"].items() if k in ("name", "namespace")}
+    name = event["metadata"]["name"].replace(UNNAMED, place["name"])
+    return {
+        **event,
+        "metadata": {**event["metadata"], **place, "name": name},
+        "involvedObject": {**event["involvedObject"], **place},
+    }
+
+
+class UnnamedLog(NamedTuple):
+    """A log whose command does not name the pod. `about` is what it names: a workload, the value of a label, a container's id."""
+
+    command: Command
+    about: str
+    text: str
+
+
+def pod_of_log(log: UnnamedLog, objects: Iterable[Obj]) -> Obj:
+    """Return the pod of the text to which a log belongs, or one that is not known but has the owner that the command names."""
+    pods = of_kind(objects, "Pod")
+    of_container = [p for p in pods if log.about and any(map(log.about.startswith, _container_ids(p)))]
+    of_name = [p for p in pods if log.about and log.about in (p["metadata"]["name"], base_name(p["metadata"]["name"]))]
+    found = of_container or [p for p in of_name if _is_troubled(p)] or of_name
+    if not found and log.command.tool in ("docker", "crictl", "nerdctl"):
+        # Who looks for the log of a container on its node means the pod that is in trouble.
+        found = [p for p in pods if _is_troubled(p)]
+        found = found if len(found) == 1 else []
+    if found:
+        return found[0]
+    pod = bare_pod(log.command.namespace, UNNAMED)
+    kind = log.command.kinds[-1] if log.command.kinds else None
+    if kind is not None and kind.kind != "Pod" and log.command.names:
+        pod["metadata"] |= _owned(kind.api_version, kind.kind, log.about)
+    return pod
+
+
+def _owned(api_version: str, kind: str, name: str) -> Obj:
+    """Return the metadata by which a pod belongs to a workload."""
+    if kind != "Deployment":
+        return {"ownerReferences": [controlled_by(api_version, kind, name)]}
+    owner = controlled_by(api_version, "ReplicaSet", f"{name}-{UNSEEN_HASH}")
+    return {"ownerReferences": [owner], "labels": {"pod-template-hash": UNSEEN_HASH}}
+
+
+def is_only_workload(objects: Iterable[Obj]) -> bool:
+    """Whether a text shows one workload and no pods, so that an error without a name is that of its pods."""
+    kinds = [o["kind"] for o in objects if o["kind"] in ("Pod", "Job", "Deployment", "StatefulSet", "DaemonSet")]
+    return len(kinds) == 1 and kinds[0] not in ("Pod", "Job")
+
+
+_CONFIGURES = lazy_regex(
+    r"(?:^|\.)(?:traefik\.(?:io|containo\.us)|networking\.istio\.io|security\.istio\.io|gateway\.networking\.k8s\.io|cert-manager\.io"
+    r"|external-secrets\.io|toolkit\.fluxcd\.io|argoproj\.io|keda\.sh|metallb\.io|projectcalico\.org|cilium\.io|karpenter\.sh"
+    r"|kyverno\.io|gatekeeper\.sh|projectcontour\.io)/"
+)
+"""Groups of custom resources that only configure a controller, which runs no pods for them."""
+
+
+def only_configures(obj: Obj) -> bool:
+    """Whether a custom resource has no pods of its own."""
+    return _CONFIGURES.search(obj["apiVersion"]) is not None
+
+
+def only_custom_resource(objects: Sequence[Obj]) -> Obj | None:
+    """Return the custom resource that is all that a text shows: an operator runs the pods whose log stands beside it."""
+    others = [o for o in objects if o["kind"] not in ("Secret", "ConfigMap", "Namespace")]
+    is_custom = (
+        len(others) == 1 and "." in others[0]["apiVersion"] and not by_kind(others[0]["apiVersion"], others[0]["kind"])
+    )
+    return others[0] if is_custom and not only_configures(others[0]) else None
+
+
+def pod_of_custom_resource(resource: Obj) -> Obj:
+    """Return the pod, which is not known, that an operator runs for a custom resource, with the user that this gives it."""
+    pod = bare_pod(resource["metadata"].get("namespace") or "default", UNNAMED)
+    pod["metadata"] |= _owned(resource["apiVersion"], resource["kind"], resource["metadata"]["name"])
+    if isinstance(security := (resource.get("spec") or {}).get("securityContext"), dict):
+        pod["spec"]["securityContext"] = security
+    return pod
+
+
+def adopt(objects: Sequence[Obj]) -> None:
+    """Give the pod that is not known to the only workload of the text, if that has no other pods."""
+    workloads = of_kind(objects, "Deployment", "StatefulSet", "DaemonSet")
+    pods = of_kind(objects, "Pod")
+    if len(workloads) != 1 or len(pods) != 1 or pods[0]["metadata"]["name"] != UNNAMED:
+        return
+    (workload,), meta = workloads, pods[0]["metadata"]
+    if meta.get("ownerReferences"):
+        return
+    whole_template = (workload.get("spec") or {}).get("template") or {}
+    template, pod_spec = whole_template.get("metadata") or {}, whole_template.get("spec") or {}
+    owned = _owned(workload["apiVersion"], workload["kind"], workload["metadata"]["name"])
+    meta |= {**owned, "namespace": workload["metadata"].get("namespace", "default")}
+    if pod_spec.get("containers") and all(c["name"] == UNNAMED_CONTAINER for c in pods[0]["spec"]["containers"]):
+        pods[0]["spec"] = pod_spec
+    # A manifest that was cut off may have no template any more.
+    selector = (workload.get("spec") or {}).get("selector")
+    selected = selector.get("matchLabels") if isinstance(selector, dict) else None
+    meta["labels"] = {**(template.get("labels") or selected or {}), **owned.get("labels", {})}
+
+
+def _container_ids(pod: Obj) -> list[str]:
+    """Return the ids of a pod's containers, cut to the length that `ps` prints."""
+    statuses = statuses_of(pod)
+    return [str(c["containerID"]).rpartition("/")[2][:12] for c in statuses if c.get("containerID")]
+
+
+# What a pasted text tells.
 
 MAX_TOLD = 100_000
 
@@ -54,3 +269,95 @@ class Pasted:
             f"kubectl get {kind.singular}{f' {name}' if name else ''}{f' -n {space}' if space else ''} -o yaml"
             for kind, name, space in named[:3]
         ]
+
+
+# Put together what several blocks say of the same object.
+
+Key = tuple[str, str, str]
+"""(kind, namespace, name)."""
+
+
+class Statement(NamedTuple):
+    """An object as one block tells it. `rank`: 3 for a manifest, 2 for a description, 1 for a log of the node, 0 for a table."""
+
+    rank: int
+    obj: Obj
+
+
+def merge(statements: Iterable[Statement], namespace: str = "") -> list[Obj]:
+    """Return each object once. The better source decides, then the later one; others fill in what it leaves out.
+
+    Objects without a namespace are in that of the object of the same name, else in `namespace`, else in the only one.
+    """
+    known = list(statements)
+    spaces = {s.obj["metadata"]["namespace"] for s in known if s.obj["metadata"].get("namespace")}
+    default = namespace or (next(iter(spaces)) if len(spaces) == 1 else "default")
+    by_name: dict[tuple[str, str], str] = {}
+    for _, obj in known:
+        if obj["metadata"].get("namespace"):
+            by_name.setdefault((obj["kind"], obj["metadata"]["name"]), obj["metadata"]["namespace"])
+    out: dict[Key, Statement] = {}
+    for statement in known:
+        obj = statement.obj
+        _place(obj, by_name, default)
+        key = (obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"])
+        earlier = out.get(key)
+        if earlier is None or (not statement.rank and _succeeds(obj, earlier.obj)):
+            out[key] = statement
+        elif earlier.rank > statement.rank or (not statement.rank and _is_newer(earlier.obj, obj)):
+            out[key] = Statement(earlier.rank, filled(earlier.obj, obj))
+        else:
+            status = obj.get("status")
+            out[key] = Statement(statement.rank, filled(obj, earlier.obj))
+            if status and earlier.rank == statement.rank == 0 and obj["kind"] == "Pod":
+                # Each row tells the whole state: what an init container did before is over.
+                out[key].obj["status"] = {
+                    **{k: v for k, v in earlier.obj["status"].items() if k.endswith("IP")},
+                    **status,
+                }
+    return [statement.obj for statement in out.values()]
+
+
+def _succeeds(row: Obj, other: Obj) -> bool:
+    """Whether a pod was created again under the name of one that was being deleted, as `kubectl get --watch` shows it."""
+    return (
+        row["kind"] == "Pod" and "deletionTimestamp" in other["metadata"] and "deletionTimestamp" not in row["metadata"]
+    )
+
+
+def _is_newer(row: Obj, other: Obj) -> bool:
+    """Whether a row was printed after another of the same object: then it was older. People paste "now" above "before"."""
+    is_same = row["kind"] == "Node" or (
+        row["kind"] == "Pod" and not row["metadata"]["name"].rpartition("-")[2].isdecimal()
+    )
+    created = [o["metadata"].get("creationTimestamp") for o in (row, other)]
+    return is_same and all(created) and created[0] < created[1]
+
+
+def _place(obj: Obj, by_name: dict[tuple[str, str], str], default: str) -> None:
+    meta = obj["metadata"]
+    if meta.get("namespace"):
+        return
+    about = obj.get("involvedObject") if obj["kind"] == "Event" else None
+    kind, name, version = (
+        (about["kind"], about["name"], about["apiVersion"]) if about else (obj["kind"], meta["name"], obj["apiVersion"])
+    )
+    resource = by_kind(str(version or ""), kind)
+    if resource is not None and not resource.namespaced:
+        if about is not None:
+            meta["namespace"] = "default"
+        return
+    meta["namespace"] = by_name.get((kind, name), default)
+    if about is not None:
+        about.setdefault("namespace", meta["namespace"])
+
+
+def filled(better: Obj, other: Obj) -> Obj:
+    """Return `better` with the fields that only `other` has. Lists are taken whole from one of them."""
+    out = {**better}
+    for name, value in other.items():
+        if out.get(name) in (None, {}, [], ""):
+            out[name] = value
+        elif isinstance(value, dict) and isinstance(out[name], dict) and name not in ("state", "labels", "annotations"):
+            out[name] = filled(out[name], value)
+    return out

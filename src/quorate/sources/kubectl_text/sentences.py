@@ -1,0 +1,377 @@
+"""What stands between the outputs: quoted messages of events, errors of clients, and the states that people tell."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from quorate.kube.api_resources import APIResource
+from quorate.kube.clock import Instant
+from quorate.kube.indexer import Obj
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
+from quorate.model.logs.lines import SECRET
+from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
+from quorate.sources.kubectl_text.commands import parse_command
+from quorate.sources.kubectl_text.content import base_name
+from quorate.sources.kubectl_text.events import event, is_kubelet_line, pod_in
+from quorate.sources.kubectl_text.fields import kind_named, new_object, of_kind, status_of, statuses_of
+
+# Messages of events that were copied without their row: the words tell who wrote them, and why.
+
+
+class Writer(NamedTuple):
+    """What the row of a message would have said. `kind` is that of the object that it is about."""
+
+    words: str
+    reason: str
+    source: str = "kubelet"
+    kind: str = "Pod"
+
+
+_WRITERS = (
+    Writer(r"MountVolume\.|MapVolume\.|Mounting arguments: |Unable to (?:attach or )?mount volumes", "FailedMount"),
+    Writer(r"AttachVolume\.Attach failed|Multi-Attach error", "FailedAttachVolume", "attachdetach-controller"),
+    Writer(
+        r"\d+/\d+ nodes are available: |No nodes are available that match all", "FailedScheduling", "default-scheduler"
+    ),
+    Writer(r"pod has unbound (?:immediate )?PersistentVolumeClaims", "FailedScheduling", "default-scheduler"),
+    Writer(
+        r"(?:\d+ )?nodes?(?:\(s\))? had (?:untolerated )?taints?\b.{0,80}(?:didn't|did not) tolerate",
+        "FailedScheduling",
+        "default-scheduler",
+    ),
+    Writer(r"pod didn't trigger scale-up", "NotTriggerScaleUp", "cluster-autoscaler"),
+    Writer(r"Back-off (?:\S+ )?restarting failed", "BackOff"),
+    Writer(r"Back-off pulling image \"", "BackOff"),
+    Writer(r"Failed to pull image \"", "Failed"),
+    Writer(r"Error: failed to start container \"", "Failed"),
+    Writer(
+        r"Error: (?:couldn't find key|(?:secret|configmap) \"[^\"]+\" not found|container has runAsNonRoot)", "Failed"
+    ),
+    Writer(r"(?:Readiness|Liveness|Startup) probe (?:failed|errored)", "Unhealthy"),
+    Writer(r"Failed (?:to )?create pod sandbox", "FailedCreatePodSandBox"),
+    Writer(r"(?:Usage of EmptyDir volume|Pod ephemeral local storage usage|The node was low on resource)", "Evicted"),
+    Writer(r"Error creating: ", "FailedCreate", "replicaset-controller", "ReplicaSet"),
+    Writer(
+        r"create Pod \S+ in StatefulSet (?P<name>\S+) failed", "FailedCreate", "statefulset-controller", "StatefulSet"
+    ),
+    Writer(
+        r"failed to provision volume with StorageClass", "ProvisioningFailed", "provisioner", "PersistentVolumeClaim"
+    ),
+    Writer(
+        r"storageclass\.storage\.k8s\.io \"[^\"]+\" not found",
+        "ProvisioningFailed",
+        "persistentvolume-controller",
+        "PersistentVolumeClaim",
+    ),
+    Writer(
+        r"no persistent volumes available for this claim",
+        "FailedBinding",
+        "persistentvolume-controller",
+        "PersistentVolumeClaim",
+    ),
+    Writer(
+        r"waiting for a volume to be created, either by external provisioner",
+        "ExternalProvisioning",
+        "persistentvolume-controller",
+        "PersistentVolumeClaim",
+    ),
+)
+_PULL = lazy_regex(
+    r"(?:Error response from daemon: |rpc error: .{0,200}?)"
+    r"(?:manifest for (?P<image>\S+) not found|failed to resolve reference \"(?P<reference>[^\"]+)\")"
+)
+"""What a program says that pulls an image, and is no kubelet: the kubelet will get the same answer."""
+_PATTERNS = tuple((lazy_regex(writer.words), writer) for writer in _WRITERS)
+_ANY = lazy_regex("|".join(re.sub(r"\?P<\w+>", "?:", writer.words) for writer in _WRITERS))
+PASSED = lazy_regex(
+    r"\b(?:then|later|eventually|finally|afterwards) (?:it )?(?:recover|resolve|succeed|work|start|disappear)(?:s|e?d)\b"
+    r"|\b(?:recovers|recovered|resolves itself|resolved itself|goes away|went away) (?:automatically|by itself|on its own|after)",
+    re.I,
+)
+"""A sentence that quotes a message which no longer holds."""
+PASSES = lazy_regex(
+    r"\b(?:errors?|warnings?|messages?|events?|alerts?|it|this|they)\b (?:\w+ ){0,3}?"
+    r"(?:resolves?|clears?|disappears?|stops?|go(?:es)? away|recovers?) (?:\w+ ){0,2}?(?:within|after|in) "
+    r"(?:an? |one |two |about |around |~)?(?:few|couple of|minute|\d+)\b(?![^.]*\b(?:again|return|comes? back|restart))",
+    re.I,
+)
+"""A sentence by which what is quoted near it is over within minutes."""
+_WAITING = lazy_regex(
+    r"(?P<name>[a-z0-9]+(?:-[a-z0-9]+)*-(?=[a-z]*\d)[a-z0-9]+)\b[`'\"*]* (?:pod )?"
+    r"(?:(?:is|are|gets?|keeps?|stays?|remains?) (?!running|ready|up|fine|ok)"
+    r"|hangs?\b|stuck\b|can(?:'t|not| not)\b|fails?\b|(?:doesn't|does not|won't) )"
+)
+"""The pod of which a sentence says that it is in trouble, before it quotes the message."""
+_CUT = lazy_regex(r"(?:(\d+) )?nodes?(?:\(s\))? (had .*)", re.S)
+"""The scheduler's words without their beginning, as people put them into titles."""
+LONGEST = 4000
+AGE = "1m"
+"""So long ago a message without its row was written at least: somebody has read and copied it since."""
+
+
+_WELL = lazy_regex(
+    r"\b(?:service|pods?|app(?:lication)?|everything|it|cluster)\b(?: \w+){0,2}? (?:works?|working|runs?|running) "
+    r"(?:just |perfectly |all |totally )?(?:fine|well|correctly|as expected|normally)\b"
+    r"(?! (?:locally|before|until|on|in|with))",
+    re.I,
+)
+"""Somebody asks about the message of a probe although nothing is amiss: it is left over from the start."""
+
+
+def copied_messages(lines: Iterable[str], about: Obj | None, now: Instant) -> list[Obj]:
+    """Return the events whose messages are in a text. `about` is the object that the text names, if it does."""
+    lines = list(lines)
+    is_well = any(_WELL.search(line) or PASSES.search(line) for line in lines)
+    messages: list[tuple[Writer, list[str], str]] = []
+    in_message = False
+    for line in lines:
+        if LOG_LINE.match(line) or is_kubelet_line(line):
+            in_message = False
+            continue
+        found = _parse_message(line)
+        if found is not None:
+            messages.append((found[0], [found[1]], found[2]))
+        elif in_message and line.strip(" ."):
+            messages[-1][1].append(line.strip())
+        in_message = found is not None or (in_message and bool(line.strip(" .")))
+    out = []
+    for writer, message, name in messages:
+        if is_well and writer.reason == "Unhealthy":
+            continue
+        unnamed = new_object(writer.kind, name or UNNAMED)
+        requested = about if about is not None and about["kind"] == writer.kind else None
+        object_ = (pod_in(message[0]) if writer.kind == "Pod" else None) or requested or unnamed
+        type_ = "Normal" if writer.reason == "ExternalProvisioning" else "Warning"
+        text = "\n".join(message)
+        if (cut := _CUT.match(text)) is not None:
+            text = f"0/{cut[1] or 1} nodes are available: {cut[1] or 1} node(s) {cut[2]}"
+        out.append(event(object_, type_, writer.reason, AGE, text, writer.source, now))
+    return out
+
+
+def _parse_message(line: str) -> tuple[Writer, str, str] | None:
+    """Return who wrote the message in a line, the message, and the name of its object if it tells it; None if there is none."""
+    if (pull := _PULL.match(line.strip("` "))) is not None:
+        line = f'Failed to pull image "{pull["image"] or pull["reference"]}": {line.strip("` ")}'
+    found = _ANY.search(line[:LONGEST])
+    if found is None or PASSED.search(line[:LONGEST]):
+        return None
+    message = line[found.start() :]
+    if line[: found.start()].endswith("`"):
+        message = message.partition("`")[0]  # the sentence goes on behind what it quotes
+    message = message.strip().rstrip("`*'")
+    for pattern, writer in _PATTERNS:
+        match = pattern.match(message)
+        if match is not None:
+            pods = [f["name"] for f in _WAITING.finditer(line[: found.start()])] if writer.kind == "Pod" else []
+            return writer, message, match.groupdict().get("name") or next(reversed(pods), "")
+    return None
+
+
+# What kubectl or Helm printed because the API server refused a change of an object that the text shows.
+
+_FORMS = (
+    lazy_regex(r'error when evicting (?P<kind>pod)s?[/ ]"(?P<name>[^"]+)"[^:]*: (?P<message>.+)'),
+    lazy_regex(r'cannot \w+ "(?P<name>[^"]+)" with kind (?P<kind>\w+): (?P<message>.+)'),
+    lazy_regex(r'\b(?P<kind>[A-Za-z]+)(?:\.[\w.-]+)? "(?P<name>[^"]+)" (?P<message>is (?:invalid|forbidden): .+)'),
+)
+_WEBHOOK = lazy_regex(
+    r'failed calling webhook "[^"]+": .*?https://(?P<name>[a-z0-9-]+)\.(?P<namespace>[a-z0-9-]+)\.svc.*'
+)
+_CALL = lazy_regex(r'\bPost "?https://(?P<name>[a-z0-9-]+)\.(?P<namespace>[a-z0-9-]+)\.svc[:/]\S*\?timeout=\d+s\b.+')
+"""The API server tells the server of a webhook its time limit in this way."""
+_FORWARD = lazy_regex(r"error forwarding port (\d+) to pod .*(?:[Cc]onnection refused|actively refused)")
+
+
+_PINGED = lazy_regex(r"^PING \S+ \(([\d.]+)\)", re.M)
+_SILENT = "no servers could be reached"
+_HANGS = lazy_regex(r"\bhangs\b|\btimes out\b", re.I)
+"""How people tell it who did not wait for the end of nslookup."""
+_ANSWERED = lazy_regex(
+    r"^Server:\s+((?:10|172|192\.168|100)\.[\d.]+)\nAddress(?: 1)?:.*\n+(?:Non-authoritative answer:\n)?Name:", re.M
+)
+_DNS_POD = lazy_regex(r"coredns|kube-?dns|\bdns pods?\b|\bpod'?s? ip\b", re.I)
+_DNS_RUNS = lazy_regex(r"^[^\n]*\b(?:coredns|kube-dns)-\S+ +(\d+)/\1 +Running\b", re.M)
+_POLICIES = lazy_regex(r"\bnetwork ?polic(?:y|ies)\b|\begress\b", re.I)
+_CHANGE = lazy_regex(r"^-[ \t]*(?P<key>[\w.-]+): *(?P<old>\S.*)\n\+[ \t]*(?P=key): *(?P<new>\S.*)$", re.M)
+"""A line of a diff that gives a key another value."""
+
+
+def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> Iterator[Obj]:
+    """Yield an event for each object whose change was refused, with the last message. The lines are then no log.
+
+    If a diff in the text has a single change, a second event says it.
+    """
+    blocks = list(blocks)
+    existing = list(objects)
+    known = {(o["kind"], o["metadata"]["name"]): o for o in existing if o["kind"] != "Event"}
+    found: dict[tuple[str, str], Obj] = {}
+    for block in blocks:
+        for line in block.lines if block.form == "text" and not block.is_understood else ():
+            match = None if LOG_LINE.match(line) else next((m for form in _FORMS if (m := form.search(line))), None)
+            kind = kind_named(match["kind"]) if match is not None else ()
+            about = known.get((kind[0].kind, match["name"])) if match is not None and kind else None
+            if match is not None and kind and about is None:
+                about = _owner(kind[0], match["name"], known.values())
+            if match is not None and about is not None:
+                found[kind[0].kind, match["name"]] = event(
+                    about, "Warning", REFUSED, "0s", match["message"], "kubectl", now
+                )
+                block.is_understood = True
+            elif (webhook := _WEBHOOK.search(line) or _CALL.search(line)) is not None:
+                service = new_object("Service", webhook["name"], webhook["namespace"])
+                message = webhook[0].rstrip("`*'")
+                found["Service", webhook["name"]] = event(
+                    service, "Warning", WEBHOOK_FAILED, "0s", message, "kubectl", now
+                )
+                block.is_understood = True
+            elif (forward := _FORWARD.search(line)) is not None:
+                about = _forwarded(blocks, known)
+                found[about["kind"], about["metadata"]["name"]] = event(
+                    about, "Warning", FORWARD_FAILED, "0s", forward[1], "kubectl", now
+                )
+                block.is_understood = True
+    services = {(o.get("spec") or {}).get("clusterIP"): o for o in existing if o["kind"] == "Service"}
+    for block in blocks:
+        # The address of a Service answers no ping, and need not.
+        pinged = set(_PINGED.findall(block.text))
+        if pinged and pinged <= services.keys():
+            block.is_understood = True
+            yield from (event(services[p], "Normal", PINGED, "0s", "it was pinged", "ping", now) for p in pinged)
+    if (lookups := _lookups("\n".join(b.text for b in blocks))) is not None:
+        dns = new_object("Service", "kube-dns", "kube-system")
+        for block in blocks:
+            block.is_understood |= _SILENT in block.text
+        found["Service", "kube-dns"] = event(dns, "Warning", lookups[0], "0s", lookups[1], "nslookup", now)
+    yield from found.values()
+    changes = [m for b in blocks if b.form in ("text", "manifest") for m in _CHANGE.finditer(b.text)]
+    if (
+        len(found) == len(changes) == 1
+        and found.keys() <= known.keys()
+        and not any(word in changes[0][0].lower() for word in SECRET)
+    ):
+        about, (change,) = known[next(iter(found))], changes
+        text = f"{change['key']} from {change['old']} to {change['new']}"
+        yield event(about, "Normal", CHANGED, "0s", text, "diff", now)
+
+
+def _owner(kind: APIResource, name: str, objects: Iterable[Obj]) -> Obj | None:
+    """Return the workload of this name of which the text shows only pods."""
+    if kind.kind not in ("StatefulSet", "Deployment", "DaemonSet"):
+        return None
+    pods = (o["metadata"] for o in objects if o["kind"] == "Pod" and base_name(o["metadata"]["name"]) == name)
+    pod = next(pods, None)
+    return new_object(kind.kind, name, pod.get("namespace")) if pod is not None else None
+
+
+def _lookups(text: str) -> tuple[str, str] | None:
+    """Return what lookups tell together of which some are answered and some time out: a reason and a message."""
+    answered = _ANSWERED.search(text) if _SILENT in text or _HANGS.search(text) else None
+    if answered is None:
+        is_unheard = _SILENT in text and _DNS_RUNS.search(text) and not _POLICIES.search(text)
+        return (ONE_NODE, f"{UNHEARD}, and a lookup gets no answer") if is_unheard else None
+    server = re.escape(answered[1])
+    if _SILENT not in text and not re.search(rf"\bpod ip\b[^\n]{{0,20}}\b{server}\b", text, re.I):
+        return None
+    if re.search(rf"(?:nameserver|ClusterIP) +{server}\b|\b{server}\s*\n+;; connection timed out", text):
+        return ONE_NODE, f"the DNS answers some lookups at {answered[1]}, and others get no answer"
+    if _DNS_POD.search(text) is None:
+        return None
+    whom = " to a pod on the same node" if _is_beside(answered[1], text) else ""
+    return (
+        BYPASSED,
+        f"a DNS pod answers at its own address {answered[1]}{whom}, and nothing answers at that of the Service",
+    )
+
+
+def _is_beside(address: str, text: str) -> bool:
+    """Whether the text names another pod of the same range, of which each node mostly has one."""
+    near = re.escape(address.rpartition(".")[0])
+    return re.search(rf"\bpod(?:'s)? ip\W{{1,4}}(?!{re.escape(address)}\b){near}\.\d+\b", text, re.I) is not None
+
+
+def _forwarded(blocks: Iterable[Block], known: dict[tuple[str, str], Obj]) -> Obj:
+    """Return the object that a `kubectl port-forward` of the text names; a pod that is not known if there is none."""
+    lines = (line for block in blocks for line in block.lines if "port-forward" in line)
+    for command in (*(b.command for b in blocks), *map(parse_command, lines)):
+        if command is not None and command.verb == "port-forward" and command.names:
+            kind, name = command.kinds[-1], command.names[0]
+            return known.get((kind.kind, name)) or new_object(kind.kind, name, command.namespace or "default")
+    return new_object("Pod", UNNAMED, "default")
+
+
+# What sentences say of the state of objects, where tables show an earlier one or none: "the volume is Released".
+
+_RELEASED = lazy_regex(
+    r"\b(?:persistent ?volumes?|volumes?|pvs?)\b[^.\n]{0,60}"
+    r"\b(?:is|are|as|in|stays?|remains?|becomes?|shows?)\W+(?:in )?(?:the )?\W*released\b",
+    re.I,
+)
+_WAITS = lazy_regex(r"\b(?:stuck|stays?|remains?|status|still|is)\b[^.\n]{0,30}\bpending\b|\bunable to bind\b", re.I)
+_READY = lazy_regex(
+    r"(?<!not )(?<!never )(?<!n't )\b(?:still|stays?|remains?)\s+(?:(?:marked|shown|reported)\s+)?(?:as\s+)?[`'\"*]*ready\b",
+    re.I,
+)
+
+
+_OF_CRON_JOB = lazy_regex(r"-(?:1[4-9]\d{8}|2[4-9]\d{6})-[a-z0-9]{5}$")
+"""What the pods of a CronJob have behind its name: the time of the run, and five characters."""
+_PROXIES = (
+    (lazy_regex(r"\bistio\b", re.I), "istio-proxy"),
+    (lazy_regex(r"\blinkerd\b", re.I), "linkerd-proxy"),
+    (lazy_regex(r"\bcloud[ _-]?sql[ _-]?(?:auth[ _-])?proxy\b", re.I), "cloud-sql-proxy"),
+    (lazy_regex(r"\bdapr\b", re.I), "daprd"),
+)
+"""What a text says of the proxy beside the work of a pod, and the name of that container."""
+
+
+def tell_done(objects: Sequence[Obj], text: str) -> None:
+    """Name the containers of pods of a CronJob that run on in part, if the text speaks of a proxy: only the work ends by itself.
+
+    A table only counts them, and pods of Jobs have no readiness probes as a rule: who is not ready has ended.
+    """
+    proxy = next((name for words, name in _PROXIES if words.search(text)), "")
+    for pod in objects if proxy else ():
+        statuses = statuses_of(pod)
+        running = [s for s in statuses if s["ready"]]
+        is_table = all(s["name"] == UNNAMED_CONTAINER and "running" in s["state"] for s in statuses)
+        if pod["kind"] != "Pod" or not _OF_CRON_JOB.search(pod["metadata"]["name"]) or not is_table:
+            continue
+        if len(running) != 1 or len(statuses) != 2:
+            continue
+        running[0]["name"] = proxy
+        for status in statuses:
+            if not status["ready"]:
+                status["state"] = {"terminated": {"exitCode": 0, "reason": "Completed", "finishedAt": None}}
+        pod["spec"] |= {"restartPolicy": "Never", "containers": [{"name": s["name"]} for s in statuses]}
+
+
+def tell_ready(objects: Sequence[Obj], text: str) -> None:
+    """Set the only pod that events tell of ready if a sentence says that it is so still, in spite of the probe that fails."""
+    pods = of_kind(objects, "Pod")
+    if len(pods) != 1 or not _READY.search(text):
+        return
+    for condition in status_of(pods[0]).get("conditions") or ():
+        condition["status"] = "True"
+    for status in statuses_of(pods[0]):
+        if "running" in status["state"]:
+            status["ready"] = True
+
+
+def tell_phases(objects: Sequence[Obj], text: str) -> None:
+    """Set the phases of the only volume and the only claim, if a sentence says that it is released, and that the claim waits.
+
+    The tables of such a text show how it was before the claim was deleted.
+    """
+    volumes = of_kind(objects, "PersistentVolume")
+    claims = of_kind(objects, "PersistentVolumeClaim")
+    if len(volumes) != 1 or len(claims) != 1 or not _RELEASED.search(text) or not _WAITS.search(text):
+        return
+    meta = claims[0]["metadata"]
+    former = {"kind": "PersistentVolumeClaim", "namespace": meta.get("namespace") or "default", "name": meta["name"]}
+    volumes[0].setdefault("spec", {}).setdefault("claimRef", former)
+    volumes[0]["status"] = {"phase": "Released"}
+    claims[0].setdefault("spec", {}).pop("volumeName", None)
+    claims[0]["status"] = {"phase": "Pending"}
