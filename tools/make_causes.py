@@ -132,7 +132,7 @@ def _cause(cause: Cause, example: Finding, books: tuple[Playbook, ...]) -> str:
         ("Evidence for", "; ".join(p.message for p in example.evidence_for[:3])),
         ("Evidence against", "; ".join(against)),
         ("Missing evidence", "; ".join(missing)),
-        ("Remedy", example.advice.summary),
+        ("Remedy", example.advice.title),
         ("Risk", example.advice.risk),
         ("Reads", ", ".join(cause.needs)),
         ("Source", "; ".join(sources(cause.id, books)) or "not in the documents"),

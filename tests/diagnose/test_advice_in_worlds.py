@@ -12,11 +12,12 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
 from scenarios.workloads import claim, mounts
 
-from quorate.diagnose.commands import is_complete
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
+from quorate.diagnose.steps import is_complete
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import MINUTE, WallClock
+from quorate.model.kubectl import shell_lines
 from quorate.simulator.server.background import Background
 from quorate.simulator.server.kubeconfig import write_kubeconfig
 from quorate.simulator.server.serve import ServingOptions
@@ -129,7 +130,7 @@ def _follow_advice(cluster: ScenarioCluster, target: str, tmp_path: Path) -> Non
     try:
         write_kubeconfig(tmp_path / "kubeconfig", server.secure_serving.kubeconfig)
         environment = {**os.environ, "KUBECONFIG": str(tmp_path / "kubeconfig"), "HOME": str(tmp_path)}
-        for command in filter(is_complete, advised.commands):
+        for command in shell_lines(filter(is_complete, advised.steps)):
             done = subprocess.run(
                 ["bash", "-c", f"set -o pipefail; {command}"],
                 env=environment,
@@ -143,7 +144,7 @@ def _follow_advice(cluster: ScenarioCluster, target: str, tmp_path: Path) -> Non
         after = server.do(lambda: _answer(cluster, target))
     finally:
         server.stop()
-    assert after.verdict == "healthy", (after.headline, advised.commands)
+    assert after.verdict == "healthy", (after.headline, shell_lines(advised.steps))
 
 
 def _answer(cluster: ScenarioCluster, target: str) -> Diagnosis:

@@ -119,7 +119,7 @@ def test_a_password_of_another_server_is_named_with_the_right_one() -> None:
     lines = [at(i, "ERROR accounts-db:27017: MongoServerError: Authentication failed.") for i in range(8)]
     first = findings("accounts", lines, *client, *(o for s in servers for o in s), service)[0]
     assert first.cause == "login-refused"
-    assert "Take DB_PASSWORD from Secret accounts-db, key password" in first.advice.summary
+    assert "Take DB_PASSWORD from Secret accounts-db, key password" in first.advice.title
 
 
 def test_a_command_refers_to_a_variable_that_is_not_set() -> None:

@@ -19,12 +19,12 @@ from scenarios.record import FOLDER, recorded
 from scenarios.scenario import Scenario
 
 from quorate.diagnose.causes import load
-from quorate.diagnose.commands import PLACEHOLDER
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnose.target import parse_target, resolve
 from quorate.model.evidence import Evidence
+from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
 CASES, PASTED = Path(__file__).parent / "cases", Path(__file__).parent / "pasted"
@@ -45,6 +45,9 @@ def blamed(found: Diagnosis) -> list[str]:
         for f in found.findings
         if f.severity != "progress" and f.confidence >= MIN_PROBLEM_CONFIDENCE and not f.explained_by
     ]
+
+
+PLACEHOLDER = re.compile(r"<[^<>]+>")
 
 
 def check_command(command: str) -> None:
@@ -97,7 +100,7 @@ def test_the_cause_is_found_in_the_world(case: Scenario) -> None:
     assert diagnosis.findings and diagnosis.findings[0].cause in (case.cause, *case.also_correct), diagnosis.headline
     assert (diagnosis.verdict == "problem") is (case.cause not in PASSING), diagnosis.headline
     assert not diagnosis.unexamined
-    for command in (c for f in diagnosis.findings for c in f.advice.commands):
+    for command in (c for f in diagnosis.findings for c in shell_lines(f.advice.steps)):
         check_command(command)
 
 

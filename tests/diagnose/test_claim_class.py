@@ -5,16 +5,17 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.workloads import claim, mounts
 
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.finding import Advice
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence, UnreadResource
+from quorate.model.fix import Fix
+from quorate.model.kubectl import shell_lines
 
 CLASS_NAMES = ["", "fast-ssd"]
 SNAPSHOT = {"apiGroup": "snapshot.storage.k8s.io", "kind": "VolumeSnapshot", "name": "nightly"}
 
 
-def _advice(cluster: ScenarioCluster, *unread: UnreadResource) -> Advice:
+def _advice(cluster: ScenarioCluster, *unread: UnreadResource) -> Fix:
     cluster.run(2 * MINUTE)
     evidence = Evidence(cluster.world.store.objects, cluster.world.now, unread=unread)
     target = parse_target(["statefulset/db"], NAMESPACE)
@@ -29,7 +30,7 @@ def test_it_says_that_the_set_is_created_again(class_name: str) -> None:
     cluster = ScenarioCluster(2)
     cluster.statefulset(claim={"storageClassName": class_name})
     advice = _advice(cluster)
-    assert any("--cascade=orphan" in command for command in advice.commands)
+    assert any("--cascade=orphan" in command for command in shell_lines(advice.steps))
     assert "the StatefulSet is deleted and created again" in advice.risk
 
 
@@ -39,18 +40,18 @@ def test_a_members_claim_that_restores_a_backup_is_not_left_to_the_template(clas
     claim(cluster, "data-db-0", storageClassName=class_name, dataSource=SNAPSHOT)
     cluster.statefulset(claim={"storageClassName": class_name})
     advice = _advice(cluster)
-    assert advice.commands == ("kubectl get storageclass",)
+    assert shell_lines(advice.steps) == ("kubectl get storageclass",)
     assert "empty" in advice.risk and "nightly" in advice.risk
 
 
 def test_a_claim_that_is_only_named_like_a_members_is_not_just_deleted() -> None:
     cluster = ScenarioCluster(2)
     cluster.statefulset(replicas=1, claims=False, pod=mounts(claim(cluster, "data-db-0", storageClassName="fast-ssd")))
-    assert _advice(cluster).commands[-1].endswith("| kubectl replace --force -f -")
+    assert shell_lines(_advice(cluster).steps)[-1].endswith("| kubectl replace --force -f -")
 
 
 def test_no_new_volume_is_offered_while_the_one_that_is_meant_may_exist() -> None:
     cluster = ScenarioCluster(2)
     cluster.statefulset(claim={"storageClassName": ""})
     advice = _advice(cluster, UnreadResource(resource="persistentvolumes", namespace="", message="forbidden"))
-    assert advice.commands == ("kubectl get storageclass", "kubectl get pv")
+    assert shell_lines(advice.steps) == ("kubectl get storageclass", "kubectl get pv")

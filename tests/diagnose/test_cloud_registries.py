@@ -3,6 +3,7 @@
 import pytest
 
 from quorate.diagnose.cloud_registries import cloud_login
+from quorate.model.kubectl import shell_lines
 
 
 @pytest.mark.parametrize(
@@ -16,7 +17,7 @@ from quorate.diagnose.cloud_registries import cloud_login
 )
 def test_the_nodes_are_given_a_role(image: str, words: str) -> None:
     advice = cloud_login(image)
-    assert advice is not None and words in advice.commands[0]
+    assert advice is not None and words in shell_lines(advice.steps)[0]
 
 
 @pytest.mark.parametrize("image", ["web:1", "registry.example.org/shop/web:1", "ghcr.io/shop/web:1"])

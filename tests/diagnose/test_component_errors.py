@@ -3,8 +3,8 @@
 import pytest
 
 from quorate.diagnose.component_errors import last_error
-from quorate.diagnose.finding import Subject
 from quorate.model.evidence import Evidence, collect
+from quorate.model.fix import ObjectRef
 
 FAILED = "E0610 11:55:00.000000 1 controller.go:245] cannot attach vol-1: not authorized"
 OTHER = "E0610 11:56:00.000000 1 controller.go:245] cannot attach vol-2: no such volume"
@@ -28,6 +28,6 @@ def test_last_error(lines: list[str], about: tuple[str, ...], expected: str | No
         "spec": {"containers": [{"name": "main"}]},
     }
     evidence = Evidence(collect([pod]), 0, logs={("s", "csi", "main", False): lines})
-    found = last_error(evidence, Subject("Pod", "s", "csi"), about)
+    found = last_error(evidence, ObjectRef("Pod", "s", "csi"), about)
     assert (found is None) == (expected is None)
     assert found is None or str(expected) in found.text

@@ -8,6 +8,7 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from quorate.diagnose.engine import diagnose
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_time
+from quorate.model.kubectl import shell_lines
 
 CRON_JOBS = "cronjobs.batch"
 
@@ -36,7 +37,7 @@ def test_a_hanging_run_holds_the_next_ones_back_no_longer() -> None:
     cluster.run(8 * MINUTE)
     first = diagnose(cluster.evidence(), cluster.get(CRON_JOBS, "toll")).first
     assert first is not None and first.cause == "cronjob-run-unfinished"
-    for command in first.advice.commands:
+    for command in shell_lines(first.advice.steps):
         follow(cluster, command)
     # The new runs hang as well, but each ends at its deadline.
     cluster.run(25 * MINUTE)

@@ -7,15 +7,18 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice
-from quorate.diagnose.job_changes import for_job, for_pod
+from quorate.diagnose.commands import for_job, for_pod
+from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence, collect
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, patch_pod_spec, restart, set_env
+from quorate.model.kubectl import shell_lines
 
-SET = "kubectl set image job/load -n shop main=load:2"
-PATCH = """kubectl patch job/load -n shop -p '{"spec": {"template": {"spec": {"dnsPolicy": "ClusterFirst"}}}}'"""
+JOB = ObjectRef("Job", "shop", "load")
+SET = patch_pod_spec(JOB, containers=[{"name": "main", "image": "load:2"}])
+PATCH = patch_pod_spec(JOB, dnsPolicy="ClusterFirst")
 
 
-def advised(command: str, *, of_cron_job: bool = False, state: str = "waiting") -> tuple[str, ...]:
+def advised(command: Step, *, of_cron_job: bool = False, state: str = "waiting") -> tuple[str, ...]:
     owners = [{"apiVersion": "batch/v1", "kind": "CronJob", "name": "nightly", "uid": "c", "controller": True}]
     meta = {"name": "load", "namespace": "shop", "uid": "j", "ownerReferences": owners if of_cron_job else []}
     spec = {"nodeName": "node-1", "containers": [{"name": "main", "image": "load:1"}]}
@@ -36,11 +39,11 @@ def advised(command: str, *, of_cron_job: bool = False, state: str = "waiting") 
         "status": {"phase": "Running", "containerStatuses": [status]},
     }
     evidence = Evidence(collect([job, pod]), 0)
-    return for_job(Case(evidence, evidence.list("jobs.batch")[0]), Advice("Correct it", (command,))).commands
+    return shell_lines(for_job(Case(evidence, evidence.list("jobs.batch")[0]), Fix("Correct it", (command,))).steps)
 
 
-@pytest.mark.parametrize("command", [SET, PATCH, "kubectl rollout restart job/load -n shop"])
-def test_a_job_of_its_own_is_created_again(command: str) -> None:
+@pytest.mark.parametrize("command", [SET, PATCH, restart(JOB)])
+def test_a_job_of_its_own_is_created_again(command: Step) -> None:
     (changed,) = advised(command)
     first, *steps, last = changed.split(" | ")
     assert (first, last) == ("kubectl get job/load -n shop -o yaml", "kubectl replace --force -f -")
@@ -61,20 +64,19 @@ def test_a_run_that_is_at_work_is_left_alone() -> None:
 
 
 @pytest.mark.parametrize(
-    "command",
-    ["kubectl set env job/load -n shop --list", """kubectl patch job/load -n shop -p '{"spec":{"suspend":false}}'"""],
+    "command", [kubectl("set", "env", "job/load", list=True), Patch(JOB, {"spec": {"suspend": False}})]
 )
-def test_what_a_job_accepts_stays(command: str) -> None:
-    assert advised(command) == (command,)
+def test_what_a_job_accepts_stays(command: Step) -> None:
+    assert advised(command) == shell_lines([command])
 
 
 def test_a_pod_of_its_own_is_created_again_after_its_grace_period() -> None:
     spec = {"terminationGracePeriodSeconds": 90, "containers": [{"name": "main"}]}
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "tool", "namespace": "shop"}, "spec": spec}
     evidence = Evidence(collect([pod]), 0)
-    commands = ("kubectl set image pod/tool -n shop main=tool:2", "kubectl set env pod/tool -n shop -c main A=b")
-    assert for_pod(Case(evidence, evidence.list("pods")[0]), Advice("Correct it", commands)).commands == (
-        commands[0],
+    steps = (patch_container(pod, "main", image="tool:2"), set_env(pod, "main", {"A": "b"}))
+    assert shell_lines(for_pod(Case(evidence, evidence.list("pods")[0]), Fix("Correct it", steps)).steps) == (
+        "kubectl set image pod/tool -n shop main=tool:2",
         "kubectl get pod/tool -n shop -o yaml | kubectl set env --local -f - -c main A=b -o yaml | "
         "kubectl replace --force --grace-period=90 -f -",
     )

@@ -7,6 +7,7 @@ import pytest
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.model.evidence import Evidence, collect
+from quorate.model.kubectl import shell_lines
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 
@@ -62,13 +63,13 @@ def test_what_the_program_has_left_behind_does_not_count(after: int) -> None:
 )
 def test_what_a_phrase_advises_comes_before_the_advice_of_its_kind(line: str, cause: str, advice: str) -> None:
     finding = diagnose_log("ready for connections", line).findings[0]
-    assert finding.cause == cause and advice in finding.advice.summary
+    assert finding.cause == cause and advice in finding.advice.title
 
 
 def test_without_a_name_the_text_can_be_read_and_pasted() -> None:
     for lines in (["ready for connections"], ["write /data/x: no space left on device"]):
         result = diagnose_log(*lines, name=UNNAMED_CONTAINER)
-        commands = [*result.next_steps, *(c for f in result.findings for c in f.advice.commands)]
+        commands = [*shell_lines(result.next_steps), *(c for f in result.findings for c in shell_lines(f.advice.steps))]
         texts = [result.headline, result.label, *commands, *(f.sentence for f in result.findings)]
         assert commands and UNNAMED_CONTAINER not in " ".join(texts)
         assert result.verdict == ("unknown" if len(result.findings) == 0 else "problem")
@@ -87,7 +88,7 @@ def test_without_a_name_the_text_can_be_read_and_pasted() -> None:
 )
 def test_what_kubectl_and_helm_say_is_the_log_of_no_pod(line: str, meaning: str) -> None:
     result = diagnose_log(line, name=UNNAMED_CONTAINER)
-    assert meaning in result.findings[0].sentence and "pod" not in "".join(result.findings[0].advice.commands)
+    assert meaning in result.findings[0].sentence and "pod" not in "".join(shell_lines(result.findings[0].advice.steps))
     assert "kubectl get pod" not in result.headline
 
 
@@ -140,7 +141,7 @@ def test_the_name_of_a_member_leads_to_its_pod() -> None:
     )
     advice = result.findings[0].advice
     assert "pod ring-0 " in result.findings[0].sentence
-    assert advice is not None and "kubectl get pod ring-0 -n shop" in advice.commands
+    assert advice is not None and "kubectl get pod ring-0 -n shop" in shell_lines(advice.steps)
 
 
 def test_an_error_before_a_successful_start_is_over() -> None:
@@ -198,8 +199,8 @@ def test_the_first_member_waits_for_those_that_come_after_it() -> None:
     ]
     finding = diagnose_log(*lines, name="docs-0").findings[0]
     assert finding.cause == "name-unresolved" and "docs-1 and docs-2" in finding.sentence
-    assert "Parallel" in finding.advice.summary
-    assert "Parallel" not in diagnose_log(lines[0], name="docs-2").findings[0].advice.summary
+    assert "Parallel" in finding.advice.title
+    assert "Parallel" not in diagnose_log(lines[0], name="docs-2").findings[0].advice.title
 
 
 def test_what_a_program_says_when_it_stops_does_not_make_its_error_older() -> None:
@@ -224,7 +225,7 @@ def test_the_log_of_one_member_does_not_say_which_has_the_newest_data() -> None:
     position = "[Note] WSREP: Found saved state: 6d2d8407-fde7-11f0-b8b7-7c73aa10b1d2:41, safe_to_bootstrap: 0"
     refused = "[ERROR] WSREP: It may not be safe to bootstrap the cluster from this node."
     advice = diagnose_log(position, refused, name="orders-galera-0").findings[0].advice
-    assert advice is not None and "find the member with the newest data" in advice.summary
+    assert advice is not None and "find the member with the newest data" in advice.title
 
 
 def test_the_port_of_a_client_is_not_that_of_a_server() -> None:
@@ -239,7 +240,9 @@ def test_servers_that_are_asked_for_tls_first_are_shown_so() -> None:
         'server certificate for "db" does not match host name "orders-db"'
     )
     advice = diagnose_log(line, name="shop").findings[0].advice
-    assert advice is not None and advice.commands[0].endswith("s_client -starttls postgres -connect orders-db:5432")
+    assert advice is not None and shell_lines(advice.steps)[0].endswith(
+        "s_client -starttls postgres -connect orders-db:5432"
+    )
 
 
 def test_an_alarm_of_a_server_lasts_until_its_log_says_otherwise() -> None:

@@ -103,7 +103,7 @@ def test_pods_that_wait_for_a_running_migration_are_in_progress(line: str) -> No
     diagnosis = answer(*upgrade(job_fails=False), log={("tickets-web-bbb-x", "wait-for-db"): [line]})
     assert diagnosis.verdict == "progressing", diagnosis.headline
     assert "tickets-migrate-12" in diagnosis.headline
-    assert "Do not go back" in diagnosis.findings[0].advice.summary
+    assert "Do not go back" in diagnosis.findings[0].advice.title
 
 
 @pytest.mark.parametrize("pod", [("tickets-web-bbb-x", "wait-for-db"), ("tickets-migrate-12-k", "migrate")])

@@ -6,6 +6,7 @@ import pytest
 
 from quorate.diagnose.engine import diagnose
 from quorate.model.evidence import Evidence, collect
+from quorate.model.kubectl import shell_lines
 
 
 def node(name: str, ready: str, machine: str) -> dict[str, Any]:
@@ -29,4 +30,4 @@ def test_a_node_is_only_deleted_if_its_machine_is_known_to_be_another_node_now(m
     now = 1_767_229_200_000_000
     result = diagnose(Evidence(collect(objects), now, read=frozenset({"nodes", "pods"})), lost)
     advice = result.findings[0].advice
-    assert advice is not None and ("kubectl delete node node-1" in advice.commands) == deletes
+    assert advice is not None and ("kubectl delete node node-1" in shell_lines(advice.steps)) == deletes

@@ -8,6 +8,7 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import MINUTE
+from quorate.model.kubectl import shell_lines
 
 Obj = dict[str, Any]
 
@@ -57,5 +58,5 @@ def test_only_an_empty_claim_is_deleted(restored: bool) -> None:
     assert target is not None
     first = diagnose(evidence, resolve(evidence, target)[0]).first
     assert first is not None and first.cause == "anti-affinity", first
-    deletions = [c for c in first.advice.commands if "delete pvc" in c]
+    deletions = [c for c in shell_lines(first.advice.steps) if "delete pvc" in c]
     assert deletions == ([] if restored else [f"kubectl delete pvc data-{name}-1 -n {NAMESPACE} --wait=false"])

@@ -10,6 +10,7 @@ from quorate.diagnose.causes import crash_application
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.programs import program_mismatches
+from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
 MEMBER = """\
@@ -93,7 +94,7 @@ def test_a_claim_is_doubled_once_for_a_complaint(tmp_path: Path, capacity: str, 
         cluster.objects[-1].update(type="Normal", count=1, firstTimestamp=grown_at, lastTimestamp=grown_at)
     found = cluster.first(tmp_path, "sts/db")
     assert found is not None and found.cause == "volume-full"
-    assert any("10Gi" in command for command in found.advice.commands) == doubles
+    assert any("10Gi" in command for command in shell_lines(found.advice.steps)) == doubles
 
 
 @pytest.mark.parametrize(("line", "is_error"), [("No space left on device", True), ("loading the index", False)])

@@ -15,6 +15,7 @@ from quorate.diagnose.fixing.choose import choose
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.times import parse_time
+from quorate.model.kubectl import shell_lines
 
 
 def _table(folder: Path, *rows: str) -> list[Diagnosis]:
@@ -71,7 +72,7 @@ def test_an_ingress_is_led_to_the_secret_of_the_certificate_for_its_host(
     cluster.add("Ingress", "www", {"tls": [{"hosts": [host], "secretName": "www-tls"}]})
     found = cluster.first(tmp_path, "ingress/www")
     assert found is not None and found.cause == "ingress-certificate-missing"
-    assert ('"issued"' in found.advice.commands[0]) == is_meant
+    assert ('"issued"' in shell_lines(found.advice.steps)[0]) == is_meant
 
 
 def test_a_pod_names_the_certificate_instead_of_its_secret(tmp_path: Path) -> None:
@@ -108,4 +109,4 @@ def test_a_service_account_that_exists_by_now_is_not_to_be_created() -> None:
     name = _case(cluster, target).template["spec"]["serviceAccountName"]
     cluster.create("serviceaccounts", "v1", "ServiceAccount", name, None)
     found = diagnose_case(_case(cluster, target))
-    assert (found.verdict, found.findings[0].advice.commands) == ("progressing", ())
+    assert (found.verdict, shell_lines(found.findings[0].advice.steps)) == ("progressing", ())

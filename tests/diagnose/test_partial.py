@@ -23,6 +23,7 @@ from quorate.diagnose.engine import diagnose
 from quorate.diagnose.target import TargetError, parse_target, resolve, workloads
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence
+from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
 Obj = dict[str, Any]
@@ -202,7 +203,7 @@ def test_pods_that_were_not_read_are_not_missing() -> None:
     found = answer(evidence_from(objects, Dump([path]).evidence().now), target)
     assert found.verdict == "unknown"
     assert "2 of 3 are ready, and its pods were not read" in found.headline
-    assert found.next_steps[0] == f"kubectl get pods -n {NAMESPACE} -o wide"
+    assert shell_lines(found.next_steps)[0] == f"kubectl get pods -n {NAMESPACE} -o wide"
 
 
 def test_a_healthy_workload_is_only_called_so_if_its_pods_events_and_logs_were_read() -> None:

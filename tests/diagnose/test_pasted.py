@@ -12,6 +12,7 @@ import pytest
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import parse_target
+from quorate.model.kubectl import shell_lines
 
 TEXTS = sorted((Path(__file__).parent / "pasted").glob("*.md"))
 
@@ -32,7 +33,7 @@ def test_finds_the_cause(path: Path) -> None:
     assert found[0].cause in question[3].split(","), found[0].sentence
     words = re.search(r"^<!-- says: (.+) -->$", path.read_text(), re.M)
     assert words is None or words[1] in found[0].sentence
-    assert "(name not seen)" not in "".join(found[0].advice.commands)
+    assert "(name not seen)" not in "".join(shell_lines(found[0].advice.steps))
 
 
 def test_a_sentence_below_a_log_is_no_line_of_it(tmp_path: Path) -> None:
@@ -92,7 +93,7 @@ def test_ready_pods_in_a_table_come_with_what_would_tell_more(tmp_path: Path) ->
     (tmp_path / "issue.md").write_text(PODS)
     result = diagnose_dump([tmp_path / "issue.md"], DiagnosisRequest())
     assert result.exit_code == 0
-    assert any("kubectl logs" in step for step in result.diagnoses[0].next_steps)
+    assert any("kubectl logs" in step for step in shell_lines(result.diagnoses[0].next_steps))
 
 
 def test_what_has_no_pods_is_not_called_healthy(tmp_path: Path) -> None:
@@ -129,7 +130,7 @@ def test_the_taint_for_nodes_without_power_is_named_only_if_one_is_off(
     (tmp_path / "issue.md").write_text(f"{message}\n\n```\n{event}\n```\n")
     (diagnosis,) = diagnose_dump([tmp_path / "issue.md"], DiagnosisRequest()).diagnoses
     assert diagnosis.findings[0].cause == "volume-multi-attach"
-    assert any("out-of-service" in c for c in diagnosis.findings[0].advice.commands) == is_off
+    assert any("out-of-service" in c for c in shell_lines(diagnosis.findings[0].advice.steps)) == is_off
 
 
 def test_a_node_is_not_called_silent_if_its_events_were_cut_off(tmp_path: Path) -> None:

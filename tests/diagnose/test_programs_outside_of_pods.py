@@ -6,6 +6,7 @@ import pytest
 
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.request import DiagnosisRequest
+from quorate.model.kubectl import shell_lines
 
 
 @pytest.mark.parametrize(
@@ -54,5 +55,5 @@ def test_names_the_program_and_no_pod(tmp_path: Path, text: str, label: str, tit
     (diagnosis,) = diagnose_dump([tmp_path / "issue.md"], DiagnosisRequest()).diagnoses
     first = diagnosis.findings[0]
     assert (diagnosis.label, diagnosis.namespace) == (label, "")
-    assert title in first.title and first.advice.commands[0].startswith(command)
-    assert "outside of pods" not in first.sentence + first.advice.summary + diagnosis.headline
+    assert title in first.title and shell_lines(first.advice.steps)[0].startswith(command)
+    assert "outside of pods" not in first.sentence + first.advice.title + diagnosis.headline

@@ -6,6 +6,7 @@ import pytest
 from tests.diagnose.small_cluster import EARLIER, LONG_AGO, NOW, Cluster, Obj, runs, waits
 
 from quorate.diagnose.finding import Finding
+from quorate.model.kubectl import shell_lines
 
 both = pytest.mark.parametrize("is_so", [True, False])
 
@@ -58,7 +59,9 @@ def test_a_rule_split_in_two(tmp_path: Path, is_so: bool) -> None:
     http = {"http": {"paths": [{"path": "/", "backend": {"service": {"name": "db"}}}]}}
     cluster.add("Ingress", "door", {"rules": [{"host": "a.example"}, http if is_so else {"host": "b.example", **http}]})
     finding = cluster.first(tmp_path, "ingress/door")
-    assert (finding is not None and '"/spec/rules/1/host", "value": "a.example"' in finding.advice.commands[0]) is is_so
+    assert (
+        finding is not None and '"/spec/rules/1/host", "value": "a.example"' in shell_lines(finding.advice.steps)[0]
+    ) is is_so
 
 
 @both
@@ -75,13 +78,13 @@ def test_another_workload_has_filled_the_nodes(tmp_path: Path, kind: str, is_so:
     cluster.unscheduled(cluster.members("db", runs(resources={"requests": {"cpu": "500m"}}))[0], "3 Insufficient cpu")
     finding = found(cluster, tmp_path)
     assert (f"{kind}/sweep" in finding.sentence) is is_so
-    assert any("--requests" in c for c in finding.advice.commands) is not is_so
+    assert any("--requests" in c for c in shell_lines(finding.advice.steps)) is not is_so
 
 
 def test_a_smaller_request_leaves_room_on_an_empty_node(tmp_path: Path) -> None:
     cluster = Cluster()
     cluster.unscheduled(cluster.members("db", runs(resources={"requests": {"cpu": "6"}}))[0], "3 Insufficient cpu")
-    assert "--requests=cpu=3600m" in " ".join(found(cluster, tmp_path).advice.commands)
+    assert "--requests=cpu=3600m" in " ".join(shell_lines(found(cluster, tmp_path).advice.steps))
 
 
 @pytest.mark.parametrize(("image", "cause"), [("dev/till:1", "image-not-found"), ("acme/till:1", "registry-refused")])
@@ -90,7 +93,7 @@ def test_a_repository_that_may_not_exist(tmp_path: Path, image: str, cause: str)
     answer = "pull access denied, repository does not exist or may require authorization"
     cluster.fail(cluster.members("db", runs(image))[0], waits("ErrImagePull", answer))
     finding = found(cluster, tmp_path)
-    assert finding.cause == cause and "push it" in finding.advice.summary
+    assert finding.cause == cause and "push it" in finding.advice.title
     assert cause == "image-not-found" or finding.confidence < 0.8
 
 
@@ -100,7 +103,7 @@ def test_a_variable_of_a_container_that_is_not_there(tmp_path: Path) -> None:
     cluster.fail(
         cluster.members("db", runs(env=env))[0], waits("CreateContainerConfigError", "container old not found")
     )
-    change, deletion = found(cluster, tmp_path).advice.commands
+    change, deletion = shell_lines(found(cluster, tmp_path).advice.steps)
     assert 'env/0/valueFrom/resourceFieldRef/containerName", "value": "main"' in change
     assert deletion == "kubectl delete pod db-0 -n shop"
 
@@ -124,7 +127,7 @@ def test_the_pod_of_a_deleted_claim_goes_only_if_no_volume_is_left(tmp_path: Pat
         cluster.objects.remove(cluster.claim("data-db-0"))
     (pod,) = cluster.members("db", runs(claim="data-db-0"), volumeClaimTemplates=[{"metadata": {"name": "data"}}])
     cluster.unscheduled(pod, 'persistentvolumeclaim "data-db-0" not found')
-    assert ("kubectl delete pod db-0 -n shop" in found(cluster, tmp_path).advice.commands) is is_so
+    assert ("kubectl delete pod db-0 -n shop" in shell_lines(found(cluster, tmp_path).advice.steps)) is is_so
 
 
 @both
@@ -132,7 +135,7 @@ def test_the_host_ports_of_a_load_balancer_of_k3s(tmp_path: Path, is_so: bool) -
     cluster = Cluster()
     (pod,) = cluster.members("db", runs("rancher/klipper-lb:v0.4.9" if is_so else "shop:1", ports=[{"hostPort": 53}]))
     cluster.unscheduled(pod, "3 node(s) didn't have free ports for the requested pod ports")
-    assert ("Use a Service" in found(cluster, tmp_path).advice.summary) is not is_so
+    assert ("Use a Service" in found(cluster, tmp_path).advice.title) is not is_so
 
 
 @pytest.mark.parametrize(
@@ -149,7 +152,7 @@ def test_a_lock_on_a_file_server(tmp_path: Path, is_so: bool) -> None:
     cluster = Cluster()
     cluster.claim("books", csi={"driver": "nfs.csi.k8s.io" if is_so else "disks.example"})
     cluster.crash(cluster.members("db", runs(claim="books"))[0], "Failed to acquire lock on file .lock in /data")
-    assert ("file server" in found(cluster, tmp_path).advice.summary) is is_so
+    assert ("file server" in found(cluster, tmp_path).advice.title) is is_so
 
 
 @pytest.mark.parametrize(("policy", "is_so"), [("OrderedReady", True), ("Parallel", False)])
@@ -157,4 +160,4 @@ def test_a_correction_by_hand_names_the_pod_that_blocks_it(tmp_path: Path, polic
     cluster = Cluster()
     (pod,) = cluster.members("db", runs(), podManagementPolicy=policy)
     cluster.fail(pod, waits("CreateContainerConfigError", "container has runAsNonRoot and image will run as root"))
-    assert ("delete db-0" in found(cluster, tmp_path).advice.summary) is is_so
+    assert ("delete db-0" in found(cluster, tmp_path).advice.title) is is_so

@@ -6,6 +6,7 @@ from scenarios.cluster import ScenarioCluster
 from quorate.diagnose.engine import diagnose
 from quorate.kube.clock import MINUTE
 from quorate.kube.images import registry
+from quorate.model.kubectl import shell_lines
 
 
 @pytest.mark.parametrize(
@@ -18,6 +19,6 @@ def test_its_own_image_comes_from_another_registry(image: str, host: str) -> Non
     cluster.run(5 * MINUTE)
     diagnosis = diagnose(cluster.evidence(), cluster.get("deployments.apps", name))
     assert diagnosis.first is not None and diagnosis.first.cause == "registry-unreachable"
-    (command,) = diagnosis.first.advice.commands
+    (command,) = shell_lines(diagnosis.first.advice.steps)
     assert command.endswith(f" -- nslookup {host}")
     assert registry(command.partition("--image=")[2].split()[0]) != registry(image)

@@ -6,6 +6,7 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.kube.clock import HOUR, MINUTE
+from quorate.model.kubectl import shell_lines
 
 STS = "statefulsets.apps"
 
@@ -20,7 +21,7 @@ def diagnosis_of(cluster: ScenarioCluster, name: str) -> Diagnosis:
 
 
 def undo_commands(diagnosis: Diagnosis) -> set[str]:
-    return {c for f in diagnosis.findings for c in f.advice.commands if "rollout undo" in c}
+    return {c for f in diagnosis.findings for c in shell_lines(f.advice.steps) if "rollout undo" in c}
 
 
 def test_after_a_rollback_the_abandoned_revision_is_not_advised(cluster: ScenarioCluster) -> None:

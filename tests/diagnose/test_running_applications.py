@@ -18,6 +18,7 @@ from quorate.diagnose.causes import (
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_time, time_text
 from quorate.model.evidence import Evidence, collect
+from quorate.model.kubectl import shell_lines
 
 Obj = dict[str, Any]
 NOW = parse_time("2026-03-01T12:00:00Z")
@@ -62,7 +63,7 @@ def test_the_holder_of_a_lock_is_found_by_its_process() -> None:
     case = case_of("web", logs, pod("web", env=env), pod("db", "postgres:16"), pod("report"), service("db", 5432))
     found = lock_held.detect(case)
     assert found is not None and "report (process 3977) holds" in found.sentence
-    assert "kubectl logs report " in found.advice.commands[0]
+    assert "kubectl logs report " in shell_lines(found.advice.steps)[0]
 
 
 @pytest.mark.parametrize(
@@ -97,7 +98,7 @@ def test_threads_without_memory_get_no_larger_heap() -> None:
     env = ({"name": "JAVA_TOOL_OPTIONS", "value": "-Xmx1600m"},)
     found = heap_exhausted.detect(case_of("web", {"web": [f"{ago(m)} {line}" for m in (3, 2, 1)]}, pod("web", env=env)))
     assert found is not None and "no further thread" in found.sentence
-    assert not any("-Xmx" in c for c in found.advice.commands)
+    assert not any("-Xmx" in c for c in shell_lines(found.advice.steps))
 
 
 @pytest.mark.parametrize(
@@ -116,7 +117,10 @@ def test_a_service_for_writes_selects_no_copies(selector: dict[str, str], is_wro
     )
     assert (found is not None) is is_wrong
     if found is not None:
-        assert found.objects[0] == "Service/cache" and '{"selector":{"role":"master"}}' in found.advice.commands[0]
+        assert (
+            found.objects[0] == "Service/cache"
+            and '{"selector":{"role":"master"}}' in shell_lines(found.advice.steps)[0]
+        )
 
 
 def test_the_secret_of_a_refused_key_is_that_of_its_provider() -> None:

@@ -6,6 +6,7 @@ import pytest
 
 from quorate.diagnose.engine import diagnose
 from quorate.model.evidence import Evidence, collect
+from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
 CLAIMS = "persistentvolumeclaims"
@@ -23,4 +24,4 @@ def test_a_group_is_scaled_back_only_to_members_with_data(read: bool, kept: bool
     known = frozenset({*kinds, CLAIMS} if read else kinds)
     findings = diagnose(Evidence(collect(objects), dump.now, logs=dump.logs, read=known), etcd).findings
     advice = next(f.advice for f in findings if f.cause == "scaled-below-members")
-    assert advice is not None and any("kubectl scale" in c for c in advice.commands) == scales
+    assert advice is not None and any("kubectl scale" in c for c in shell_lines(advice.steps)) == scales

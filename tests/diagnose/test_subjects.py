@@ -7,7 +7,7 @@ import pytest
 from quorate.diagnose import detection
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import Cause, autoscalers_conflict, load
-from quorate.diagnose.finding import Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.report import render
 from quorate.diagnose.report.data import report
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
@@ -16,6 +16,7 @@ from quorate.diagnose.workload import ALONE, OTHERS
 from quorate.kube import api_resources
 from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Evidence, collect
+from quorate.model.fix import ObjectRef
 
 Obj = dict[str, Any]
 LABELS = {"app": "web"}
@@ -110,7 +111,11 @@ def test_healthy_objects_without_pods_are_not_listed(evidence: Evidence) -> None
 
 def _detect(case: Case) -> Finding | None:
     """The Service is at fault, "web" is not reached through it, and "caller" needs "web"."""
-    causes = {"front": None, "web": Subject("Service", "shop", "front"), "caller": Subject("Deployment", "shop", "web")}
+    causes = {
+        "front": None,
+        "web": ObjectRef("Service", "shop", "front"),
+        "caller": ObjectRef("Deployment", "shop", "web"),
+    }
     if case.name not in causes:
         return None
     found = Assessment().supports(0.9, "it was seen")
@@ -121,7 +126,7 @@ def _detect(case: Case) -> Finding | None:
 
 def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(detection, "load", lambda: (Cause("front-fails", "", "", (), frozenset(), True, _detect),))
-    service = Subject("Service", "shop", "front")
+    service = ObjectRef("Service", "shop", "front")
     result = diagnose_evidence(evidence, DiagnosisRequest(namespace="shop"))
     assert [(d.label, d.caused_by) for d in result.diagnoses if d.verdict == "problem"] == [
         ("Service/front", None),
@@ -147,7 +152,9 @@ def test_two_objects_that_blame_each_other(evidence: Evidence, monkeypatch: pyte
     def detect(case: Case) -> Finding | None:
         other = {"web": "caller", "caller": "web"}.get(case.name)
         found = Assessment().supports(0.9, "it was seen")
-        return found.finding("other-fails", "t", "s", caused_by=Subject("Deployment", "shop", other)) if other else None
+        return (
+            found.finding("other-fails", "t", "s", caused_by=ObjectRef("Deployment", "shop", other)) if other else None
+        )
 
     def detect_crash(case: Case) -> Finding | None:
         return Assessment().supports(0.7, "it was seen").finding("crash", "t", "s") if case.name == "web" else None

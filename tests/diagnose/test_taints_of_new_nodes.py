@@ -34,4 +34,4 @@ def test_a_toleration_is_advised_only_for_reserved_nodes(key: str, may_be_tolera
     evidence = Evidence(collect([node, pod]), 0)
     found = taints_untolerated.detect(Case(evidence, evidence.list("pods")[0]))
     assert found is not None
-    assert ("add a toleration" in found.advice.summary) == may_be_tolerated
+    assert ("add a toleration" in found.advice.title) == may_be_tolerated

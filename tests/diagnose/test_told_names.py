@@ -2,7 +2,8 @@
 
 import pytest
 
-from quorate.diagnose.told_names import with_told_names
+from quorate.diagnose.told_names import told_names
+from quorate.model.command import Command
 
 COMMAND = "helm history <release> -n <namespace>"
 
@@ -22,4 +23,4 @@ COMMAND = "helm history <release> -n <namespace>"
     ],
 )
 def test_only_one_name_is_taken(text: str, command: str) -> None:
-    assert with_told_names(COMMAND, text) == command
+    assert str(Command.from_template(COMMAND).filled(told_names(text))) == command

@@ -10,6 +10,7 @@ from quorate.diagnose.request import DiagnosisRequest
 from quorate.diagnose.target import Target, TargetError
 from quorate.diagnose.unfinished_change import LABEL
 from quorate.kube.clock import MINUTE
+from quorate.model.kubectl import shell_lines
 
 
 def begun(kind: str, **annotations: str) -> Diagnosis:
@@ -33,14 +34,14 @@ def test_a_resize_of_a_healthy_set_is_told() -> None:
     assert found.exit_code == 0
     [finding] = found.findings
     assert "a resize of StatefulSet/db is under way or was interrupted" in finding.sentence
-    assert finding.advice.commands == ("quorate resize statefulset/db -n prod",)
+    assert shell_lines(finding.advice.steps) == ("quorate resize statefulset/db -n prod",)
 
 
 def test_a_bad_rollout_is_aborted_and_not_undone_by_hand() -> None:
     found = begun("rollout", fault="ImagePullBackOff")
     assert found.first is not None and found.first.cause == "image-not-found"
-    assert found.first.advice.commands == ("quorate rollout abort statefulset/db -n prod",)
-    assert not any("rollout undo" in c or "partition" in c for f in found.findings for c in f.advice.commands)
+    assert shell_lines(found.first.advice.steps) == ("quorate rollout abort statefulset/db -n prod",)
+    assert not any("rollout undo" in c or "partition" in c for f in found.findings for c in shell_lines(f.advice.steps))
 
 
 def test_a_set_that_an_interrupted_resize_has_deleted() -> None:

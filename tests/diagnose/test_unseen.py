@@ -9,7 +9,8 @@ import pytest
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.kube.times import parse_time
-from quorate.model.unseen import without_unseen
+from quorate.model.command import Command, describe, get, grep, logs
+from quorate.model.unseen import UNNAMED, without_unseen
 from quorate.sources.dump.reader import Dump
 
 Obj = dict[str, Any]
@@ -71,13 +72,14 @@ def test_a_pod_without_its_status_blames_nobody(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("command", "printed"),
     [
-        ("kubectl get volumeattachments | grep ", "kubectl get volumeattachments"),
-        ("kubectl get csinode  -o yaml", "kubectl get csinode <node> -o yaml"),
-        ("kubectl get pods -n  -o wide", "kubectl get pods -n <namespace> -o wide"),
-        ("kubectl logs web-0 -n shop -c  --tail=50", "kubectl logs web-0 -n shop --tail=50"),
-        ("kubectl describe service/(name not seen) -n default", "kubectl describe service/<service> -n <namespace>"),
-        ("kubectl get pods -n shop | grep -i csi", "kubectl get pods -n shop | grep -i csi"),
+        (get("volumeattachments") | grep(""), "kubectl get volumeattachments | grep <name>"),
+        (get("csinode", "", o="yaml"), "kubectl get csinode <name> -o yaml"),
+        (get("pods", n="", field_selector="spec.nodeName="), "kubectl get pods --field-selector=spec.nodeName=<node>"),
+        (logs("web-0", "shop", ""), "kubectl logs web-0 -n shop --tail=50"),
+        (logs(UNNAMED, "shop", UNNAMED), "kubectl logs <pod> -n <namespace> --tail=50"),
+        (describe(f"service/{UNNAMED}", n="default"), "kubectl describe service/<service> -n <namespace>"),
+        (get("pods", n="shop") | grep("csi", i=True), "kubectl get pods -n shop | grep -i csi"),
     ],
 )
-def test_no_command_has_an_empty_part(command: str, printed: str) -> None:
-    assert without_unseen(command) == printed
+def test_no_command_has_an_empty_part(command: Command, printed: str) -> None:
+    assert str(without_unseen(command)) == printed

@@ -8,6 +8,8 @@ from typing import Any
 import pytest
 from tests.diagnose.small_cluster import Cluster, Obj, after, runs, waits
 
+from quorate.model.kubectl import shell_lines
+
 SITUATIONS: dict[str, tuple[Callable[[Cluster], None], str, str, tuple[str, ...]]] = {}
 
 
@@ -344,6 +346,8 @@ def test_first_answer(name: str, tmp_path: Path) -> None:
     cluster = Cluster()
     build(cluster)
     first = cluster.first(tmp_path, ask)
-    answer = "\n".join((first.sentence, first.advice.summary, *first.advice.commands)) if first is not None else ""
+    answer = (
+        "\n".join((first.sentence, first.advice.title, *shell_lines(first.advice.steps))) if first is not None else ""
+    )
     assert (first.cause if first is not None else "") == cause, answer
     assert all(word in answer for word in words), answer

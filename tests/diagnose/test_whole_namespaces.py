@@ -10,6 +10,7 @@ from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.model.evidence import Evidence, collect
+from quorate.model.kubectl import shell_lines
 
 Obj = dict[str, Any]
 TRACES = 'traces export: Post "http://collector:4318/v1/traces": dial tcp: lookup collector: no such host'
@@ -145,7 +146,7 @@ def test_a_pod_that_asks_for_the_control_plane_gets_no_taint_removed() -> None:
     }
     found = first({}, web, *nodes)
     assert found is not None and "its nodeSelector allows only head" in found.sentence
-    assert not any("taint" in command for command in found.advice.commands)
+    assert not any("taint" in command for command in shell_lines(found.advice.steps))
 
 
 @pytest.mark.parametrize(
@@ -242,13 +243,13 @@ def test_a_database_is_not_restarted_for_a_label() -> None:
     db, shell = pod("db", "postgres:16"), pod("shell", "busybox:1")
     db["spec"]["containers"][0]["ports"], shell["metadata"]["labels"] = [{"containerPort": 5432}], {"app": "db"}
     found = first({}, db, shell, service("db", 5432))
-    assert found is not None and found.advice.commands == (f"kubectl get pod/shell -n {PLACE} -o yaml",)
+    assert found is not None and shell_lines(found.advice.steps) == (f"kubectl get pod/shell -n {PLACE} -o yaml",)
 
 
 def test_a_scheme_is_corrected_only_in_its_address() -> None:
     web = pod("web", env=({"name": "CACHE_URL", "value": "rediss://app:word@cache:6379"},))
     found = first({"web": often("SSL routines::wrong version number")}, web)
-    assert found is not None and "'s|rediss://|redis://|'" in found.advice.commands[0]
+    assert found is not None and "'s|rediss://|redis://|'" in shell_lines(found.advice.steps)[0]
 
 
 @pytest.mark.parametrize(("host", "expected"), [("zipkin", ""), ("ledger", "called-service-missing")])

@@ -54,7 +54,7 @@ def config_map(name: str, text: str) -> Obj:
 )
 def test_the_words_say_what_is_wrong(log: str, title: str) -> None:
     first = answer(log).findings[0]
-    assert first.title.startswith(title) and first.advice.summary
+    assert first.title.startswith(title) and first.advice.title
 
 
 def test_a_check_of_the_schema_that_gets_no_connection_says_nothing_of_the_schema() -> None:

@@ -9,7 +9,6 @@ from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import CLAIM_PROTECTION
 from quorate.kube.clock import HOUR, Duration
-from quorate.model.command import Command
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed
 from quorate.model.fix import Fix, ObjectRef
@@ -90,5 +89,5 @@ def _finding(scope: Scope, finalizer: str, objects: list[Obj]) -> Finding:
         message=f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
         evidence=(f"being deleted: {join_words(ref.argument for ref in refs)}",),
         proof=Observed(state),
-        fix=Fix(title[0].lower() + title[1:], tuple(map(Command.from_template, commands)), risk=RISK),
+        fix=Fix(title[0].lower() + title[1:], commands, risk=RISK),
     )

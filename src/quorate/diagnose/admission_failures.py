@@ -5,8 +5,9 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.creation_failures import CreationFailure
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.clock import SECOND, Duration
+from quorate.model.fix import Fix
 
 LONGEST_RETRY: Duration = 1000 * SECOND
 """The longest pause of a controller between two tries that fail."""
@@ -64,6 +65,6 @@ def retried_soon(case: Case, cause: str, failure: CreationFailure, gone: str, wh
     assessment = Assessment().supports(0.85, gone, where)
     assessment.supports(0.3, f"the last try: {failure.message.strip()}", failure.where, failure.last)
     sentence = f"{case.label} waits for the next try of its controller: {gone}"
-    advice = Advice("Wait: the pauses between its tries double, up to 17 minutes")
+    advice = Fix("Wait: the pauses between its tries double, up to 17 minutes")
     title = "What refused its pods is fixed"
     return assessment.finding(cause, title, sentence, objects=[case.label], severity="progress", advice=advice)

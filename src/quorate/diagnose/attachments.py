@@ -1,12 +1,14 @@
 """Attachments of a pod's volumes that are being deleted, and do not go: the driver does not detach the volume."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import claim_names
+from quorate.model.command import describe, get, grep
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 from quorate.model.pod_state import PodState
 
 ATTACHMENTS = "volumeattachments.storage.k8s.io"
@@ -42,14 +44,14 @@ def _is_shared(case: Case, name: str) -> bool:
     return any(mode.endswith("Many") for mode in volume["spec"].get("accessModes") or ())
 
 
-def _advice(attachment: Obj) -> Advice:
+def _advice(attachment: Obj) -> Fix:
     spec = attachment["spec"]
-    return Advice(
+    return Fix(
         f"Read in the log of the controller of {spec.get('attacher')} (container csi-attacher) why it fails, and see at the storage whether "
         f"{spec.get('nodeName')} still has the volume. Once the driver has detached it, the attachment goes and the pod gets a new one",
         (
-            f"kubectl describe volumeattachment {attachment['metadata']['name']}",
-            "kubectl get pods -A -o wide | grep -i csi",
+            describe("volumeattachment", attachment["metadata"]["name"]),
+            get("pods", A=True, o="wide") | grep("csi", i=True),
         ),
         "keep the claim, and the finalizer of the attachment: without it the volume counts as detached while the node may still have it",
     )

@@ -4,11 +4,11 @@ import json
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Subject
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.conditions import find_condition
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.model.events import instant
+from quorate.model.fix import ObjectRef
 
 Obj = dict[str, Any]
 
@@ -29,9 +29,9 @@ def target_object(case: Case) -> Obj | None:
     return case.evidence.get(WORKLOADS[kind], case.namespace, name) if kind in WORKLOADS else None
 
 
-def target_subject(case: Case) -> Subject:
+def target_subject(case: Case) -> ObjectRef:
     kind, name = target_of(case.obj)
-    return Subject(kind, case.namespace, name)
+    return ObjectRef(kind, case.namespace, name)
 
 
 def failing(case: Case, kind: str, *reasons: str) -> tuple[str, str, Instant | None] | None:

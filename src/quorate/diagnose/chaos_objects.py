@@ -7,16 +7,15 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.connections.calls import service_named
 from quorate.diagnose.connections.listening import pods_behind
 from quorate.diagnose.experiment import EFFECTS, LATELY, Experiment
-from quorate.diagnose.finding import Subject, subject_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import ObjectRef, Patch
 
 GROUPS = lazy_regex(r"chaos|litmus|gremlin|steadybit|krkn|^networking\.istio\.io$", re.I)
 ONCE = lazy_regex(r"kill|delete")
@@ -60,7 +59,9 @@ def _of_chaos_mesh(evidence: Evidence, obj: Obj, spec: Obj, status: Obj) -> Expe
     pods = frozenset("/".join(str(r.get("id")).split("/")[:2]) for r in records)
     # Which of the selected pods are meant, the records tell; killed ones have successors with other names.
     labels = tuple((selector.get("labelSelectors") or {}).items()) if ONCE.search(action) or not pods else ()
-    subject = Subject(owner["kind"], obj["metadata"].get("namespace", ""), owner["name"]) if owner else subject_of(obj)
+    subject = (
+        ObjectRef(owner["kind"], obj["metadata"].get("namespace", ""), owner["name"]) if owner else ObjectRef.of(obj)
+    )
     return Experiment(subject, effect, since, pods, labels, namespaces)
 
 
@@ -74,7 +75,7 @@ def _left_in_pod(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
         return None
     effect = f"rules of {gone[0]}, which does not exist any more"
     return Experiment(
-        subject_of(obj), effect, instant(obj["metadata"].get("creationTimestamp")), frozenset([f"{namespace}/{name}"])
+        ObjectRef.of(obj), effect, instant(obj["metadata"].get("creationTimestamp")), frozenset([f"{namespace}/{name}"])
     )
 
 
@@ -91,7 +92,7 @@ def _of_litmus(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
     names = [n.strip() for n in variables.get("TARGET_PODS", "").split(",") if n.strip()]
     nodes = f"{variables.get('TARGET_NODES', '')},{variables.get('TARGET_NODE', '')}".split(",")
     return Experiment(
-        subject_of(obj),
+        ObjectRef.of(obj),
         ", ".join(str(e.get("name")) for e in experiments),
         instant(obj["metadata"].get("creationTimestamp")),
         frozenset(f"{namespace}/{n}" for n in names),
@@ -114,7 +115,7 @@ def _of_chaosblade(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
     places = [str(r.get("identifier") or "").split("/") for r in results]
     effects = [f"{e.get('target')} {e.get('action')}" for e in spec.get("experiments") or ()]
     return Experiment(
-        subject_of(obj),
+        ObjectRef.of(obj),
         ", ".join(effects),
         instant(obj["metadata"].get("creationTimestamp")),
         frozenset(f"{p[0]}/{p[2]}" for p in places if len(p) > 2),
@@ -143,8 +144,8 @@ def _of_istio(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
                 pods.add(f"{pod['metadata'].get('namespace', '')}/{pod['metadata']['name']}")
     if not effects:
         return None
-    command = patch_command(f"virtualservice/{obj['metadata']['name']}", namespace, removals)
-    return Experiment(subject_of(obj), " and ".join(effects), None, frozenset(pods), command=command)
+    command = Patch(ObjectRef.of(obj), removals, "json")
+    return Experiment(ObjectRef.of(obj), " and ".join(effects), None, frozenset(pods), command=command)
 
 
 def _of_other(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
@@ -156,7 +157,7 @@ def _of_other(obj: Obj, spec: Obj, status: Obj) -> Experiment | None:
     labels = [p for k, v in _fields(spec) if re.search(r"selector|labels?$", k, re.I) for p in _pairs(v)]
     effect = next((str(v) for k, v in _fields(spec) if k in ("action", "type", "experiment", "attack")), "")
     return Experiment(
-        subject_of(obj),
+        ObjectRef.of(obj),
         effect
         or next((k for k in spec if isinstance(spec[k], dict) and not re.search("selector|target", k, re.I)), ""),
         instant(obj["metadata"].get("creationTimestamp")),

@@ -4,23 +4,20 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.claims import PendingClaim, pending_claims
-from quorate.diagnose.commands import recreate_command
-from quorate.diagnose.finding import Advice
+from quorate.model.command import get
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step
 
-LIST_CLASSES = "kubectl get storageclass"
+LIST_CLASSES = get("storageclass")
 
 
-def change_class(case: Case, claim: PendingClaim, other: str, first_choice: str) -> Advice:
+def change_class(case: Case, claim: PendingClaim, other: str, first_choice: str) -> Fix:
     """Return the advice `first_choice`, and else to create the claim again with the class `other` ("": none is known)."""
     summary = f"{first_choice}. A claim's class is immutable: to use another one, "
-    written = claim.class_name or '""'
-    old, new = f"storageClassName: {written}$", f"storageClassName: {other}"
     source = claim.obj["spec"].get("dataSource") or claim.obj["spec"].get("dataSourceRef")
-    commands: tuple[str, ...] = ()
+    commands: tuple[Step, ...] = ()
     if not _is_from_template(case, claim):
         summary += "replace the claim by one that names it"
-        get = f"kubectl get pvc {claim.name} -n {claim.obj['metadata']['namespace']} -o yaml"
-        commands = (f"{get} | sed 's|{old}|{new}|' | kubectl replace --force -f -",)
+        commands = (Patch(ObjectRef.of(claim.obj), {"spec": {"storageClassName": other}}, recreate="cascade"),)
         risk = "the claim was never bound, so it holds no data"
     elif source:
         summary += "create the claim again with its source, at a time when its pod does not exist"
@@ -30,12 +27,16 @@ def change_class(case: Case, claim: PendingClaim, other: str, first_choice: str)
             "delete the empty claim, and correct the template by re-creating the StatefulSet without deleting its pods"
         )
         alike = sorted({claim.name, *(c.name for c in pending_claims(case) if _is_alike(case, c, claim))})
-        commands = recreate_command(case, old, new), f"kubectl delete pvc {' '.join(alike)} -n {case.namespace}"
+        lines = tuple(f"storageClassName: {name}\n" for name in (claim.class_name or '""', other))
+        commands = (
+            Patch(case.ref, lines, "text", recreate="orphan"),
+            *(Delete(case.ref_to("PersistentVolumeClaim", name)) for name in alike),
+        )
         risk = (
             "volumeClaimTemplates are immutable, so the StatefulSet is deleted and created again; its pods stay, and a claim that was "
             "never bound holds no data"
         )
-    return Advice(summary, (LIST_CLASSES, *(commands if other else ())), risk)
+    return Fix(summary, (LIST_CLASSES, *(commands if other else ())), risk)
 
 
 def _is_alike(case: Case, other: PendingClaim, claim: PendingClaim) -> bool:

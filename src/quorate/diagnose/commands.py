@@ -1,124 +1,44 @@
-"""Commands of advice: each names what exists, runs as it is printed, and together they end the trouble.
-
-A command has no comment: not every shell takes one. `<value>` outside of quotes is what only a person knows: a shell refuses
-to run it, while within quotes it would be written to the cluster.
-"""
+"""Advice that can be followed: each step names what exists, and together they end the trouble."""
 
 import json
-import re
-import shlex
 from dataclasses import replace
-from typing import Any
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice
-from quorate.diagnose.fixing.revisions import delete_blocking_pods
-from quorate.diagnose.job_changes import for_job, for_pod
-from quorate.diagnose.kind_names import built_in_names, built_in_resource
-from quorate.diagnose.told_names import with_told_names
-from quorate.kube import api_resources
-from quorate.kube.claims import requested_storage
+from quorate.diagnose.fixing.revisions import blocking_pods
+from quorate.diagnose.steps import changed_container, corrects_template, logs_first
+from quorate.diagnose.told_names import told_names
+from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import controller_of
+from quorate.kube.pod import grace_period
+from quorate.model.command import Command, has_placeholder, placeholder
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Delete
-from quorate.model.unseen import without_unseen
-
-Obj = dict[str, Any]
-
-VALUE = "<value>"
-PLACEHOLDER = lazy_regex(r"<[^<>]+>")
-_NODE = lazy_regex(r"(?<![\w.-])nodes?[ /](\w[\w.-]*)|spec\.nodeName=([\w.-]+)|/nodes/([\w.-]+)/")
-_FLAGS_WITH_VALUES = ("-n", "-c", "-p", "-o", "-l", "-f")
-_CHANGES = ("patch", "edit", "scale", "annotate", "label", "delete", "replace", "apply")
-_CHANGE = lazy_regex(rf"kubectl (?:set|create|{'|'.join(_CHANGES)}) ")
+from quorate.model.fix import ALL_CONTAINERS, Delete, Fix, Manual, ObjectRef, Patch, Step, changes_template, is_restart
+from quorate.model.unseen import UNNAMED, is_unnamed, without_unseen
 
 
-def changes_template(case: Case, command: str) -> bool:
-    """Whether the command changes the pod template of the workload."""
-    return case.resource in command and bool(
-        re.match(r"kubectl (set (?!selector|.* --list$)|rollout undo)", command)
-        or (command.startswith("kubectl patch") and '"template"' in command)
-        or command.endswith("kubectl replace -f -")
-        or (command.startswith("kubectl patch") and "/spec/template" in command)
-    )
+def followable(case: Case, advice: Fix) -> Fix:
+    """Return the advice without steps for what is gone, and with those that a correction of the template needs after it."""
+    named = (_named(step, case.evidence.text) for step in advice.steps)
+    advice = replace(advice, steps=tuple(filter(None, (_existing(case.evidence, step) for step in named))))
+    return for_pod(case, for_job(case, _with_deletion(case, advice)))
 
 
-def quoted(text: str) -> str:
-    """Quote a text for a shell. `<value>` stays outside of the quotes, so that the shell refuses the command until it is filled in."""
-    return shlex.quote(text).replace(VALUE, f"'{VALUE}'")
-
-
-def patch_command(resource: str, namespace: str, patch: Obj | list[Obj]) -> str:
-    """Return the command that changes fields of an object: by a JSON patch if it is a list, else by a merge patch."""
-    place, kind = f" -n {namespace}" if namespace else "", "json" if isinstance(patch, list) else "merge"
-    return f"kubectl patch {resource}{place} --type={kind} -p {quoted(json.dumps(patch))}"
-
-
-def edit_command(resource: str, namespace: str, old: str, new: str) -> str:
-    """Return the command that replaces a text in an object ("configmap/routes"). Both texts must be on one line."""
-    found, written = re.sub(r"([\\.*\[\]^$|])", r"\\\1", old), re.sub(r"([\\&|])", r"\\\1", new)
-    # Nearly all fields of a pod are immutable.
-    force = " --force" if resource.startswith("pod/") else ""
-    script = quoted(f"s|{found}|{written}|")
-    return f"kubectl get {resource} -n {namespace} -o yaml | sed {script} | kubectl replace{force} -f -"
-
-
-def doubled_size(claim: Obj) -> str:
-    amount = re.fullmatch(r"(\d+)(\D*)", requested_storage(claim))
-    return f"{2 * int(amount[1])}{amount[2]}" if amount is not None else "<more>"
-
-
-def as_settings(command: str) -> tuple[str, ...] | None:
-    """Return the options of `kubectl set resources` as the values of the remedy that does the same; None if it sets nothing."""
-    amounts = [
-        f"{'requests.' if kind == 'requests' else ''}{amount}"
-        for kind, listed in re.findall(r"--(limits|requests)=(\S+)", command)
-        for amount in listed.split(",")
-    ]
-    is_known = amounts and all(re.match(r"(requests\.)?(cpu|memory)=", a) for a in amounts)
-    return (*(f"container={c}" for c in re.findall(r"(?<!\S)-c (\S+)", command)), *amounts) if is_known else None
-
-
-def expansion(claim: Obj, storage_class: Obj | None) -> list[str]:
-    """Return the commands that double the size of a claim, and allow that if its class does not."""
-    size = doubled_size(claim)
-    name, namespace = claim["metadata"]["name"], claim["metadata"].get("namespace", "")
-    patch = f'kubectl patch pvc {name} -n {namespace} -p \'{{"spec":{{"resources":{{"requests":{{"storage":"{size}"}}}}}}}}\''
-    if storage_class is None or storage_class.get("allowVolumeExpansion"):
-        return [patch]
-    name = storage_class["metadata"]["name"]
-    return [f"kubectl patch storageclass {name} -p '{{\"allowVolumeExpansion\":true}}'", patch]
-
-
-def recreate_command(case: Case, old: str, new: str) -> str:
-    """Return the command that changes an immutable field of a workload: it is created again, and its pods and claims stay."""
-    return (
-        f"kubectl get {case.resource} -n {case.namespace} -o yaml | sed 's/{old}/{new}/' | "
-        "kubectl replace --force --cascade=orphan -f -"
-    )
-
-
-def is_complete(command: str) -> bool:
-    """Whether it can be run without a value from a person."""
-    return not PLACEHOLDER.search(command)
-
-
-def followable(case: Case, advice: Advice) -> Advice:
-    """Return the advice without commands for what is gone, and with those that a correction of the template needs after it."""
-    named = [with_told_names(without_unseen(command), case.evidence.text) for command in advice.commands]
-    commands = [c for command in named if (c := _existing(case.evidence, command))]
-    if any(changes_template(case, c) for c in commands):
-        steps = [s.action for s in delete_blocking_pods(case)]
-        deletions = [f"kubectl delete pod {a.ref.name} -n {case.namespace}" for a in steps if isinstance(a, Delete)]
-        commands += [d for d in deletions if d not in commands]
-        if deletions and "delete the blocking pod" not in advice.summary:
-            summary = (
-                f"{advice.summary}. Then delete what never became ready: {case.label} does not replace it by itself"
-            )
-            advice = replace(advice, summary=summary)
-        # Logs go with the pods that the change replaces.
-        commands.sort(key=lambda c: not c.startswith("kubectl logs"))
-    return for_pod(case, for_job(case, _with_deletion(case, replace(advice, commands=tuple(commands)))))
+def _named(step: Step, text: str) -> Step:
+    """Return the step with the names that a pasted text tells, and with placeholders for those that were not seen."""
+    match step:
+        case Command():
+            return without_unseen(step).filled(told_names(text))
+        case Manual(Command() as command):
+            return replace(step, command=without_unseen(command).filled(told_names(text)))
+        case Patch() if UNNAMED in repr(step.body):
+            body = json.loads(json.dumps(step.body, ensure_ascii=False).replace(UNNAMED, ALL_CONTAINERS))
+            return _named(replace(step, body=body), text)
+        case Patch(ref) | Delete(ref) if is_unnamed(ref.name):
+            namespace = ref.namespace and (told_names(text)["namespace"] or placeholder("namespace"))
+            return replace(step, ref=replace(ref, name=placeholder(ref.kind.lower()), namespace=namespace))
+        case _:
+            return step
 
 
 _OF_TEMPLATE = lazy_regex(
@@ -129,68 +49,104 @@ _OF_TEMPLATE = lazy_regex(
 """Advice to change the pod template, in words. A pod for whose work one has to wait must stay."""
 
 
-def _with_deletion(case: Case, advice: Advice) -> Advice:
-    """Say which pod has to go after a correction of the template that has no command. It gets none either: too early it would be in vain."""
-    steps = [s.action for s in delete_blocking_pods(case)] if _OF_TEMPLATE.match(advice.summary) else []
-    blocking = {a.ref.name for a in steps if isinstance(a, Delete)}
-    stuck = [p for p in case.unhealthy_pods if p.name in blocking and not p.was_ready]
-    if not stuck or "delete" in advice.summary.lower() or any(_CHANGE.search(c) for c in advice.commands):
+def _with_deletion(case: Case, advice: Fix) -> Fix:
+    """Add the deletion of the pods that block a corrected template. Without a step for that it is only said: too early it is in vain."""
+    is_corrected = any(corrects_template(case, step) for step in advice.steps)
+    if not is_corrected and not _OF_TEMPLATE.match(advice.title):
         return advice
-    then = (
-        f"After a change of the template, delete {names(stuck)}: {case.label} does not replace a pod that is not ready"
-    )
-    return replace(advice, summary=f"{advice.summary}. {then}")
+    blocking, title = blocking_pods(case), advice.title
+    if is_corrected:
+        if blocking and "delete the blocking pod" not in title:
+            title += f". Then delete what never became ready: {case.label} does not replace it by itself"
+        deletions = (Delete(ObjectRef.of(pod.pod)) for pod in blocking)
+        return replace(advice, title=title, steps=logs_first((*advice.steps, *deletions)))
+    stuck = [pod for pod in blocking if not pod.was_ready]
+    if stuck and "delete" not in title.lower() and not advice.actions:
+        title += f". After a change of the template, delete {names(stuck)}: {case.label} does not replace a pod that is not ready"
+    return replace(advice, title=title)
 
 
-def _existing(evidence: Evidence, command: str) -> str:
-    """Return the command, without `--previous` if there is no previous log; "" if what it is about is gone or has no log."""
-    node = _NODE.search(command) if "kubectl get nodes" not in command else None
-    if node and evidence.was_read("nodes") and evidence.get("nodes", "", node[1] or node[2] or node[3]) is None:
-        return ""
-    words = command.split()
-    if words[:2] != ["kubectl", "logs"] or "-n" not in words or "/" in words[2] or words[2].startswith("-"):
+_NODE = lazy_regex(r"(?:^node/|spec\.nodeName=|/nodes/)([\w.-]+)")
+
+
+def _existing(evidence: Evidence, step: Step) -> Step | None:
+    """Return the step, without `--previous` if there is no previous log; None if what it is about is gone or has no log."""
+    node = step.ref.name if isinstance(step, Patch | Delete) and step.ref.kind == "Node" else ""
+    if isinstance(step, Command):
+        node = step.option("node") or next((found[1] for w in step.words if (found := _NODE.search(w))), "")
+    if node and not has_placeholder(node) and evidence.was_read("nodes") and evidence.get("nodes", "", node) is None:
+        return None
+    return _existing_log(evidence, step) if isinstance(step, Command) and step.starts_with("kubectl", "logs") else step
+
+
+def _existing_log(evidence: Evidence, command: Command) -> Command | None:
+    name, namespace = command.words[2], command.option("-n")
+    if not namespace or "/" in name or name.startswith("-"):
         return command
-    namespace = words[words.index("-n") + 1]
-    pod = evidence.get("pods", namespace, words[2])
+    pod = evidence.get("pods", namespace, name)
     if pod is None:
-        return "" if evidence.was_read("pods", namespace) else command
-    if "--previous" not in words or "-c" not in words:
-        return command
+        return None if evidence.was_read("pods", namespace) else command
     status = pod.get("status") or {}
-    container = words[words.index("-c") + 1]
     for found in (*(status.get("containerStatuses") or ()), *(status.get("initContainerStatuses") or ())):
-        if found.get("name") == container and not found.get("restartCount") and not found.get("lastState"):
+        is_first_run = not found.get("restartCount") and not found.get("lastState")
+        if "--previous" in command.words and found.get("name") == command.option("-c") and is_first_run:
             ran = (found.get("state") or {}).keys() & {"running", "terminated"}
-            return command.replace(" --previous", "") if ran else ""
+            return Command(tuple(word for word in command.words if word != "--previous")) if ran else None
     return command
 
 
-def changed_object(evidence: Evidence, command: str) -> Obj | None:
-    """Return the object that a command changes, as it was read; None if it changes none, or one that was not read."""
-    try:
-        words = shlex.split(command)
-    except ValueError:
-        return None
-    if words[:1] != ["kubectl"] or len(words) < 3:
-        return None
-    rest = words[2:]
-    if "| kubectl replace" in command:
-        words, rest = ["kubectl", "replace", *rest], rest[:1]
-    if words[1] == "set" or words[1:3] == ["rollout", "undo"]:
-        rest = rest[1:]
-    elif words[1] not in _CHANGES:
-        return None
-    namespace = words[words.index("-n") + 1] if "-n" in words[:-1] else ""
-    given, skip = [], False
-    for word in rest:
-        if not skip and not word.startswith("-"):
-            given.append(word)
-        skip = word in _FLAGS_WITH_VALUES
-    if not given:
-        return None
-    kind, slash, name = given[0].partition("/")
-    if not slash:
-        name = given[1] if len(given) > 1 else ""
-    resource = built_in_resource(built_in_names().get(kind.lower(), kind))
-    known = api_resources.by_resource(resource)
-    return evidence.get(resource, namespace if known is None or known.namespaced else "", name) if resource else None
+def for_job(case: Case, advice: Fix) -> Fix:
+    """Return the advice with steps that a Job accepts. Its template is immutable: its CronJob is changed, or it is created again."""
+    if case.kind != "Job":
+        return advice
+    owner = controller_of(case.obj) or {}
+    cron_job = case.ref_to("CronJob", owner["name"]) if owner.get("kind") == "CronJob" else None
+    steps = [_accepted(s, cron_job) if _is_own_template(case, s) and isinstance(s, Patch) else s for s in advice.steps]
+    if steps == [*advice.steps]:
+        return advice
+    title, risk = advice.title.replace(f"restart {case.label}", f"run {case.label} again"), advice.risk
+    if cron_job is None:
+        title += ". A Job cannot be changed or restarted: it is created again"
+        risk = (
+            "the old Job is ended, also if it is at work, and its logs go with it; the new one does all the work again"
+        )
+    else:
+        title += f". A Job cannot be changed: the next one that {cron_job.label} makes has the correction"
+        if case.status.get("active") and case.pods_read and not case.in_stage("ready", "unready", "unseen"):
+            # It would go on failing, and under the policy Forbid hold the next runs back.
+            steps.append(Delete(case.ref))
+            risk = "this run is given up, and its logs go with it"
+    return replace(advice, title=title, steps=logs_first(filter(None, steps)), risk=risk)
+
+
+def _is_own_template(case: Case, step: Step) -> bool:
+    return isinstance(step, Patch) and step.ref.kind == case.kind and changes_template(step)
+
+
+def _accepted(patch: Patch, cron_job: ObjectRef | None) -> Patch | None:
+    """Return the change of the template of a Job in a form that is accepted; None if it is needless."""
+    if is_restart(patch):
+        return None if cron_job else Patch(patch.ref, {}, recreate="cascade")
+    if cron_job is None:
+        return replace(patch, recreate="cascade")
+    body = patch.body
+    if patch.type == "json":
+        body = [{k: f"/spec/jobTemplate{v}" if k in ("path", "from") else v for k, v in op.items()} for op in body]
+    return Patch(cron_job, {"spec": {"jobTemplate": body}} if isinstance(body, dict) else body, patch.type)
+
+
+def for_pod(case: Case, advice: Fix) -> Fix:
+    """Return the advice with steps that a pod accepts: but for its images, it has to be created again."""
+    if case.kind != "Pod":
+        return advice
+    is_alone, grace = controller_of(case.obj) is None, grace_period(case.obj) // SECOND or 1
+    steps = tuple(
+        replace(step, recreate="cascade", grace_seconds=grace)
+        if isinstance(step, Patch)
+        and _is_own_template(case, step)
+        and (step.type == "text" or (is_alone and "image" not in changed_container(step)))
+        else step
+        for step in advice.steps
+    )
+    risk = "the pod is deleted and created again: its logs go with it, and what it has in an emptyDir"
+    return advice if steps == advice.steps else replace(advice, steps=steps, risk=risk)

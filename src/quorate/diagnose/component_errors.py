@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from quorate.diagnose.finding import Subject
 from quorate.diagnose.workload import KINDS, pods_of
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 from quorate.model.logs.lines import parse_lines
 
 RECENT = 12
@@ -16,7 +16,7 @@ RECENT = 12
 class ComponentError:
     """The last error in the logs of a component. `where` names the pod and container."""
 
-    component: Subject
+    component: ObjectRef
     text: str
     where: str
 
@@ -27,7 +27,7 @@ class ComponentError:
         return f"Correct what {self.component.label} reports"
 
 
-def last_error(evidence: Evidence, component: Subject, about: Iterable[str] = ()) -> ComponentError | None:
+def last_error(evidence: Evidence, component: ObjectRef, about: Iterable[str] = ()) -> ComponentError | None:
     """Return the last error, one that names any of `about` first; None if the logs have none, or were not read."""
     obj, names = evidence.get(KINDS[component.kind], component.namespace, component.name), tuple(filter(None, about))
     found: list[tuple[bool, ComponentError]] = []

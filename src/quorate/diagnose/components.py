@@ -5,11 +5,11 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.diagnose.finding import Subject, subject_of
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.owners import WORKLOADS, controller_of
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 
 Obj = dict[str, Any]
 
@@ -68,7 +68,7 @@ NETWORK_PLUGINS = (
 class Component:
     """A workload, or a pod that a kubelet runs by itself, with its ready and its desired pods."""
 
-    subject: Subject
+    subject: ObjectRef
     ready: int
     desired: int
 
@@ -95,7 +95,7 @@ def find_component(evidence: Evidence, words: Collection[str]) -> Component | No
                     status.get("desiredNumberScheduled") if kind == "DaemonSet" else obj["spec"].get("replicas", 1)
                 )
                 ready = int(status.get("readyReplicas") or status.get("numberReady") or 0)
-                found.append((count, Component(subject_of(obj), ready, int(desired or 0))))
+                found.append((count, Component(ObjectRef.of(obj), ready, int(desired or 0))))
     if not found:
         pods = [
             p for p in evidence.list("pods") if (controller_of(p) or {}).get("kind") == "Node" and matches(p, words)
@@ -103,17 +103,17 @@ def find_component(evidence: Evidence, words: Collection[str]) -> Component | No
         ready_pods = [p for p in pods if is_ready(p)]
         # Of several instances one is enough.
         for pod in (ready_pods or pods)[:1]:
-            found.append((1, Component(subject_of(pod), len(ready_pods), len(pods))))
+            found.append((1, Component(ObjectRef.of(pod), len(ready_pods), len(pods))))
     return max(found, key=lambda f: f[0])[1] if found else None
 
 
-def component_down(evidence: Evidence, *words: str) -> Subject | None:
+def component_down(evidence: Evidence, *words: str) -> ObjectRef | None:
     """Return the component with one of these words in its name if none of its pods is ready."""
     found = find_component(evidence, words)
     return found.subject if found is not None and found.is_down else None
 
 
-def operator_down(evidence: Evidence, obj: Obj) -> Subject | None:
+def operator_down(evidence: Evidence, obj: Obj) -> ObjectRef | None:
     """Return the operator of the custom resource that owns an object, if none of its pods is ready."""
     owner = controller_of(obj) or {}
     group = str(owner.get("apiVersion") or "").rpartition("/")[0]
@@ -124,23 +124,23 @@ def operator_down(evidence: Evidence, obj: Obj) -> Subject | None:
         if matches(d, words) and matches(d, ("operator", "controller"))
     ]
     is_down = operators and not any((d.get("status") or {}).get("readyReplicas") for d in operators)
-    return subject_of(operators[0]) if is_down else None
+    return ObjectRef.of(operators[0]) if is_down else None
 
 
-def pod_on(evidence: Evidence, node: str, words: Collection[str]) -> Subject | None:
+def pod_on(evidence: Evidence, node: str, words: Collection[str]) -> ObjectRef | None:
     """Return the pod of such a component on this node."""
-    return next((subject_of(p) for p in evidence.objects.indexed("pods", "node", node) if matches(p, words)), None)
+    return next((ObjectRef.of(p) for p in evidence.objects.indexed("pods", "node", node) if matches(p, words)), None)
 
 
-def pod_down_on(evidence: Evidence, node: str, words: Collection[str]) -> Subject | None:
+def pod_down_on(evidence: Evidence, node: str, words: Collection[str]) -> ObjectRef | None:
     """Return the pod of such a component on this node if it is not ready there."""
     pods = [p for p in evidence.objects.indexed("pods", "node", node) if matches(p, words)]
-    return subject_of(pods[0]) if pods and not any(map(is_ready, pods)) else None
+    return ObjectRef.of(pods[0]) if pods and not any(map(is_ready, pods)) else None
 
 
-def network_down_on(evidence: Evidence, node: str) -> Subject | None:
+def network_down_on(evidence: Evidence, node: str) -> ObjectRef | None:
     """Return the pod that should lead to Services, or connect the pods of this node, if it is not ready."""
-    known: dict[str, Subject | None] = evidence.cache.setdefault("network agents that are down", {})
+    known: dict[str, ObjectRef | None] = evidence.cache.setdefault("network agents that are down", {})
     if node not in known:
         parts = (("kube-proxy",), NETWORK_PLUGINS, ("node-local-dns", "nodelocaldns"))
         known[node] = next((s for words in parts if (s := pod_down_on(evidence, node, words)) is not None), None)

@@ -8,12 +8,14 @@ from typing import Any, Literal
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.components import operator_down
 from quorate.diagnose.external_owners import owner_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import VALUE, describe, get, kubectl, placeholder
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
@@ -135,21 +137,21 @@ def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> F
     if not pods:
         return None
     sentence = f"{names(pods)} cannot start: {holder} {name} does not exist"
-    kind = "configmap" if holder == "ConfigMap" else "secret generic"
+
     remedy = advice_with_rollback(
         case,
         f"Create {holder} {name} (or correct its name in {where}): the kubelet retries by itself",
-        f"kubectl get {resource} -n {case.namespace}",
-        f"kubectl create {kind} {name} -n {case.namespace} {_contents(pods[0].pod, holder, name)}",
+        get(resource, n=case.namespace),
+        _creation(pods[0].pod, case.ref_to(holder, name)),
     )
     objects = [*(p.label for p in pods), f"{holder}/{name}"]
     owner = owner_of(case)
     if owner is not None and owner.label and name.startswith(owner.label.partition("/")[2]):
         # Operators name what they make after their custom resource.
         objects.append(owner.label)
-        remedy = Advice(
+        remedy = Fix(
             f"{owner.label} owns {case.label}, and its operator probably has to make {holder} {name}: see its status and the log of the operator",
-            (f"kubectl describe {owner.resource} -n {case.namespace}",),
+            (describe(owner.resource, n=case.namespace),),
             f"create it yourself only if {owner.label} names it as one that it expects",
         )
     if (full := full_count(case.evidence, case.namespace, resource)) is not None:
@@ -158,14 +160,14 @@ def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> F
         remedy, objects = full.before(remedy), [full.label, *objects]
     maker, by = maker_of(case.evidence, case.namespace, name) if holder == "Secret" else None, None
     if maker is not None:
-        by = Subject(maker["kind"], case.namespace, maker["metadata"]["name"])
+        by = ObjectRef(maker["kind"], case.namespace, maker["metadata"]["name"])
         group = str(maker["apiVersion"]).rpartition("/")[0]
         reason = next((f" ({c.message or c.name})" for c in complaints(maker)), "")
         sentence += f": {by.label} has not made it{reason}"
-        remedy = Advice(
+        remedy = Fix(
             f"See why the operator has not made it from {by.label}, and correct that: it then creates {holder} {name}, and the kubelet retries "
             "by itself",
-            (f"kubectl describe {maker['kind'].lower()}.{group}/{by.name} -n {case.namespace}",),
+            (describe(f"{maker['kind'].lower()}.{group}/{by.name}", n=case.namespace),),
             f"a {holder} that is made by hand would stand in its way",
         )
     elif holder == "Secret" and (other := maker_of_another(case.evidence, case.namespace, name)) is not None:
@@ -173,9 +175,9 @@ def find_missing_object(case: Case, cause: str, title: str, holder: Holder) -> F
         sentence += f": {source} writes Secret {other[1]}"
         assessment.supports(0.3, f"{source} writes Secret {other[1]}", f"{source} spec")
         remedy, objects = (
-            Advice(
+            Fix(
                 f"Name Secret {other[1]} in {where}: {name} is the name of the {other[0]['kind']}, not of what it writes",
-                (f"kubectl get secret {other[1]} -n {case.namespace}",),
+                (get("secret", other[1], n=case.namespace),),
                 "a Secret that is made by hand would never be renewed",
             ),
             [*objects, source],
@@ -215,7 +217,9 @@ def find_missing_key(case: Case, cause: str, title: str) -> Finding | None:
         remedy = advice_with_rollback(
             case,
             f"Add the key {key} to {holder} {name}, or correct the reference",
-            f"kubectl patch {holder.lower()} {name} -n {case.namespace} -p {_with_key(holder, key)}",
+            Patch(
+                case.ref_to(holder, name), {"stringData" if holder == "Secret" else "data": {key: VALUE}}, "strategic"
+            ),
         )
         return assessment.finding(
             cause, title, sentence, objects=[*(p.label for p in pods), f"{holder}/{name}"], advice=remedy
@@ -223,18 +227,14 @@ def find_missing_key(case: Case, cause: str, title: str) -> Finding | None:
     return None
 
 
-def _contents(pod: Obj, holder: Holder, name: str) -> str:
-    """Return the arguments of kubectl create for the keys that the pod needs; for all keys of a folder or file if it names none."""
-    needed = [r for r in config_references(pod) if (r.holder, r.name) == (holder, name)]
-    keys = dict.fromkeys(r.key for r in needed if r.key)
-    if keys:
-        return " ".join(f"--from-literal={k}=<{k}>" for k in keys)
-    return "--from-env-file=<path>" if any(r.where.endswith(".envFrom") for r in needed) else "--from-file=<path>"
-
-
-def _with_key(holder: str, key: str) -> str:
-    """Return a patch that adds a key. Its value is outside of the quotes: a shell refuses to run it before it is filled in."""
-    return f"""'{{"{"stringData" if holder == "Secret" else "data"}":{{"{key}":"'<value>'"}}}}'"""
+def _creation(pod: Obj, holder: ObjectRef) -> Manual:
+    """Create it with the keys that the pod needs; with all keys of a folder or file if it names none."""
+    needed = [r for r in config_references(pod) if (r.holder, r.name) == (holder.kind, holder.name)]
+    source = "env-file" if any(r.where.endswith(".envFrom") for r in needed) else "file"
+    keys = [f"--from-literal={key}={VALUE}" for key in dict.fromkeys(r.key for r in needed if r.key)]
+    kind = ("configmap",) if holder.kind == "ConfigMap" else ("secret", "generic")
+    create = kubectl("create", *kind, holder.name, n=holder.namespace)
+    return Manual(create.followed_by(*keys or [f"--from-{source}={placeholder('path')}"]))
 
 
 def _missing_key_by_state(case: Case, pod: PodState) -> tuple[str, str, str] | None:

@@ -12,6 +12,7 @@ from quorate.diagnose.probing import concerns
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import grace_period
+from quorate.model.command import Command, logs
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.pod_state import Exit, PodState
 from quorate.model.unseen import UNSEEN_EXIT_CODE
@@ -159,8 +160,8 @@ def assess(case: Case, crash: Crash, weight: float) -> Assessment:
     return out
 
 
-def log_command(case: Case, pod: PodState) -> str:
-    return f"kubectl logs {pod.name} -n {case.namespace} -c {pod.container} --previous --tail=50"
+def log_command(case: Case, pod: PodState) -> Command:
+    return logs(pod.name, case.namespace, pod.container, previous=True)
 
 
 def init_crashes(case: Case) -> list[Crash]:

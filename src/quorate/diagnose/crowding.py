@@ -7,14 +7,15 @@ from fractions import Fraction
 
 from quorate.diagnose.capacity import format_quantity, requested
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Subject, subject_of
 from quorate.diagnose.workload import workload_of
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished
 from quorate.kube.quantity import parse
+from quorate.model.command import describe, get
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Fix, ObjectRef
 
 MANY = 3
 LATELY = 6 * HOUR
@@ -26,12 +27,12 @@ SHARE = Fraction(1, 3)
 class Growth:
     """A workload that has grown. `amount` is what its further pods request."""
 
-    subject: Subject
+    subject: ObjectRef
     amount: Fraction
     text: str
 
     @property
-    def advice(self) -> Advice:
+    def advice(self) -> Fix:
         it = self.subject
         summary = (
             f"Find out why the runs of {it.label} do not end, and end those that hang: that frees the room. concurrencyPolicy Forbid and an "
@@ -40,10 +41,7 @@ class Growth:
             else f"See whether {it.label} is meant to have so many pods, and what has scaled it. If it is, add nodes"
         )
         others = "jobs" if it.kind == "CronJob" else "hpa"
-        return Advice(
-            summary,
-            (f"kubectl describe {it.label.lower()} -n {it.namespace}", f"kubectl get {others} -n {it.namespace}"),
-        )
+        return Fix(summary, (describe(it.label.lower(), n=it.namespace), get(others, n=it.namespace)))
 
 
 def grown_workload(case: Case, resource: str, nodes: Sequence[Obj], request: Fraction) -> Growth | None:
@@ -57,7 +55,7 @@ def grown_workload(case: Case, resource: str, nodes: Sequence[Obj], request: Fra
 
 
 def _largest_growth(evidence: Evidence, now: Instant, resource: str, nodes: Sequence[Obj]) -> Growth | None:
-    groups: dict[Subject, dict[str, list[Obj]]] = defaultdict(lambda: defaultdict(list))
+    groups: dict[ObjectRef, dict[str, list[Obj]]] = defaultdict(lambda: defaultdict(list))
     for node in nodes:
         for pod in evidence.objects.indexed("pods", "node", node["metadata"]["name"]):
             if not is_finished(pod):
@@ -78,16 +76,16 @@ def _largest_growth(evidence: Evidence, now: Instant, resource: str, nodes: Sequ
     return max(found, key=lambda g: g.amount, default=None)
 
 
-def _source(evidence: Evidence, obj: Obj) -> tuple[Subject, str]:
+def _source(evidence: Evidence, obj: Obj) -> tuple[ObjectRef, str]:
     """Return the CronJob or the workload that an object comes from, and the name of its own controller."""
     workload = workload_of(evidence, obj)
-    subject, above = subject_of(workload), controller_of(workload) or {}
+    subject, above = ObjectRef.of(workload), controller_of(workload) or {}
     if above.get("kind") == "CronJob":
-        subject = Subject("CronJob", subject.namespace, above["name"])
+        subject = ObjectRef("CronJob", subject.namespace, above["name"])
     return subject, str((controller_of(obj) or {}).get("name"))
 
 
-def _further_pods(subject: Subject, by_controller: list[list[Obj]], now: Instant) -> tuple[list[Obj], str]:
+def _further_pods(subject: ObjectRef, by_controller: list[list[Obj]], now: Instant) -> tuple[list[Obj], str]:
     """Return the pods by which a workload has grown, and how to say so."""
     if subject.kind == "CronJob":
         runs = by_controller if len(by_controller) >= MANY else []

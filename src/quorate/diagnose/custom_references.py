@@ -4,10 +4,12 @@ import re
 from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import find_custom, kinds_of_custom_resources
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Patch
 from quorate.model.operator_status import complaints, is_custom
 
 TITLE = "An object asks for something that is not there as it is written"
@@ -54,12 +56,8 @@ def _other_scope(case: Case, cause: str) -> Finding | None:
         sentence = f"{case.label} asks for {kind} {name} of its namespace, and there is only {label}"
         commands = []
         if field.startswith("spec."):
-            patch = f'{{"spec":{{"{field[5:]}":{{"kind":"Cluster{kind}"}}}}}}'
-            group = str(case.obj["apiVersion"]).partition("/")[0]
-            commands.append(
-                f"kubectl patch {case.kind.lower()}.{group} {case.name} -n {case.namespace} --type=merge -p '{patch}'"
-            )
-        advice = Advice(f"Write {right}", tuple(commands))
+            commands.append(Patch(case.ref, {"spec": {field[5:]: {"kind": f"Cluster{kind}"}}}))
+        advice = Fix(f"Write {right}", tuple(commands))
         return assessment.finding(cause, TITLE, sentence, objects=[case.label, label], advice=advice)
     return None
 
@@ -72,9 +70,7 @@ def _other_name(case: Case, cause: str, field: str, kind: str, name: str) -> Fin
         return None
     assessment = Assessment().supports(0.85, f"{field} means {kind} {name}", f"{case.label} {field}")
     sentence = f"{case.label} asks for {kind} {name}, which does not exist; there is {', '.join(present[:3])}"
-    advice = Advice(
-        f"Correct the name in {field}, or create {kind} {name}", (f"kubectl get {resources[0]} -n {case.namespace}",)
-    )
+    advice = Fix(f"Correct the name in {field}, or create {kind} {name}", (get(resources[0], n=case.namespace),))
     return assessment.finding(
         cause, "A custom resource refers to one that does not exist", sentence, objects=[case.label], advice=advice
     )
@@ -93,6 +89,6 @@ def _own_pod(case: Case, cause: str) -> Finding | None:
                 place = f"{key} of its trigger {trigger.get('type')}"
                 assessment = Assessment().supports(0.88, f"{place} is {value}", f"{case.label} spec.triggers")
                 sentence = f"{case.label} cannot measure the load: {place} is {value}, which is the pod of KEDA itself"
-                advice = Advice(f"Give it the address of the server in the cluster: {right}", ("kubectl get svc -A",))
+                advice = Fix(f"Give it the address of the server in the cluster: {right}", (get("svc", A=True),))
                 return assessment.finding(cause, TITLE, sentence, objects=[case.label], advice=advice)
     return None

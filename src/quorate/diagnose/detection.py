@@ -5,14 +5,16 @@ from dataclasses import replace
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import explanations, load
-from quorate.diagnose.commands import changes_template, followable
-from quorate.diagnose.finding import Finding, Subject
+from quorate.diagnose.commands import followable
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.kind_names import built_in_resource, find_custom
 from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_order, rank_findings
 from quorate.diagnose.source_advice import advise_at_source
+from quorate.diagnose.steps import corrects_template
 from quorate.diagnose.update_order import with_broken_first
 from quorate.diagnose.workload import KINDS, Obj
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 
 MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
 """Errors that malformed objects (a dump edited by hand) raise in a cause."""
@@ -28,7 +30,7 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Finding
     """
     found, unexamined = _detect(case)
     uid = case.obj["metadata"]["uid"]
-    problems: dict[Subject, Finding] = {}
+    problems: dict[ObjectRef, Finding] = {}
     for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
         problem = _problem_at(case.evidence, subject, (*callers, uid))
         if problem is not None:
@@ -53,14 +55,14 @@ def culprits_of(case: Case) -> Iterator[Case]:
             yield Case(case.evidence, obj)
 
 
-def _object(evidence: Evidence, subject: Subject) -> Obj | None:
+def _object(evidence: Evidence, subject: ObjectRef) -> Obj | None:
     resource = KINDS.get(subject.kind) or built_in_resource(subject.kind)
     if resource:
         return evidence.get(resource, subject.namespace, subject.name)
     return find_custom(evidence, subject.kind, subject.namespace, subject.name)
 
 
-def _without_unproven_blame(found: Iterable[Finding], problems: dict[Subject, Finding]) -> list[Finding]:
+def _without_unproven_blame(found: Iterable[Finding], problems: dict[ObjectRef, Finding]) -> list[Finding]:
     """Return the problems of other objects, no more certain than that they are to blame here."""
     certainty = {s: max((f.confidence for f in found if f.caused_by == s), default=0.0) for s in problems}
     out = {
@@ -71,7 +73,7 @@ def _without_unproven_blame(found: Iterable[Finding], problems: dict[Subject, Fi
     return list(out.values())
 
 
-def _problem_at(evidence: Evidence, subject: Subject, callers: tuple[str, ...]) -> Finding | None:
+def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]) -> Finding | None:
     """Return the main problem of another object, or what causes it in turn; None if none is found."""
     obj = _object(evidence, subject)
     if obj is None or obj["metadata"]["uid"] in callers or len(callers) > MAX_DEPTH:
@@ -110,5 +112,5 @@ def _advised(case: Case, finding: Finding) -> Finding:
     """Return the finding with advice that can be followed as it stands."""
     advice = followable(case, finding.advice)
     finding = advise_at_source(case, replace(finding, advice=advice))
-    is_update = any(changes_template(case, command) for command in advice.commands)
+    is_update = any(corrects_template(case, command) for command in advice.steps)
     return replace(finding, advice=with_broken_first(case, finding.advice)) if is_update else finding

@@ -7,6 +7,7 @@ from quorate.diagnose.workload import Revision, made_from, pods_of, revisions_of
 from quorate.kube.owners import hash_label
 from quorate.kube.pod import condition, is_finished
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
@@ -34,6 +35,14 @@ class DiagnosedObject:
     def resource(self) -> str:
         """The name for kubectl: "statefulset/web"."""
         return f"{self.kind.lower()}/{self.name}"
+
+    @cached_property
+    def ref(self) -> ObjectRef:
+        return ObjectRef.of(self.obj)
+
+    def ref_to(self, kind: str, name: str) -> ObjectRef:
+        """Return the reference to another object of its namespace."""
+        return ObjectRef(kind, self.namespace, name)
 
     @property
     def is_asked_for(self) -> bool:

@@ -4,11 +4,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
-from quorate.diagnose.finding import BlastRadius, Finding, Subject
+from quorate.diagnose.finding import BlastRadius, Finding
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.symptoms import Symptom
 from quorate.diagnose.timeline import TimelineEntry
 from quorate.kube.clock import Instant
+from quorate.model.command import Command
+from quorate.model.fix import ObjectRef
 from quorate.model.unseen import readable
 
 Verdict = Literal["healthy", "progressing", "problem", "unknown"]
@@ -37,7 +39,7 @@ class Diagnosis:
     unexamined: tuple[str, ...] = ()
     """Causes that could not be checked because an object is malformed, each with the error."""
     remarks: tuple[str, ...] = field(default=())
-    next_steps: tuple[str, ...] = ()
+    next_steps: tuple[Command, ...] = ()
     """Commands that would tell more, if no cause was found."""
 
     @property
@@ -50,7 +52,7 @@ class Diagnosis:
         return next((f for f in self.findings if f.severity == "problem"), None)
 
     @property
-    def caused_by(self) -> Subject | None:
+    def caused_by(self) -> ObjectRef | None:
         """The other object at which its main cause lies; None if it lies here."""
         return self.first.caused_by if self.first is not None else None
 

@@ -2,10 +2,11 @@
 
 from dataclasses import dataclass
 
-from quorate.diagnose.finding import Subject
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.selectors import of_labels
+from quorate.model.command import logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Delete, ObjectRef, Patch, Step, scale, set_annotations
 
 EFFECTS = {
     "StressChaos": "burns CPU or memory",
@@ -32,14 +33,14 @@ class Experiment:
     command  the command that ends it, where that depends on more than the subject
     """
 
-    subject: Subject
+    subject: ObjectRef
     effect: str
     since: Instant | None
     pods: frozenset[str] = frozenset()
     labels: tuple[tuple[str, str], ...] = ()
     namespaces: tuple[str, ...] = ()
     nodes: frozenset[str] = frozenset()
-    command: str = ""
+    command: Step | None = None
 
     def disturbs(self, pod: Obj) -> bool:
         meta = pod["metadata"]
@@ -51,23 +52,22 @@ class Experiment:
         )
 
     @property
-    def end(self) -> tuple[str, str]:
-        """Return what ends it, and the command."""
-        subject, kind = self.subject, self.subject.kind.lower()
-        at = f"{subject.name} -n {subject.namespace}" if subject.namespace else subject.name
+    def end(self) -> tuple[str, Step]:
+        """Return what ends it, in words and as a step."""
+        subject = self.subject
         if subject.kind == "ChaosEngine":
-            patch = '{"spec":{"engineState":"stop"}}'
-            return "end it", f"kubectl patch {kind} {at} --type=merge -p '{patch}'"
+            return "end it", Patch(subject, {"spec": {"engineState": "stop"}})
         if subject.kind in ("Deployment", "StatefulSet"):
-            return "stop its tool", f"kubectl scale {kind} {at} --replicas=0"
+            return "stop its tool", scale(subject, 0)
         if subject.kind == "DaemonSet":
-            return "halt it in its tool", f"kubectl logs {kind}/{at} --tail=50"
-        if subject.kind == "VirtualService":
-            return "remove fault from its routes", self.command
-        if subject.kind == "ConfigMap":
-            return "set the flag to off", self.command
+            return "halt it in its tool", logs(subject.argument, subject.namespace)
+        if self.command is not None:
+            return (
+                "set the flag to off" if subject.kind == "ConfigMap" else "remove fault from its routes",
+                self.command,
+            )
         if subject.kind.startswith("Pod") and subject.kind != "PodChaos":
-            return "replace the pod", f"kubectl delete pod {at}"
+            return "replace the pod", Delete(ObjectRef("Pod", subject.namespace, subject.name))
         if subject.kind.endswith("Chaos") or subject.kind in ("Schedule", "Workflow"):
-            return "end it", f"kubectl annotate {kind} {at} experiment.chaos-mesh.org/pause=true"
-        return "end it", f"kubectl delete {kind} {at}"
+            return "end it", set_annotations(subject, {"experiment.chaos-mesh.org/pause": "true"})
+        return "end it", Delete(subject)

@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 from quorate.diagnose.chaos_objects import GROUPS, experiment_in
 from quorate.diagnose.experiment import EFFECTS, LATELY, Experiment
 from quorate.diagnose.fault_flags import flags_of_faults
-from quorate.diagnose.finding import Subject, subject_of
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.workload import workload_of
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 from quorate.model.logs.lines import parse_lines
 from quorate.software.configuration import image_name
 
@@ -55,7 +55,7 @@ def _of_tools(evidence: Evidence) -> Iterator[Experiment]:
             if victims:
                 text, _ = list(victims.values())[-1]
                 since = min((at for _, at in victims.values() if at is not None), default=None)
-                yield Experiment(subject_of(workload_of(evidence, tool)), text, since, frozenset(victims))
+                yield Experiment(ObjectRef.of(workload_of(evidence, tool)), text, since, frozenset(victims))
 
 
 def _victims(evidence: Evidence, lines: Sequence[str]) -> dict[str, tuple[str, Instant | None]]:
@@ -90,11 +90,11 @@ def _pods_in(evidence: Evidence, text: str) -> list[str]:
 
 def _of_events(evidence: Evidence) -> Iterator[Experiment]:
     """Yield the experiments whose controller has reported that it disturbs pods, and not yet that it has ended that."""
-    last: dict[tuple[Subject, str], tuple[str, Instant]] = {}
+    last: dict[tuple[ObjectRef, str], tuple[str, Instant]] = {}
     events = [*evidence.events_in(None, "Applied"), *evidence.events_in(None, "Recovered")]
     for event in sorted(events, key=lambda e: (e.namespace, e.last)):
         if event.kind.endswith("Chaos") and (match := _APPLIED.search(event.message)):
-            last[Subject(event.kind, event.namespace, event.name), match[2]] = match[1], event.last
+            last[ObjectRef(event.kind, event.namespace, event.name), match[2]] = match[1], event.last
     for subject in dict.fromkeys(s for s, _ in last):
         applied = {pod: at for (s, pod), (what, at) in last.items() if s == subject and what == "apply"}
         limit = LATELY if subject.kind == "PodChaos" else HOUR

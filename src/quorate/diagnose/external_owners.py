@@ -6,7 +6,9 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry, spec_writes
 from quorate.kube.owners import WORKLOADS, controller_of
+from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 
 Obj = dict[str, Any]
 
@@ -39,24 +41,29 @@ HELM_RELEASE, HELM_NAMESPACE = "meta.helm.sh/release-name", "meta.helm.sh/releas
 class Owner:
     """An operator or GitOps tool. `name` is "Argo CD" or "Kafka/prod (an operator)"; `manager` is "" if not known.
 
-    label      the custom resource from which an operator makes the object; "" for others
-    resource   its name for kubectl: "kafka.kafka.strimzi.io/prod"; "" if it is not in the cluster
-    namespace  that of the custom resource
+    `ref` is the custom resource from which an operator makes the object; None for others.
     """
 
     name: str
     manager: str
     where: str
     gitops: bool
-    label: str = ""
-    resource: str = ""
-    namespace: str = ""
+    ref: ObjectRef | None = None
 
     @property
-    def edit(self) -> str:
-        """The command that changes the custom resource; "" if there is none."""
-        where = f" -n {self.namespace}" if self.namespace else ""
-        return f"kubectl edit {self.resource}{where}" if self.resource else ""
+    def label(self) -> str:
+        """That of the custom resource; "" if there is none."""
+        return self.ref.label if self.ref is not None else ""
+
+    @property
+    def resource(self) -> str:
+        """The name of the custom resource for kubectl; "" if there is none."""
+        return self.ref.argument if self.ref is not None else ""
+
+    @property
+    def edit(self) -> Command | None:
+        """The command that changes the custom resource; None if there is none."""
+        return kubectl("edit", self.ref.argument, n=self.ref.namespace) if self.ref is not None else None
 
 
 def owner_of(case: Case) -> Owner | None:
@@ -75,10 +82,9 @@ def owner_of_object(obj: Obj, evidence: Evidence | None = None) -> Owner | None:
             (w.manager for w in managed_fields_of if not is_person(w) and w.manager not in SYSTEM_MANAGERS), ""
         )
         ref = _first(ref, obj, evidence)
-        source, group = f"{ref['kind']}/{ref.get('name')}", str(ref.get("apiVersion") or "").rpartition("/")[0]
-        resource = f"{ref['kind'].lower()}{f'.{group}' if group else ''}/{ref.get('name')}"
-        where, namespace = f"{label} metadata.ownerReferences", obj["metadata"].get("namespace") or ""
-        return Owner(f"{source} (an operator)", manager, where, False, source, resource, namespace)
+        meta = {"name": ref.get("name"), "namespace": obj["metadata"].get("namespace")}
+        source = ObjectRef.of({**ref, "metadata": meta})
+        return Owner(f"{source.label} (an operator)", manager, f"{label} metadata.ownerReferences", False, source)
     for write in managed_fields_of:
         for manager, tool in GITOPS.items():
             if write.manager == manager:

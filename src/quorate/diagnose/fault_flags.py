@@ -11,11 +11,13 @@ from typing import Any
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.correction import patch_config_map
 from quorate.diagnose.experiment import Experiment
-from quorate.diagnose.finding import subject_of
+from quorate.diagnose.steps import edit_by_hand
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import command, get, kubectl
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Manual, ObjectRef, Step
 
 FAULT = lazy_regex(
     r"^(?:fail|fails|failure|failures|leak|unreachable|unavailable|flood|floods|overload|overloads|crash|crashes|chaos|fault|faults|slow|delay|latency|"
@@ -80,16 +82,22 @@ def _faults(evidence: Evidence, config_map: Obj, text: str) -> Iterator[Experime
             off = next(
                 (v for v, setting in (flag.get("variants") or {}).items() if v.lower() in OFF or not setting), "off"
             )
-            yield Experiment(subject_of(config_map), effect, None, ids, command=_turn_off(config_map, text, name, off))
+            yield Experiment(
+                ObjectRef.of(config_map), effect, None, ids, command=_turn_off(config_map, text, name, off)
+            )
 
 
-def _turn_off(config_map: Obj, text: str, name: str, off: str) -> str:
+def _turn_off(config_map: Obj, text: str, name: str, off: str) -> Step:
     """Return the command that gives a flag another variant: it changes the first defaultVariant below the name."""
     namespace, holder = config_map["metadata"].get("namespace", ""), config_map["metadata"]["name"]
     if not re.search(rf'"{re.escape(name)}".*"defaultVariant"', text):  # on lines of their own
+        ref = ObjectRef.of(config_map)
+        if not re.fullmatch(r"[\w.-]+", name + off):  # sed would read more than a name
+            return edit_by_hand(ref)
         script = rf"""/"{name}"/,/"defaultVariant"/s/\("defaultVariant": *\)"[^"]*"/\1"{off}"/"""
-        get = f"kubectl get configmap/{holder} -n {namespace} -o yaml"
-        return f"{get} | sed '{script}' | kubectl replace -f -"
+        return Manual(
+            get(ref.argument, n=namespace, o="yaml") | command("sed", script) | kubectl("replace", f="-"), ref
+        )
     key = next(k for k, v in config_map["data"].items() if v == text)
     flags = json.loads(text)
     flags["flags"][name]["defaultVariant"] = off

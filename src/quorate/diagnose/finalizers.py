@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.components import Component, find_component, words_of
-from quorate.diagnose.finding import Subject
 from quorate.kube.pod import condition
+from quorate.model.command import get, logs
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef, Step, scale
 
 Obj = dict[str, Any]
 
@@ -39,7 +40,7 @@ class Keeper:
     controller: Component | None = None
 
     @property
-    def down(self) -> Subject | None:
+    def down(self) -> ObjectRef | None:
         """Its controller if that does not run."""
         return self.controller.subject if self.controller is not None and self.controller.is_down else None
 
@@ -59,7 +60,7 @@ def keeper_of(evidence: Evidence, finalizer: str) -> Keeper:
     return Keeper("its controller is not among what was read")
 
 
-def advice_for(finalizer: str, keeper: Keeper) -> tuple[str, tuple[str, ...]]:
+def advice_for(finalizer: str, keeper: Keeper) -> tuple[str, tuple[Step, ...]]:
     """Return what to do, and the commands that show the controller."""
     if finalizer in BUILT_IN:
         return keeper.text, ()
@@ -67,16 +68,13 @@ def advice_for(finalizer: str, keeper: Keeper) -> tuple[str, tuple[str, ...]]:
         return (
             f"Find the controller behind {finalizer}, and bring it back: it cleans up, and then removes the finalizer. Only if it is gone for "
             "good, whoever knows what the finalizer guards may clean that up by hand and take it out",
-            ("kubectl get deployments,statefulsets -A",),
+            (get("deployments,statefulsets", A=True),),
         )
     at = keeper.controller.subject
-    target = f"{at.kind.lower()}/{at.name} -n {at.namespace}"
     if keeper.controller.desired == 0:
-        return f"Start {at.label} again: it cleans up, and removes the finalizer", (
-            f"kubectl scale {target} --replicas=1",
-        )
+        return f"Start {at.label} again: it cleans up, and removes the finalizer", (scale(at, 1),)
     do = "Get it to run" if keeper.down else "See in its log why it does not: its clean-up may fail"
-    return f"{at.label} has to remove {finalizer}. {do}", (f"kubectl logs {target} --tail=100",)
+    return f"{at.label} has to remove {finalizer}. {do}", (logs(at.argument, at.namespace, tail=100),)
 
 
 def remaining_resources(namespace: Obj) -> list[str]:

@@ -1,13 +1,16 @@
 """Findings: possible causes with the evidence for and against them, and their confidence."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
-from typing import Any, Literal
-
+from dataclasses import dataclass
+from dataclasses import field
+from dataclasses import replace
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
 from quorate.model.replication import quorum_word
 from quorate.model.unseen import readable
+from typing import Literal
 
 Severity = Literal["problem", "notice", "progress"]
 """problem: something is wrong; notice: nothing is wrong yet; progress: nothing is wrong, a change is in progress."""
@@ -21,29 +24,6 @@ class EvidenceItem:
     weight: float
     where: str = ""
     at: Instant | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class RemedyRef:
-    """A remedy that `--fix` can run: the id of a file in remedies/, its target ("Pod/web-0") and its parameters.
-
-    `to_set`: what a person has to give with --set, as it is proposed ("memory=1Gi"); None if the remedy would be refused as things are.
-    """
-
-    remedy: str
-    target: str
-    parameters: tuple[tuple[str, Any], ...] = ()
-    to_set: tuple[str, ...] | None = ()
-
-
-@dataclass(frozen=True, slots=True)
-class Advice:
-    """What to do: a summary, commands to type, the risk, and the remedies that `--fix` can run."""
-
-    summary: str
-    commands: tuple[str, ...] = ()
-    risk: str = ""
-    remedies: tuple[RemedyRef, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,23 +64,6 @@ class BlastRadius:
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
-    """An object that can be diagnosed. `namespace` is "" for a cluster-scoped one."""
-
-    kind: str
-    namespace: str
-    name: str
-
-    @property
-    def label(self) -> str:
-        return f"{self.kind}/{self.name}"
-
-
-def subject_of(obj: dict[str, Any]) -> Subject:
-    return Subject(obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"])
-
-
-@dataclass(frozen=True, slots=True)
 class Finding:
     """A possible cause. `cause` is the id of its file in causes/.
 
@@ -118,12 +81,12 @@ class Finding:
     objects: tuple[str, ...] = ()
     since: Instant | None = None
     severity: Severity = "problem"
-    advice: Advice = field(default=Advice(""))
+    advice: Fix = field(default=Fix(""))
     blast_radius: BlastRadius | None = None
     explained_by: str = ""
     """The id of another finding that explains this one; "" if there is none."""
-    caused_by: Subject | None = None
-    suspect: Subject | None = None
+    caused_by: ObjectRef | None = None
+    suspect: ObjectRef | None = None
     """Another object that may be the cause. If it has a problem, that comes first; if not, this finding stands alone."""
 
     waits_for: tuple[str, ...] = ()
@@ -196,9 +159,9 @@ class Assessment:
         objects: Sequence[str] = (),
         since: Instant | None = None,
         severity: Severity = "problem",
-        advice: Advice | None = None,
-        caused_by: Subject | None = None,
-        suspect: Subject | None = None,
+        advice: Fix | None = None,
+        caused_by: ObjectRef | None = None,
+        suspect: ObjectRef | None = None,
         waits_for: Sequence[str] = (),
     ) -> Finding | None:
         """Return the finding; None without supporting evidence."""
@@ -216,7 +179,7 @@ class Assessment:
             objects=tuple(dict.fromkeys(objects)),
             since=since if since is not None else min(times, default=None),
             severity=severity,
-            advice=replace(advice, summary=readable(advice.summary)) if advice is not None else Advice(""),
+            advice=replace(advice, title=readable(advice.title)) if advice is not None else Fix(""),
             caused_by=caused_by,
             suspect=suspect,
             waits_for=tuple(waits_for),

@@ -1,17 +1,16 @@
 """Passwords that a client takes from the Secret of another server than the one that it calls."""
 
 import json
-import shlex
 from collections.abc import Mapping
 from dataclasses import dataclass
 
 from quorate.diagnose.called_server import label_of, runs
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, patch_pod_spec
 
 Credentials = Mapping[tuple[str, str], str]
 """(Secret, key) -> variable."""
@@ -52,18 +51,15 @@ def foreign_password(
     return None
 
 
-def take_the_right_one(case: Case, container: str, found: ForeignPassword) -> Advice:
+def take_the_right_one(case: Case, container: str, found: ForeignPassword) -> Fix:
     """Advise to refer to the Secret of the server that is called."""
     summary = (
         f"Take {found.variable} from Secret {found.right}, key {found.key}. Change neither Secret: others use them"
     )
     if case.kind not in REVISION_RESOURCES:
-        return Advice(summary)
+        return Fix(summary)
     reference = {"secretKeyRef": {"name": found.right, "key": found.key}}
     env = [{"name": found.variable, "valueFrom": reference}]
-    patch = json.dumps({"spec": {"template": {"spec": {"containers": [{"name": container, "env": env}]}}}})
-    return Advice(
-        summary,
-        (f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(patch)}",),
-        "its pods are replaced",
+    return Fix(
+        summary, (patch_pod_spec(case.ref, containers=[{"name": container, "env": env}]),), "its pods are replaced"
     )

@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.commands import patch_command
-from quorate.diagnose.finding import Advice
 from quorate.kube.quantity import parse
+from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Fix, ObjectRef, Patch
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,16 +25,16 @@ class FullQuota:
     def text(self) -> str:
         return f"quota {self.quota['metadata']['name']} has no room for it: {self.limit} is {self.hard}, and {self.used} are used"
 
-    def before(self, advice: Advice) -> Advice:
+    def before(self, advice: Fix) -> Fix:
         """Return the advice to create the object, with the step that makes room for it."""
-        meta, more = self.quota["metadata"], str(int(self.used) + 1) if self.used.isdecimal() else "<value>"
-        command = patch_command(
-            f"resourcequota/{meta['name']}", meta["namespace"], {"spec": {"hard": {self.limit: more}}}
+        meta, more = self.quota["metadata"], str(int(self.used) + 1) if self.used.isdecimal() else VALUE
+        command = Patch(
+            ObjectRef("ResourceQuota", meta["namespace"], meta["name"]), {"spec": {"hard": {self.limit: more}}}
         )
         return replace(
             advice,
-            summary=f"Raise {self.limit} in quota {meta['name']}, or ask its owner to. {advice.summary}",
-            commands=(command, *advice.commands),
+            title=f"Raise {self.limit} in quota {meta['name']}, or ask its owner to. {advice.title}",
+            steps=(command, *advice.steps),
         )
 
 

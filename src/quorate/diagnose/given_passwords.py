@@ -3,6 +3,7 @@
 No password is ever printed: commands read it from where it is right.
 """
 
+import json
 import re
 from dataclasses import dataclass
 from typing import Any
@@ -12,11 +13,12 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.missing import is_slip
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Advice
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, Manual, ObjectRef, restart
 
 Obj = dict[str, Any]
 
@@ -66,29 +68,28 @@ def _is_password(setting: Setting) -> bool:
     return bool(setting.value) and bool(_WORDS & {*words[-1:]}) and not _ASIDE & {*words}
 
 
-def write_password(case: Case, server: Obj, wrong: GivenPassword, right: GivenPassword) -> Advice:
+def write_password(case: Case, server: Obj, wrong: GivenPassword, right: GivenPassword) -> Fix:
     """Advise to write the password of the server into the setting of its clients, and to restart these."""
     setting, source, namespace = wrong.setting, right.setting, case.namespace
     clients = [
-        f"{w['kind'].lower()}/{w['metadata']['name']}"
+        ObjectRef.of(w)
         for w in workloads(case.evidence, namespace)
         if w["kind"] in _RESTARTED and w is not server and setting in settings_of(case.evidence, w)
     ]
     summary = f"Write the password in {right.place} into {wrong.place}, too, then restart what logs in with it"
     own = setting.holder == f"ConfigMap/{(name := setting.holder.partition('/')[2])}" and setting.key == setting.place
-    if not own or not source.holder.startswith("ConfigMap/") or re.search(r"""['"\\\n]""", setting.value):
-        return Advice(summary)
-    jsonpath = "{.data." + source.place.replace(".", r"\.") + "}"
-    read = f"""'"$(kubectl get configmap {source.holder.partition("/")[2]} -n {namespace} -o jsonpath='{jsonpath}')"'"""
+    if not own or not source.holder.startswith("ConfigMap/") or re.search(r"""['"\\\n{}]""", setting.value):
+        return Fix(summary)
+    # The password goes from one command to the other, so that it is not printed.
+    read = f"{{{{index .data {json.dumps(source.place)}}}}}"
     url = _URL.search(setting.value) if wrong.in_url else None
     value = f"{setting.value[: url.start('password')]}{read}{setting.value[url.end('password') :]}" if url else read
-    patch = f"""'{{"data":{{"{setting.place}":"{value}"}}}}'"""
-    return Advice(
+    template = f'go-template={{"data":{{{json.dumps(setting.place)}:"{value}"}}}}'
+    patch = get("configmap", source.holder.partition("/")[2], n=namespace, o=template)
+    write = kubectl("patch", "configmap", name, n=namespace, patch_file="/dev/stdin")
+    return Fix(
         summary,
-        (
-            f"kubectl patch configmap {name} -n {namespace} -p {patch}",
-            *((f"kubectl rollout restart {' '.join(clients)} -n {namespace}",) if clients else ()),
-        ),
+        (Manual(patch | write, case.ref_to("ConfigMap", name)), *map(restart, clients)),
         f"{server['kind']}/{server['metadata']['name']} needs no restart"
         + ("; in a URL, @ : and / of a password are written as %40 %3A and %2F" if url else ""),
     )

@@ -5,9 +5,11 @@ The kernel lets a program map them, and the limit of 0 that the kubelet sets str
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, log_command
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.model.command import describe
+from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of
 
 EXIT_OF_SIGBUS = 135
@@ -34,10 +36,10 @@ def denied_huge_pages(case: Case, crash: Crash, cause: str) -> Finding | None:
     text = f"{pod.node} has {offered[sizes[0]]} of {sizes[0]}, and container {pod.container} requests none"
     assessment = assess(case, crash, 0.88).supports(0.6, text, f"Node/{pod.node} status.allocatable")
     sentence = f"{names(crash.pods)} {verb(crash.pods, 'crashes')} with a bus error, as a program does that takes huge pages without a limit for them: {text}"
-    advice = Advice(
+    advice = Fix(
         "Let the program do without huge pages (PostgreSQL: huge_pages = off, for the first start in postgresql.conf.sample of the image). "
         f"Or give container {pod.container} a limit of {sizes[0]} that holds its shared memory, and a request of memory beside it",
-        (log_command(case, pod), f"kubectl describe node {pod.node}"),
+        (log_command(case, pod), describe("node", pod.node)),
     )
     title = "It may not use the huge pages of its node"
     return assessment.finding(cause, title, sentence, objects=[p.label for p in crash.pods], advice=advice)

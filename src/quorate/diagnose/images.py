@@ -12,6 +12,7 @@ from quorate.diagnose.finding import Assessment
 from quorate.kube.images import full_name, repository
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
+from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.pod_state import PodState
 
 PullError = Literal[
@@ -200,14 +201,16 @@ def _running_images(case: Case) -> Iterator[str]:
             yield from (str(c["image"]) for c in pod["spec"].get("containers") or () if c.get("image"))
 
 
-def login_command(pull: FailingPull, secret: str, namespace: str) -> str:
+def login_command(pull: FailingPull, secret: str, namespace: str) -> Command:
     """Return the command that creates a pull secret. Only a person knows the login."""
     registry = full_name(pull.image).partition("/")[0]
     server = "https://index.docker.io/v1/" if registry == "docker.io" else registry
-    return (
-        f"kubectl create secret docker-registry {secret} -n {namespace} --docker-server={server} "
-        "--docker-username=<user> --docker-password=<password>"
-    )
+    login = {
+        "docker_server": server,
+        "docker_username": placeholder("user"),
+        "docker_password": placeholder("password"),
+    }
+    return kubectl("create", "secret", "docker-registry", secret, n=namespace, **login)
 
 
 def assess(pull: FailingPull, weight: float) -> Assessment:

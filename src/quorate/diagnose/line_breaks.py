@@ -3,8 +3,9 @@
 from collections.abc import Iterable
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, get
+from quorate.model.fix import Fix
 from quorate.model.unseen import LINE_BREAK
 
 _PASSWORD = lazy_regex(r"(?i)pass|pwd|\bpw\b|token|secret|api_?key")
@@ -24,10 +25,15 @@ def password_with_line_break(case: Case, taken: Iterable[tuple[str, str]]) -> tu
     return None
 
 
-def write_without_line_break(case: Case, secret: str, key: str) -> Advice:
+def write_without_line_break(case: Case, secret: str, key: str) -> Fix:
     jsonpath = "{.data." + key.replace(".", r"\.") + "}"
-    return Advice(
+    return Fix(
         "Encode the value again without a line break (printf %s instead of echo), or write it under stringData. A database that was set up with the old "
         "value keeps it as its password: give the user the new one there, too (ALTER USER)",
-        (f"kubectl get secret {secret} -n {case.namespace} -o jsonpath='{jsonpath}' | base64 -d | tail -c 1 | od -c",),
+        (
+            get("secret", secret, n=case.namespace, o=f"jsonpath={jsonpath}")
+            | Command(("base64", "-d"))
+            | Command(("tail", "-c", "1"))
+            | Command(("od", "-c")),
+        ),
     )

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from quorate.model.command import Command
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import HARMLESS, message_in, phrases_for
@@ -91,7 +92,7 @@ class Meaning:
     line: str
     advice: str
     is_exact: bool = False
-    commands: tuple[str, ...] = ()
+    commands: tuple[Command, ...] = ()
     risk: str = ""
     kind: str = ""
 
@@ -115,6 +116,6 @@ def meaning_of(evidence: Evidence, message: str) -> Meaning | None:
     phrase, names = found.phrase, found.names
     advice = phrase.with_names(phrase.advice, names)
     advice = advice or ADVICE.get(found.kind, "") or OF_PROBES.get(found.kind, "")
-    commands = (phrase.command_with(names),) if phrase.command else ()
+    commands = (Command.from_template(phrase.command).filled(names),) if phrase.command else ()
     text, risk = found.text.removeprefix("Output: "), phrase.with_names(phrase.risk, names)
     return Meaning(found.meaning, text, advice, bool(phrase.meaning), commands, risk, found.kind)

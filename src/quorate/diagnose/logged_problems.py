@@ -8,7 +8,7 @@ from quorate.diagnose.components import network_down_on
 from quorate.diagnose.connections.calls import configured_calls
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.crashes import describe_exit
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.hidden_files import mount_at
 from quorate.diagnose.recovered import server_came_back
 from quorate.diagnose.server_software import is_named_after, runs_one_of
@@ -21,7 +21,9 @@ from quorate.diagnose.side_issues import (
 )
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, describe, logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Step
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers
 from quorate.model.unseen import UNNAMED_CONTAINER
@@ -295,14 +297,14 @@ def assess(case: Case, problem: LoggedProblem) -> Assessment:
     return out
 
 
-def advice_of(problem: LoggedProblem, summary: str, *commands: str, risk: str = "") -> Advice:
+def advice_of(problem: LoggedProblem, summary: str, *commands: Step, risk: str = "") -> Fix:
     """Return the advice that the phrase has for exactly this message, or else this one."""
     phrase, names_ = problem.message.phrase, problem.message.names
     if phrase.advice:
         summary, risk = phrase.with_names(phrase.advice, names_), phrase.with_names(phrase.risk, names_) or risk
     if phrase.command:
-        commands = (phrase.command_with(names_),)
-    return Advice(summary, commands, risk)
+        commands = (Command.from_template(phrase.command).filled(names_),)
+    return Fix(summary, commands, risk)
 
 
 def title_of(problem: LoggedProblem, title: str) -> str:
@@ -352,11 +354,10 @@ def assess_complaint(problem: LoggedProblem) -> Assessment:
     return Assessment().supports(READY, text, problem.where, message.since)
 
 
-def log_command(case: Case, problem: LoggedProblem) -> str:
+def log_command(case: Case, problem: LoggedProblem) -> Command:
     if problem.first.stage == "unseen":
-        return f"kubectl describe pod {problem.first.name} -n {case.namespace}"
-    previous = " --previous" if problem.first.stage == "crashing" else ""
-    return f"kubectl logs {problem.first.name} -n {case.namespace} -c {problem.container}{previous} --tail=50"
+        return describe("pod", problem.first.name, n=case.namespace)
+    return logs(problem.first.name, case.namespace, problem.container, previous=problem.first.stage == "crashing")
 
 
 def state_of_pods(problem: LoggedProblem) -> str:

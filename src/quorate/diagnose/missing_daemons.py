@@ -2,17 +2,17 @@
 
 import json
 import re
-import shlex
 from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.components import matches, pod_on, words_of
-from quorate.diagnose.finding import Advice
 from quorate.diagnose.scheduling import taint_text
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.taints import untolerated
+from quorate.model.command import describe
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, ObjectRef, patch_pod_spec, set_labels
 
 Obj = dict[str, Any]
 
@@ -29,7 +29,7 @@ class MissingDaemon:
     label: str
     reason: str
     where: str
-    advice: Advice
+    advice: Fix
 
     @property
     def text(self) -> str:
@@ -82,29 +82,26 @@ def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
         lacking = {k: v for k, v in (spec.get("nodeSelector") or {}).items() if labels.get(k) != v}
         wanted = ", ".join(f"{k}={v}" for k, v in lacking.items())
         keys = {k for k in lacking if "kubernetes.io/" not in k}
-        summary, command = f"Let {label} run on {name}, too, if it has a version for such nodes", ""
+        summary, command = f"Let {label} run on {name}, too, if it has a version for such nodes", None
         if lacking and keys == {*lacking} - {*labels}:
             summary = f"Give {name} the label {wanted}"
-            command = f"kubectl label node {name} {wanted.replace(', ', ' ')}"
+            command = set_labels(ObjectRef.of(node), lacking)
         elif lacking and keys == {*lacking}:
             # Another value of the label says what else the node is for.
             summary = f"Let {label} run on all nodes, whatever their {', '.join(lacking)}"
-            command = _patch(daemon_set, {"nodeSelector": dict.fromkeys(lacking)})
+            command = patch_pod_spec(ObjectRef.of(daemon_set), **{"nodeSelector": dict.fromkeys(lacking)})
         return MissingDaemon(
             label,
             f"runs only on nodes with {wanted or 'other labels'}, and {name} is none",
             f"{label} spec.template.spec.{'nodeSelector' if lacking else 'affinity'}",
-            Advice(f"{summary}; else keep the pods that need it away", (command,) if command else ()),
+            Fix(f"{summary}; else keep the pods that need it away", (command,) if command else ()),
         )
     if not taints:
         return MissingDaemon(
             label,
             f"has no pod on {name}, though it should",
             label,
-            Advice(
-                f"See why {label} has no pod there",
-                (f"kubectl describe daemonset {meta['name']} -n {meta['namespace']}",),
-            ),
+            Fix(f"See why {label} has no pod there", (describe("daemonset", meta["name"], n=meta["namespace"]),)),
         )
     names = ", ".join(map(taint_text, taints))
     more = [{"key": t["key"], "operator": "Exists", "effect": t["effect"]} for t in taints]
@@ -112,15 +109,9 @@ def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
         label,
         f"does not tolerate the taint {names} of {name}",
         f"{label} spec.template.spec.tolerations",
-        Advice(
+        Fix(
             f"Let {label} tolerate {names}: it then starts on {name}, and the waiting pods go on by themselves",
-            (_patch(daemon_set, {"tolerations": [*(spec.get("tolerations") or ()), *more]}),),
+            (patch_pod_spec(ObjectRef.of(daemon_set), **{"tolerations": [*(spec.get("tolerations") or ()), *more]}),),
             "keep the taint: it reserves the node for the pods that are meant for it",
         ),
     )
-
-
-def _patch(daemon_set: Obj, spec: Obj) -> str:
-    """Return the command that changes the pods of a DaemonSet."""
-    meta, change = daemon_set["metadata"], json.dumps({"spec": {"template": {"spec": spec}}})
-    return f"kubectl patch daemonset {meta['name']} -n {meta['namespace']} -p {shlex.quote(change)}"

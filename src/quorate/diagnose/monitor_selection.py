@@ -4,10 +4,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube.selectors import matches, of_labels, text
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, set_labels
 from quorate.model.unseen import is_from_text
 
 TITLE = "Prometheus does not measure what a monitor names"
@@ -37,11 +39,10 @@ def _not_taken(case: Case, cause: str) -> Finding | None:
     assessment = Assessment().supports(0.9, f"{field}: {wanted}", f"{server} spec.{field}")
     assessment.supports(0.4, f"its labels: {_shown(labels)}", f"{case.label} metadata.labels")
     sentence = f"No Prometheus takes {case.label}: {server} takes only those with {wanted}, and it has {_shown(labels)}"
-    missing = " ".join(f"{k}={v}" for k, v in (selectors[0].get("matchLabels") or {}).items() if labels.get(k) != v)
-    command = f"kubectl label {case.kind.lower()} {case.name} -n {case.namespace} {missing} --overwrite"
-    advice = Advice(
+    missing = {k: v for k, v in (selectors[0].get("matchLabels") or {}).items() if labels.get(k) != v}
+    advice = Fix(
         f"Give it the labels that {server} asks for, in the values of its chart if Helm made it. To have kube-prometheus-stack take every one, set {field}NilUsesHelmValues: false",
-        (command,) if missing else (),
+        (set_labels(case.ref, missing),) if missing else (),
     )
     return assessment.finding(cause, TITLE, sentence, objects=[case.label, server], advice=advice)
 
@@ -92,9 +93,9 @@ def _other_labels(case: Case, cause: str, service: Obj, wanted: str) -> Finding 
     assessment = Assessment().supports(0.88, f"it selects Services with {wanted}", f"{case.label} spec.selector")
     assessment.supports(0.4, f"its labels: {has}", f"{label} metadata.labels")
     sentence = f"{case.label} finds no Service: it selects those with {wanted}, and {label} has {has}"
-    advice = Advice(
+    advice = Fix(
         f"Give {label} itself these labels (metadata.labels, not spec.selector, which is about its pods), or select by the labels that it has",
-        (f"kubectl get service -n {service['metadata'].get('namespace', case.namespace)} --show-labels",),
+        (get("service", n=service["metadata"].get("namespace", case.namespace), show_labels=True),),
     )
     return assessment.finding(cause, TITLE, sentence, objects=[case.label, label], advice=advice)
 
@@ -107,9 +108,9 @@ def _other_port(case: Case, cause: str, service: Obj, port: str) -> Finding | No
     assessment.supports(0.4, f"it has {has}", f"{label} spec.ports")
     sentence = f"{case.label} asks for the port {port}, and {label} has {has}"
     right = f"Write port: {names[0]} in {case.label}" if len(names) == 1 else f"Name the port of {label} {port}"
-    advice = Advice(
+    advice = Fix(
         f"{right}: a monitor knows ports by the name that the Service gives them, not by number",
-        (f"kubectl get service {service['metadata']['name']} -n {case.namespace} -o jsonpath='{{.spec.ports}}'",),
+        (get("service", service["metadata"]["name"], n=case.namespace, o="jsonpath={.spec.ports}"),),
     )
     return assessment.finding(cause, TITLE, sentence, objects=[case.label, label], advice=advice)
 

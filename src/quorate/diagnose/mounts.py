@@ -4,9 +4,10 @@ import re
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, get, grep, placeholder
 from quorate.model.events import Event
+from quorate.model.fix import Fix
 from quorate.model.pod_state import PodState
 
 MULTI_ATTACH = lazy_regex(
@@ -52,15 +53,15 @@ def unregistered_driver(message: str) -> str:
     return (found[1] or found[2]) if found is not None else ""
 
 
-def start_driver(node: str, driver: str) -> Advice:
+def start_driver(node: str, driver: str) -> Fix:
     """Return the advice for a driver that does not run on a node."""
     on = node or "the node"
-    return Advice(
+    return Fix(
         f"Let the node plugin of {driver} run on {on}: its DaemonSet must tolerate the taints of the node and fit on it",
         (
-            f"kubectl get csinode {node or '<node>'} -o yaml",
-            "kubectl get daemonsets -A | grep -i csi",
-            f"kubectl describe node {node}",
+            get("csinode", node or placeholder("node"), o="yaml"),
+            get("daemonsets", A=True) | grep("csi", i=True),
+            describe("node", node),
         ),
     )
 

@@ -2,29 +2,30 @@
 
 from quorate.diagnose.case import Case
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import Command, describe, get, logs
 
 MAX_STEPS = 3
 
 
-def next_steps(case: Case) -> tuple[str, ...]:
+def next_steps(case: Case) -> tuple[Command, ...]:
     """Return the commands that tell most about a case whose symptoms have no known cause, the most telling first."""
-    scope = f" -n {case.namespace}" if case.namespace else ""
+
     pods = [p for p in case.unhealthy_pods if p.stage != "terminating"] or case.unhealthy_pods
     steps = []
     if not case.pods_read:
-        steps.append(f"kubectl get pods{scope} -o wide")
+        steps.append(get("pods", n=case.namespace, o="wide"))
     for pod in pods[:1]:
         if pod.stage in ("crashing", "failed", "unready", "init") and pod.container:
-            previous = " --previous" if pod.restarts and pod.running_since is None and pod.stage != "failed" else ""
-            steps.append(f"kubectl logs {pod.name}{scope} -c {pod.container} --tail=50{previous}")
-        steps.append(f"kubectl describe pod {pod.name}{scope}")
+            previous = bool(pod.restarts) and pod.running_since is None and pod.stage != "failed"
+            steps.append(logs(pod.name, case.namespace, pod.container, previous=previous))
+        steps.append(describe("pod", pod.name, n=case.namespace))
     if case.ready and not pods and (case.kind in WORKLOADS or case.kind == "Pod"):
-        steps.append(f"kubectl logs {case.resource}{scope} --all-containers --tail=100")
-    steps += [f"kubectl describe pvc {c['metadata']['name']}{scope}" for c in case.pending_claims[:1]]
+        steps.append(logs(case.resource, case.namespace, all_containers=True, tail=100))
+    steps += [describe("pvc", c["metadata"]["name"], n=case.namespace) for c in case.pending_claims[:1]]
     if not case.evidence.was_read("events", case.namespace):
-        steps.append(f"kubectl get events{scope} --sort-by=.lastTimestamp")
+        steps.append(get("events", n=case.namespace, sort_by=".lastTimestamp"))
     if case.kind not in ("Pod", "PersistentVolumeClaim"):
-        steps.append(f"kubectl describe {case.resource}{scope}")
+        steps.append(describe(case.resource, n=case.namespace))
     return tuple(dict.fromkeys(steps))[:MAX_STEPS]
 
 

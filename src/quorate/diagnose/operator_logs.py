@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, logs
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import parse_lines
 
@@ -31,9 +32,9 @@ class OperatorError:
         return f"log of Pod/{self.pod['metadata']['name']} ({self.container})"
 
     @property
-    def command(self) -> str:
+    def command(self) -> Command:
         meta = self.pod["metadata"]
-        return f"kubectl logs {meta['name']} -n {meta.get('namespace', '')} -c {self.container} --tail=100"
+        return logs(meta["name"], meta.get("namespace", ""), self.container, tail=100)
 
 
 def operator_error(evidence: Evidence, obj: Obj) -> OperatorError | None:

@@ -1,15 +1,15 @@
 """Which field of a custom resource gave a workload the setting that a cause is about: operators pass such fields on."""
 
-import json
 import re
-import shlex
 from collections.abc import Iterator
 from functools import reduce
 from typing import Any, cast
 
-from quorate.diagnose.commands import PLACEHOLDER, VALUE, patch_command
+from quorate.diagnose.steps import is_complete
 from quorate.kube.owners import controller_of
+from quorate.model.command import VALUE, get
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef, Patch, Step
 
 Obj = dict[str, Any]
 
@@ -64,24 +64,20 @@ def field_above(evidence: Evidence, obj: Obj, cause: str) -> str:
     return places[0] if len(places) == 1 else ""
 
 
-def change_above(evidence: Evidence, obj: Obj, cause: str, resource: str, new: Any = None) -> str:
-    """Return the command that gives the field of the custom resource a value; it shows the resource if the field is not known.
+def change_above(evidence: Evidence, obj: Obj, cause: str, owner: ObjectRef, new: Any = None) -> Step:
+    """Return the patch that gives the field of the custom resource a value; it shows the resource if the field is not known.
 
     Of `new` as a mapping the field takes the keys, and keeps its others. None: only a person knows the value.
     """
-    above, field, namespace = (
-        custom_resource_above(evidence, obj),
-        field_above(evidence, obj, cause),
-        obj["metadata"].get("namespace", ""),
-    )
+    above, field = custom_resource_above(evidence, obj), field_above(evidence, obj, cause)
     if above is None or not field:
-        return f"kubectl get {resource}{f' -n {namespace}' if namespace else ''} -o yaml"
+        return get(owner.argument, n=owner.namespace, o="yaml")
     path = [int(p) if p.isdecimal() else p for p in re.split(r"[.\[\]]+", field) if p]
     present = reduce(lambda value, key: value[key], path, cast(Any, above))
     new = (
         _merged(present, new) if isinstance(present, dict) and isinstance(new, dict) else VALUE if new is None else new
     )
-    return patch_command(resource, namespace, [{"op": "replace", "path": f"/{'/'.join(map(str, path))}", "value": new}])
+    return Patch(owner, [{"op": "replace", "path": f"/{'/'.join(map(str, path))}", "value": new}], "json")
 
 
 def _merged(old: Obj, new: Obj) -> Obj:
@@ -91,24 +87,11 @@ def _merged(old: Obj, new: Obj) -> Obj:
     return {k: v for k, v in {**old, **both}.items() if v is not None}
 
 
-def value_in(command: str, cause: str) -> Any:
-    """Return the value that a command for the workload gives to what the cause is about; None if it has none."""
-    words = shlex.split(command)
-    if PLACEHOLDER.search(command):
+def value_in(step: Step | None, cause: str) -> Any:
+    """Return the value that a patch of the workload gives to what the cause is about; None if it has none."""
+    if not isinstance(step, Patch) or not isinstance(step.body, dict) or not is_complete(step):
         return None
-    if words[1:3] == ["set", "image"]:
-        return words[-1].partition("=")[2]
-    if words[1:3] == ["set", "resources"]:
-        given = (w.removeprefix("--").split("=", 1) for w in words if w.startswith(("--limits=", "--requests=")))
-        return {kind: dict(p.split("=", 1) for p in amounts.split(",")) for kind, amounts in given}
-    if words[1:2] != ["patch"] or "-p" not in words:
-        return None
-    patch = json.loads(words[words.index("-p") + 1])
-    return (
-        next((value for _, value in _fields(patch, "", FIELDS.get(cause, ()))), None)
-        if isinstance(patch, dict)
-        else None
-    )
+    return next((value for _, value in _fields(step.body, "", FIELDS.get(cause, ()))), None)
 
 
 def _fields(value: Any, where: str, endings: tuple[str, ...]) -> Iterator[tuple[str, Any]]:

@@ -3,30 +3,34 @@
 import ipaddress
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged_problems
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import ONE_NODE, UNHEARD
+from quorate.model.fix import Fix
 
 TITLE = "Pods do not reach those on other nodes"
 UNREACHED = "The DNS runs, and pods do not reach it"
 LOST = "Several servers do not answer, as if the network lost what pods send"
-ADVICE = Advice(
+ADVICE = Fix(
     "Let the nodes pass what the network plugin sends between them, in firewalls and security groups: UDP 8472 for flannel and Cilium, UDP 4789, "
     "IP-in-IP or TCP 179 for Calico. Stop firewalld and ufw on the nodes, or let them forward the ranges of the pods. With several network cards the "
     "plugin has to use the one that connects the nodes. On VMware and some other virtual machines only ping gets through until the checksums are "
     "computed by the system: ethtool -K flannel.1 tx-checksum-ip-generic off",
-    ("kubectl get nodes -o wide", "kubectl get pods -A -o wide"),
+    (get("nodes", o="wide"), get("pods", A=True, o="wide")),
     "a restart of the DNS or of the pods does not help for long",
 )
 CLOSED = "Pods reach nothing outside of the cluster"
-WAY_OUT = Advice(
+WAY_OUT = Fix(
     "Ask one of these servers from a node, and from a pod there. If only the node gets an answer, it does not pass on what pods send: the network plugin "
     "has to hide their addresses behind that of the node (masquerade, natOutgoing), the node has to forward (net.ipv4.ip_forward, the policy of the chain "
     "FORWARD, firewalld), and the range of the pods must not be one that the network outside uses, too",
     (
-        "kubectl run net-test --rm -it --restart=Never --image=busybox:1.28 -- nslookup example.com <address-of-the-server>",
-        "kubectl get nodes -o wide",
+        kubectl("run", "net-test", rm=True, it=True, restart="Never", image="busybox:1.28").running(
+            "nslookup", "example.com", placeholder("address-of-the-server")
+        ),
+        get("nodes", o="wide"),
     ),
     "a restart of the DNS does not help",
 )

@@ -1,14 +1,15 @@
 """Rules of a NetworkPolicy that do not mean what their author seems to think, as the policies show by themselves."""
 
-import json
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.selectors import of_labels, selector
+from quorate.model.command import get, grep, placeholder
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, Patch, set_labels
 
 HOMES = {
     "kube-dns": "kube-system",
@@ -84,13 +85,12 @@ def _own_namespace_only(case: Case, cause: str, title: str) -> Finding | None:
             f"{case.label} {admits} with {text} of its own namespace {case.namespace} only: a podSelector without a namespaceSelector "
             "means no others"
         )
-        value = {"matchLabels": {"kubernetes.io/metadata.name": home or "<namespace>"}}
-        patch = json.dumps([{"op": "add", "path": f"{place}/namespaceSelector", "value": value}])
-        advice = Advice(
+        value = {"matchLabels": {"kubernetes.io/metadata.name": home or placeholder("namespace")}}
+        advice = Fix(
             "Name the namespace of these pods in the same element, beside podSelector",
             (
-                f"kubectl get pods -A -l {','.join(f'{k}={v}' for k, v in sorted(labels.items()))}",
-                f"kubectl patch networkpolicy {case.name} -n {case.namespace} --type=json -p '{patch}'",
+                get("pods", A=True, l=",".join((f"{k}={v}" for k, v in sorted(labels.items())))),
+                Patch(case.ref, [{"op": "add", "path": f"{place}/namespaceSelector", "value": value}], "json"),
             ),
         )
         return assessment.finding(cause, title, sentence, objects=[case.label], advice=advice)
@@ -117,10 +117,9 @@ def _without_dns(case: Case, cause: str) -> Finding | None:
         "ports": [{"protocol": "UDP", "port": DNS_PORT}, {"protocol": "TCP", "port": DNS_PORT}],
     }
     path, value = ("/spec/egress/-", rule) if case.spec.get("egress") else ("/spec/egress", [rule])
-    patch = json.dumps([{"op": "add", "path": path, "value": value}])
-    advice = Advice(
+    advice = Fix(
         "Admit the questions to the DNS as well",
-        (f"kubectl patch networkpolicy {case.name} -n {case.namespace} --type=json -p '{patch}'",),
+        (Patch(case.ref, [{"op": "add", "path": path, "value": value}], "json"),),
     )
     sentence = f"{case.label} {what}, so they do not reach the cluster's DNS, and no name has an address for them"
     return assessment.finding(
@@ -143,16 +142,19 @@ def _without_ingress_controller(case: Case, cause: str) -> Finding | None:
     assessment.supports(0.4, f"the text tells of visitors ({message[0]})", "the text")
     rule = {
         "from": [
-            {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "<namespace-of-the-controller>"}}}
+            {
+                "namespaceSelector": {
+                    "matchLabels": {"kubernetes.io/metadata.name": placeholder("namespace-of-the-controller")}
+                }
+            }
         ]
     }
     path, value = ("/spec/ingress/-", rule) if rules else ("/spec/ingress", [rule])
-    patch = json.dumps([{"op": "add", "path": path, "value": value}])
-    advice = Advice(
+    advice = Fix(
         "Admit the namespace of the ingress controller as well. If that is on the network of its host, name the addresses of the nodes instead (ipBlock)",
         (
-            "kubectl get pods -A -o wide | grep -i -e ingress -e traefik",
-            f"kubectl patch networkpolicy {case.name} -n {case.namespace} --type=json -p '{patch}'",
+            get("pods", A=True, o="wide") | grep("ingress", "traefik", i=True),
+            Patch(case.ref, [{"op": "add", "path": path, "value": value}], "json"),
         ),
     )
     sentence = f"{case.label} {what}, and the ingress controller, through which visitors come, is in another one"
@@ -182,9 +184,9 @@ def _unlabelled_namespace(case: Case, cause: str) -> Finding | None:
             f"{case.label} admits namespaces with the label {key}={value}, which the pods have: labels of pods do not count for a namespaceSelector, so pods "
             f"of {case.namespace} itself are kept out as well, unless the namespace has it"
         )
-        advice = Advice(
+        advice = Fix(
             "Give the namespace the label, or admit its own pods by a further element of from: podSelector: {}",
-            (f"kubectl label namespace {case.namespace} {key}={value}",),
+            (set_labels(ObjectRef("Namespace", "", case.namespace), {key: value}),),
         )
         title = "A NetworkPolicy asks for a label of namespaces that only pods have"
         return assessment.finding(cause, title, sentence, objects=[case.label], advice=advice)

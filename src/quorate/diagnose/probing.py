@@ -1,6 +1,5 @@
 """Probes of containers: their targets, results and configuration errors."""
 
-import json
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -11,12 +10,12 @@ from quorate.diagnose.case import Case, time_to_failure
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import ASIDE
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Advice
 from quorate.diagnose.server_software import PORTS
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import Event
+from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 
@@ -146,7 +145,7 @@ class ProbeFlaw:
     part: str
     text: str
     changes: Obj | None = None
-    advice: Advice | None = None
+    advice: Fix | None = None
     """What repairs it instead, if not the probe is wrong but the setting of what it probes."""
 
 
@@ -346,16 +345,15 @@ def _seconds(line: str, path: str) -> float:
 
 
 def repair_summary(which: Which, flaw: ProbeFlaw) -> str:
-    return flaw.advice.summary if flaw.advice is not None else f"Correct the {flaw.part} of the {which} probe"
+    return flaw.advice.title if flaw.advice is not None else f"Correct the {flaw.part} of the {which} probe"
 
 
-def repair_command(case: Case, pod: PodState, which: Which, flaw: ProbeFlaw | None) -> tuple[str, ...]:
+def repair_command(case: Case, pod: PodState, which: Which, flaw: ProbeFlaw | None) -> tuple[Step, ...]:
     """Return the commands that repair the probe in the template, or what it probes; none if that needs judgement."""
     if flaw is not None and flaw.advice is not None:
-        return flaw.advice.commands
+        return flaw.advice.steps
     if flaw is None or flaw.changes is None or case.kind not in ROLLED_OUT:
         return ()
     field = "initContainers" if pod.init else "containers"
     body = {"spec": {"template": {"spec": {field: [{"name": pod.container, f"{which}Probe": flaw.changes}]}}}}
-    text = json.dumps(body, separators=(",", ":"))
-    return (f"kubectl patch {case.resource} -n {case.namespace} -p '{text}'",)
+    return (Patch(case.ref, body, "strategic"),)

@@ -6,10 +6,11 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.diagnose.called_server import label_of
-from quorate.diagnose.finding import Advice
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
+from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, Manual
 
 Obj = dict[str, Any]
 
@@ -51,18 +52,20 @@ def refused_access(text: str) -> RefusedAccess | None:
     return RefusedAccess(account[2], account[1], refused[1], refused[2], refused[3], refused[4] or "")
 
 
-def grant_advice(refused: RefusedAccess) -> Advice:
+def grant_advice(refused: RefusedAccess) -> Fix:
     """Advise to allow it by a role of its own."""
     verbs = "get,list,watch" if refused.verb in ("get", "list", "watch") else refused.verb
-    kind, scope = ("role", f" -n {refused.namespace}") if refused.namespace else ("clusterrole", "")
+    kind, account = "role" if refused.namespace else "clusterrole", f"{refused.account_namespace}:{refused.account}"
     name = f"{refused.account}-{refused.resource.replace('/', '-')}"
     plural, _, sub = refused.resource.partition("/")
     full = f"{plural}{f'.{refused.group}' if refused.group else ''}{f'/{sub}' if sub else ''}"
-    return Advice(
+    return Fix(
         f"{GRANT}. Where a chart or an operator made them, correct its values",
         (
-            f"kubectl create {kind} {name} --verb={verbs} --resource={full}{scope}",
-            f"kubectl create {kind}binding {name} --{kind}={name} --serviceaccount={refused.account_namespace}:{refused.account}{scope}",
+            Manual(kubectl("create", kind, name, verb=verbs, resource=full, n=refused.namespace)),
+            Manual(
+                kubectl("create", f"{kind}binding", name, **{kind: name}, serviceaccount=account, n=refused.namespace)
+            ),
         ),
         "grant no more than it needs",
     )

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
@@ -17,6 +17,7 @@ from quorate.diagnose.probing import find_flaw, probe_of
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.start_work import unfinished_work
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.pod_state import PodState
 
@@ -52,7 +53,7 @@ def refusing_server(case: Case, cause: str, kinds: tuple[str, ...]) -> Finding |
     summary, risk = _LOGIN if is_login else _HANDSHAKE
     assessment = assess(case, problem)
     assessment.contradicts(0.15, "a client that calls the pod by its own address may be the one that is refused")
-    advice = Advice(summary, (log_command(case, problem),), risk)
+    advice = Fix(summary, (log_command(case, problem),), risk)
     objects = [*problem.labels, case.label]
     return assessment.finding(cause, title_of(problem, title), sentence, objects=objects, advice=advice)
 

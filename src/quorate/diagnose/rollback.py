@@ -1,28 +1,30 @@
 """Advice to go back to an earlier revision."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import changes_template, is_complete
-from quorate.diagnose.finding import Advice
-from quorate.diagnose.fixing.revisions import revision_before_trouble, rollback_remedy, unhealthy_pods
+from quorate.diagnose.fixing.revisions import revision_before_trouble, rollback_remedy, template_of, unhealthy_pods
+from quorate.diagnose.steps import corrects_template, is_complete
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
 from quorate.kube.ages import human_duration
+from quorate.model.fix import Fix, Manual, Patch, Step
 from quorate.model.pod_state import SETTLED
 
 
-def advice_with_rollback(case: Case, summary: str, *commands: str, risk: str = "") -> Advice:
+def advice_with_rollback(case: Case, summary: str, *commands: Step, risk: str = "") -> Fix:
     """Return advice with this summary, and with a rollback as an alternative if the newest revision began the trouble."""
     to = revision_before_trouble(case)
     if to is None:
-        return Advice(summary, commands, risk)
+        return Fix(summary, commands, risk)
     change = unfinished_change(case)
     if change is not None:
         # It notices another template, and stops.
-        others = [c for c in commands if not changes_template(case, c)]
-        return Advice(f"{summary}. Or take back the {change.kind} that is under way", (*others, change.go_back), risk)
+        others = [c for c in commands if not corrects_template(case, c)]
+        return Fix(
+            f"{summary}. Or take back the {change.kind} that is under way", (*others, Manual(change.go_back)), risk
+        )
     summary = f"{summary}. Or go back to revision {to.number} ({to.name})"
     remedy = rollback_remedy(case)
-    if remedy.remedy == "fix-then-delete":
+    if remedy.name == "fix-then-delete":
         replaces = (
             "under OnDelete no pod is replaced"
             if case.strategy == "OnDelete"
@@ -30,13 +32,14 @@ def advice_with_rollback(case: Case, summary: str, *commands: str, risk: str = "
         )
         summary += f", and then delete the blocking pod: {replaces}"
         risk = risk or "delete the blocking pod only after the template is correct again"
-    corrected = any(changes_template(case, c) and is_complete(c) for c in commands)
-    return Advice(summary, commands if corrected else (*commands, undo_command(case, to)), risk, (remedy,))
+    corrected = any(corrects_template(case, c) and is_complete(c) for c in commands)
+    return Fix(summary, commands if corrected else (*commands, undo_command(case, to)), risk, (remedy,))
 
 
-def undo_command(case: Case, to: Revision) -> str:
-    """Return the kubectl command that goes back to a revision. Without its number, kubectl takes the second newest."""
-    return f"kubectl rollout undo {case.resource} -n {case.namespace} --to-revision={to.number}"
+def undo_command(case: Case, to: Revision) -> Patch:
+    """Return the patch that goes back to a revision."""
+    body = [{"op": "replace", "path": "/spec/template", "value": template_of(case.kind, to)}]
+    return Patch(case.ref, body, "json", revision=to.number)
 
 
 def caused_by_update(case: Case, pods: list[str]) -> bool:

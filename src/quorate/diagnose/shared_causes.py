@@ -10,14 +10,15 @@ from quorate.diagnose.finding import Finding
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.model.command import Command
 from quorate.model.evidence import Evidence
+from quorate.model.fix import changes_template
+from quorate.model.kubectl import shell_lines
 from quorate.model.unseen import is_unnamed
 
 SHARED_KINDS = ("Node", "Lease")
 """Kinds on which workloads of any namespace depend."""
-_CHANGE = lazy_regex(
-    r"kubectl (?:patch|create|delete|replace|apply|scale|taint|uncordon)\b|\| kubectl (?:replace|apply)\b"
-)
+
 _NUMBER = lazy_regex(r"[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d+")
 _ADDRESS = lazy_regex(r"\b(?:\d{1,3}(?:\.\d{1,3}){3}|(?:[a-z][\w-]*\.){2,}[a-z]{2,})\b")
 
@@ -172,7 +173,7 @@ def _common(diagnoses: Sequence[Diagnosis]) -> set[str]:
     for diagnosis in diagnoses:
         finding = diagnosis.first
         if finding is not None:
-            changes = {c for c in finding.advice.commands if _CHANGE.search(c)}
+            changes = shell_lines(a for a in finding.advice.actions if not changes_template(a))
             things.append({*finding.objects, *changes, *_ADDRESS.findall(_without_names(diagnosis))})
     return set.intersection(*things)
 
@@ -181,13 +182,13 @@ def _told_once(evidence: Evidence, diagnoses: Sequence[Diagnosis]) -> SharedCaus
     """Return the finding of the first diagnosis as that of all, with the commands that the others need."""
     findings = [d.first for d in diagnoses if d.first is not None]
     first, by, common = findings[0], diagnoses[0].caused_by, _common(diagnoses)
-    needed = (c for f in findings[1:] for c in f.advice.commands if _CHANGE.search(c) or "rollout" in c or " set " in c)
-    commands = dict.fromkeys((*first.advice.commands, *needed))
+    needed = (step for f in findings[1:] for step in f.advice.steps if not isinstance(step, Command))
+    commands = dict.fromkeys((*first.advice.steps, *needed))
     shared = replace(
         first,
         objects=(by.label,) if by is not None else tuple(o for o in first.objects if o in common),
         since=min((f.since for f in findings if f.since is not None), default=None),
-        advice=replace(first.advice, commands=tuple(commands), remedies=()),
+        advice=replace(first.advice, steps=tuple(commands), remedies=()),
         blast_radius=None,
     )
     return SharedCause(shared.objects, shared, tuple(_dependent(evidence, d) for d in diagnoses))
@@ -205,7 +206,7 @@ def _objects_at_fault(diagnosis: Diagnosis) -> set[str]:
 def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -> SharedCause:
     findings = [d.first for d in diagnoses if d.first is not None]
     items = {i.message: i for f in findings for i in f.evidence_for if any(i.where.startswith(o) for o in objects)}
-    commands = dict.fromkeys(c for f in findings for c in f.advice.commands)
+    commands = dict.fromkeys(c for f in findings for c in f.advice.steps)
     common = replace(
         findings[0],
         sentence=findings[0].title,
@@ -214,7 +215,7 @@ def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -
         missing=(),
         objects=tuple(sorted(objects)),
         since=min((f.since for f in findings if f.since is not None), default=None),
-        advice=replace(findings[0].advice, commands=tuple(commands), remedies=()),
+        advice=replace(findings[0].advice, steps=tuple(commands), remedies=()),
         blast_radius=None,
     )
     dependents = (_dependent(evidence, d) for d in sorted(diagnoses, key=urgency))

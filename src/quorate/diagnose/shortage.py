@@ -5,18 +5,20 @@ from fractions import Fraction
 
 from quorate.diagnose.capacity import FreeCapacity, could_hold, format_quantity, most_free_node, requested
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.commands import as_settings
 from quorate.diagnose.components import component_down
 from quorate.diagnose.crowding import grown_workload
 from quorate.diagnose.device_plugins import is_device, offers, plugin_of
-from quorate.diagnose.finding import Advice, Finding, RemedyRef, subject_of
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.placement import volumes_of
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
+from quorate.diagnose.steps import as_settings
 from quorate.diagnose.surge import end_old_pod_first, kept_old_pods
 from quorate.diagnose.vertical_autoscaling import vertical_autoscaler
 from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
 from quorate.kube.pod import is_finished
+from quorate.model.command import VALUE, describe, get, kubectl, logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_resources
 from quorate.model.pod_state import PodState
 
 
@@ -93,9 +95,12 @@ def shortage(case: Case, cause: str, title: str, resource: str, reason: str = ""
         text = f"{label} has raised the request of its pods to {format_quantity(resource, request)} {resource}"
         assessment.supports(0.6, text, f"{label} status.recommendation")
         sentence, objects = f"{sentence}. {text}", [label, *objects]
-        advice = Advice(
+        advice = Fix(
             f"Limit what {label} may request: maxAllowed in its resourcePolicy, no more than a node has. Or add larger nodes",
-            tuple(f"kubectl {verb} verticalpodautoscaler {name} -n {case.namespace}" for verb in ("describe", "edit")),
+            (
+                describe("verticalpodautoscaler", name, n=case.namespace),
+                Manual(kubectl("edit", "verticalpodautoscaler", name, n=case.namespace)),
+            ),
             "a request in the pod template has no effect: the autoscaler replaces it",
         )
     if (defaults := _default_request(case, pod, resource)) is not None:
@@ -103,12 +108,9 @@ def shortage(case: Case, cause: str, title: str, resource: str, reason: str = ""
         text = f"{label} has given it this request, as its template has none"
         assessment.supports(0.5, text, f"{pod.label} metadata.annotations")
         sentence, objects = f"{sentence}. {text}", [label, *objects]
-        advice = Advice(
+        advice = Fix(
             f"Give {case.label} a request and a limit of its own, or let the owner of {label} lower the default",
-            (
-                f"kubectl describe {label.lower()} -n {case.namespace}",
-                f"kubectl set resources {case.resource} -n {case.namespace} --requests={resource}=<value>",
-            ),
+            (describe(label.lower(), n=case.namespace), set_resources(case.obj, "", requests={resource: VALUE})),
         )
     down = component_down(case.evidence, "cluster-autoscaler", "karpenter")
     if growth is not None and growth.subject.kind == "CronJob":
@@ -118,7 +120,7 @@ def shortage(case: Case, cause: str, title: str, resource: str, reason: str = ""
         plugin = plugin_of(case.evidence, resource)
         sentence = f"{names(blocked_pods.pods)} cannot be scheduled: no node offers {resource}"
         advice = _advice_for_devices(resource, plugin)
-        down = down if plugin is None else subject_of(plugin)
+        down = down if plugin is None else ObjectRef.of(plugin)
     return assessment.finding(cause, title, sentence, objects=objects, advice=advice, suspect=down)
 
 
@@ -129,7 +131,7 @@ def _largest_other(case: Case, pod: PodState, resource: str, node: FreeCapacity)
         amount = requested(other, resource)
         if other["metadata"]["uid"] in own or is_finished(other) or amount <= node.allocatable / 2:
             continue
-        workload = subject_of(workload_of(case.evidence, other))
+        workload = ObjectRef.of(workload_of(case.evidence, other))
         is_higher = int(other["spec"].get("priority") or 0) > int(pod.pod["spec"].get("priority") or 0)
         return (
             f"{workload.label} in {workload.namespace} requests {format_quantity(resource, amount)} there"
@@ -154,34 +156,32 @@ def _default_request(case: Case, pod: PodState, resource: str) -> Obj | None:
     )
 
 
-def _advice_for_devices(resource: str, plugin: Obj | None) -> Advice:
+def _advice_for_devices(resource: str, plugin: Obj | None) -> Fix:
     if plugin is None:
-        return Advice(
+        return Fix(
             f"Install the device plugin for {resource}, which offers the devices of the nodes. If no node has such a device, add one that has",
-            ("kubectl get daemonsets -A", "kubectl describe nodes"),
+            (get("daemonsets", A=True), describe("nodes")),
         )
     meta = plugin["metadata"]
-    return Advice(
+    return Fix(
         f"If a node has such a device, find out why DaemonSet/{meta['name']} does not offer it: it has to run there, and to see the driver",
         (
-            f"kubectl get daemonset {meta['name']} -n {meta.get('namespace', '')} -o wide",
-            f"kubectl logs daemonset/{meta['name']} -n {meta.get('namespace', '')} --tail=50",
+            get("daemonset", meta["name"], n=meta.get("namespace", ""), o="wide"),
+            logs(f"daemonset/{meta['name']}", meta.get("namespace", "")),
         ),
     )
 
 
-def _advice(
-    case: Case, pod: PodState, resource: str, node: FreeCapacity | None, place: str, never_fits: bool
-) -> Advice:
+def _advice(case: Case, pod: PodState, resource: str, node: FreeCapacity | None, place: str, never_fits: bool) -> Fix:
     request = format_quantity(resource, requested(pod.pod, resource))
     if never_fits:
         summary = f"Request less {resource}: even an empty node is too small. Or add larger nodes"
         far_too_much = node is not None and requested(pod.pod, resource) >= FAR_TOO_MUCH * node.allocatable
         if far_too_much and (slip := _slip(case, pod, resource)) is not None:
             container, present, meant = slip
-            command = f"kubectl set resources {case.resource} -n {case.namespace} -c {container} --requests={resource}={meant}"
+            command = set_resources(case.obj, container, requests={resource: meant})
             summary = f"Request {meant} of {resource}: {present} was hardly meant. If it was, no node is large enough"
-            return Advice(summary, (command,), "its pods are replaced")
+            return Fix(summary, (command,), "its pods are replaced")
     elif place:
         summary = f"Free {resource} on {place}: move pods whose data is not there. Or request less"
     elif resource == "pods":
@@ -189,13 +189,13 @@ def _advice(
     else:
         room = f"{request} {resource}" if requested(pod.pod, resource) else f"more {resource}"
         summary = f"Add nodes with room for {room}, request less, or scale down something else"
-    commands = [f"kubectl describe node {node.node}"] if node is not None else ["kubectl describe nodes"]
-    smaller = _smaller_request(pod, resource, node)
+    commands: list[Step] = [describe("node", node.node)] if node is not None else [describe("nodes")]
+    smaller = _smaller_request(case, pod, resource, node)
     if smaller:
-        commands.append(f"kubectl set resources {case.resource} -n {case.namespace} {smaller}")
-    remedies = (RemedyRef("resources", case.label, (("resource", resource),), as_settings(smaller)),)
+        commands.append(smaller)
+    remedies = (Remedy("resources", case.label, (("resource", resource),), as_settings(smaller) if smaller else None),)
     risk = "a change of requests restarts all pods; request no less than it really uses" if smaller else ""
-    return Advice(summary, tuple(commands), risk, remedies)
+    return Fix(summary, tuple(commands), risk, remedies)
 
 
 MOST_OF_A_NODE = Fraction(9, 10)
@@ -216,10 +216,10 @@ def _slip(case: Case, pod: PodState, resource: str) -> tuple[str, str, str] | No
     return None
 
 
-def _smaller_request(pod: PodState, resource: str, node: FreeCapacity | None) -> str:
-    """Return the options that make the largest container fit on the node; "" if it would lose more than half of its request."""
+def _smaller_request(case: Case, pod: PodState, resource: str, node: FreeCapacity | None) -> Patch | None:
+    """Return the patch that makes the largest container fit on the node; None if it would lose more than half of its request."""
     if resource not in ("cpu", "memory") or node is None or node.free is None or pod.pod["spec"].get("initContainers"):
-        return ""
+        return None
     largest = max(
         pod.pod["spec"].get("containers") or ({"name": ""},),
         key=lambda c: requested({"spec": {"containers": [c]}}, resource),
@@ -227,6 +227,6 @@ def _smaller_request(pod: PodState, resource: str, node: FreeCapacity | None) ->
     present = requested({"spec": {"containers": [largest]}}, resource)
     left = present - (requested(pod.pod, resource) - min(node.free, MOST_OF_A_NODE * node.allocatable))
     if requested(pod.pod, resource) <= node.free or not present / 2 <= left < present or "resources" in pod.pod["spec"]:
-        return ""
+        return None
     unit, size = ("m", Fraction(1, 1000)) if resource == "cpu" else ("Mi", Fraction(1024**2))
-    return f"-c {largest['name']} --requests={resource}={left // size}{unit}"
+    return set_resources(case.obj, largest["name"], requests={resource: f"{left // size}{unit}"})

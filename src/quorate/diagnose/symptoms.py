@@ -6,6 +6,7 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.target import workloads
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, grace_period
+from quorate.model.command import get
 from quorate.model.events import PINGED, instant
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
@@ -135,7 +136,7 @@ def _unseen(case: Case) -> list[Symptom]:
         read = f"what sounds like an error in the log of {names(pods)} is harmless: {harmless}. If something is wrong all the same"
     else:
         read = f"the log of {names(pods)} says nothing that is known to be wrong, and its status was not read"
-    command = without_unseen(f"kubectl get pod {pods[0].name} -n {case.namespace or 'default'} -o yaml")
+    command = without_unseen(get("pod", pods[0].name, n=case.namespace or "default", o="yaml"))
     return [Symptom("unseen", readable(f"{read}: send the output of {command}"), f"{pods[0].label} status")]
 
 
@@ -147,7 +148,7 @@ def _untold(case: Case) -> list[Symptom]:
     without = case.status.get("endpoints") == NO_ENDPOINTS and case.spec.get("selector")
     if any(p["metadata"].get("labels") for p in pods) or ((pods or workloads(case.evidence)) and not without):
         return []
-    command = f"kubectl get pods,endpointslices -n {case.namespace or 'default'} --show-labels"
+    command = get("pods,endpointslices", n=case.namespace or "default", show_labels=True)
     message = (
         "has no endpoints, and the labels of pods were not read" if without else "is here without the pods behind it"
     )

@@ -30,16 +30,9 @@ _NAMESPACE = lazy_regex(
 )
 
 
-def with_told_names(command: str, text: str) -> str:
-    """Return a command with the release and the namespace that a text names, if it names only one."""
-    for what in ("release", "namespace"):
-        if f"<{what}>" in command and (name := _told(text).get(what)):
-            command = command.replace(f"<{what}>", name)
-    return command
-
-
 @lru_cache(maxsize=8)
-def _told(text: str) -> dict[str, str]:
+def told_names(text: str) -> dict[str, str]:
+    """Return the "release" and the "namespace" that a text names; "" unless it names exactly one."""
     releases = [name for found in _HELM.finditer(text) if (name := _first_argument(found["rest"].split()))]
     releases = releases or [first or second for first, second in _RELEASE.findall(text)]
     return {"release": _only(releases), "namespace": _only(_NAMESPACE.findall(text))}

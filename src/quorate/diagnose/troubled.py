@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of, calls_of
 from quorate.diagnose.connections.listening import servers_of
-from quorate.diagnose.finding import Subject
 from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import ALERT_ONLY
 from quorate.kube.clock import MINUTE
+from quorate.model.fix import ObjectRef
 from quorate.model.logs.messages import log_of
 from quorate.model.measurements import Sign
 
@@ -61,7 +61,7 @@ def _concerns(case: Case, labels: Mapping[str, str]) -> bool:
     return any(label(name).rpartition("/")[2] in names for name in NAMES)
 
 
-def troubled_server(case: Case) -> Subject | None:
+def troubled_server(case: Case) -> ObjectRef | None:
     """Return a server that the workload calls and that has trouble as well, not well in the API first; None if there is none.
 
     Where no setting says whom it calls, as with a registry, it is the one that has reached a limit.
@@ -73,11 +73,11 @@ def troubled_server(case: Case) -> Subject | None:
             signs = signs_about(other)
             if server is not case.obj and (signs or other.unhealthy_pods):
                 since = min((s.since for s in signs if s.since is not None), default=case.now)
-                found.append((not other.unhealthy_pods, since, Subject(other.kind, other.namespace, other.name)))
+                found.append((not other.unhealthy_pods, since, ObjectRef(other.kind, other.namespace, other.name)))
     if found:
         return min(found, key=lambda f: f[:2])[2]
     neighbour = limited_neighbour(case)
-    return None if neighbour is None else Subject(neighbour.kind, neighbour.namespace, neighbour.name)
+    return None if neighbour is None else ObjectRef(neighbour.kind, neighbour.namespace, neighbour.name)
 
 
 def limited_neighbour(case: Case) -> Case | None:

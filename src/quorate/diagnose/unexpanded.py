@@ -4,12 +4,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import VALUE, patch_command
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
+from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Patch, Step
 
 _REFERENCE = lazy_regex(r"(?<!\$)\$\(([A-Za-z_][\w.-]*)\)")
 """$$(NAME) is meant to stay."""
@@ -101,10 +102,10 @@ def _given(evidence: Evidence, namespace: str, container: Obj) -> set[str] | Non
     return names | {n for n in references if n.startswith(prefixes)}
 
 
-def correction(case: Case, found: Unexpanded) -> str:
-    """Return the command that moves the variable before the one that refers to it, names the right one, or sets it first; "" if there is none."""
+def correction(case: Case, found: Unexpanded) -> Step | None:
+    """Return the command that moves the variable before the one that refers to it, names the right one, or sets it first; None if there is none."""
     if case.kind not in WORKLOADS:
-        return ""
+        return None
     for field in ("containers", "initContainers"):
         for i, spec in enumerate(pod_spec(case.obj).get(field) or ()):
             if spec["name"] == found.container:
@@ -114,8 +115,8 @@ def correction(case: Case, found: Unexpanded) -> str:
                     if found.later
                     else _rename(spec, place, found) or _set(spec, place, found)
                 )
-                return patch_command(case.resource, case.namespace, patch) if patch else ""
-    return ""
+                return Patch(case.ref, patch, "json") if patch else None
+    return None
 
 
 def _move(spec: Obj, place: str, found: Unexpanded) -> list[Obj]:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
+from quorate.model.command import Command, command
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 
@@ -20,8 +21,8 @@ class UnfinishedChange:
     label: str
     record: str
     since: Instant | None
-    go_on: str
-    go_back: str
+    go_on: Command
+    go_back: Command
 
 
 def unfinished_change(case: Case) -> UnfinishedChange | None:
@@ -34,10 +35,11 @@ def unfinished_change(case: Case) -> UnfinishedChange | None:
 def change_of_set(evidence: Evidence, namespace: str, name: str) -> UnfinishedChange | None:
     record = evidence.get("configmaps", namespace, f"quorate-change-{name}")
     meta = record["metadata"] if record is not None else {}
-    kind, target = (meta.get("labels") or {}).get(LABEL), f"statefulset/{name} -n {namespace}"
+    kind, target = (meta.get("labels") or {}).get(LABEL), f"statefulset/{name}"
+    resize = command("quorate", "resize", target, n=namespace)
     commands = {
-        "resize": (f"quorate resize {target}", f"quorate resize {target} --abort"),
-        "rollout": (f"quorate rollout promote {target}", f"quorate rollout abort {target}"),
+        "resize": (resize, resize.followed_by("--abort")),
+        "rollout": tuple(command("quorate", "rollout", verb, target, n=namespace) for verb in ("promote", "abort")),
     }
     if kind not in commands:
         return None

@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from quorate.diagnose.server_software import is_named_after
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.pod_state import PodState
 from quorate.software.configuration import image_name, names_server
 
@@ -15,7 +16,7 @@ class Waiting(NamedTuple):
     title: str
     text: str
     advice: str
-    command: str
+    command: Command
 
 
 _WAITING = (
@@ -25,14 +26,14 @@ _WAITING = (
         "Vault becomes ready once it is unsealed, and after every start it is sealed again",
         "Ask each member whether it is sealed. Unseal it with as many keys as it asks for (vault operator unseal), after every start; a key service of "
         "the cloud can do so by itself (auto-unseal). Only a Vault that never had data is initialised, once",
-        "kubectl exec {pod} -n {namespace} -- vault status",
+        kubectl("exec", placeholder("pod"), n=placeholder("namespace")).running("vault", "status"),
     ),
     Waiting(
         "consul",
         "Consul probably has no leader",
         "a server of Consul becomes ready once its group has a leader",
         "Look whether a majority of the servers runs, and whether they find each other (ports 8300 and 8301)",
-        "kubectl exec {pod} -n {namespace} -- consul members",
+        kubectl("exec", placeholder("pod"), n=placeholder("namespace")).running("consul", "members"),
     ),
 )
 _HELPERS = lazy_regex(r"agent|injector|operator|webhook|csi|exporter|controller|connect|client|sync")

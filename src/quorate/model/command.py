@@ -44,6 +44,8 @@ def with_brackets(text: str) -> str:
 
 
 VALUE = placeholder("value")
+NUMBER = placeholder("number")
+"""Stands in a patch without the quotes of a string."""
 
 
 class Syntax(str):
@@ -160,7 +162,7 @@ def command(program: str, /, *arguments: str, **options: Option) -> Command:
     for name, value in options.items():
         if value is None or value is False or value == "":
             continue
-        flag = f"-{name}" if len(name) == 1 else f"--{name.rstrip('_').replace('_', '-')}"
+        flag = f"-{name}" if len(name) == 1 or name == "it" else f"--{name.rstrip('_').replace('_', '-')}"
         text = value if isinstance(value, str) else str(value)
         words += [flag] if value is True else [flag, text] if len(name) == 1 else [f"{flag}={text}"]
     return Command(tuple(words))
@@ -193,6 +195,7 @@ def logs(of: str, namespace: str, container: str = "", *, tail: int | None = 50,
 
 def grep(*patterns: str, **options: Option) -> Command:
     """Return `grep` for lines with any of the patterns."""
+    patterns = tuple(pattern or placeholder("name") for pattern in patterns)
     is_plain = len(patterns) == 1 and not patterns[0].startswith("-")
     words = patterns if is_plain else (word for pattern in patterns for word in ("-e", pattern))
     return command("grep", **options).followed_by(*words)

@@ -18,12 +18,12 @@ from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.patch import apply_patch, apply_plain_patch
 from quorate.kube.patch.difference import strategic_difference
 from quorate.kube.patch.merge import apply_merge_patch
-from quorate.model.command import Command
+from quorate.model.command import Command, placeholder
 
 Obj = dict[str, Any]
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-ALL_CONTAINERS = "*"
+ALL_CONTAINERS = placeholder("container")
 """Stands for the name of a container in a workload whose containers were not read."""
 
 
@@ -75,7 +75,8 @@ class Patch:
     """A change of an object.
 
     type       "merge", "strategic" and "json" are those of the API. With "text" the body is (old, new): a replacement
-               within the lines of its YAML, for a value that is too long or too secret to be repeated
+               within the lines of its YAML, for a value that is too long or too secret to be repeated. Both texts
+               end in a line break if `old` has to be the end of a line
     recreate   the field is immutable, so the object is deleted and created again; "orphan" keeps its pods. A pod
                gets `grace_seconds` to stop
     revision   the number of the revision whose pod template it restores
@@ -190,7 +191,7 @@ class Chain:
 
 
 Step = Action | Chain | Command
-"""A bare Command only reads."""
+"""A bare Command shows something, or is a line of a data file about objects that we cannot name."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -330,6 +331,13 @@ def cordon(node: str, unschedulable: bool = True) -> Patch:
     return Patch(ObjectRef("Node", "", node), {"spec": {"unschedulable": unschedulable or None}})
 
 
+def create_service(namespace: str, name: str, **spec: Any) -> Create:
+    """Return the creation of a Service."""
+    return Create.of(
+        {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "namespace": namespace}, "spec": spec}
+    )
+
+
 def set_labels(ref: ObjectRef, labels: Mapping[str, str | None]) -> Patch:
     """Return the patch that sets labels. None removes one."""
     return Patch(ref, {"metadata": {"labels": dict(labels)}})
@@ -348,8 +356,13 @@ def changes_template(step: Step) -> bool:
     if step.type == "json":
         return any(f"{operation['path']}/".startswith(f"/{'/'.join(path)}/") for operation in step.body)
     if step.type == "text":
-        return step.ref.resource.endswith((".apps", ".batch")) or step.ref.kind == "Pod"
+        return step.recreate != "orphan" and (step.ref.resource.endswith((".apps", ".batch")) or step.ref.kind == "Pod")
     return not step.subresource and value_at(step.body, path) is not None
+
+
+def is_restart(step: Step) -> bool:
+    """Whether a step only restarts the pods of a workload."""
+    return isinstance(step, Patch) and step == restart(step.ref)
 
 
 def patched(obj: Obj, patch: Patch) -> Obj:
@@ -360,8 +373,8 @@ def patched(obj: Obj, patch: Patch) -> Obj:
         return merged
     if patch.type == "text":
         old, new = patch.body
-        lines = go_yaml.dump(obj, width=1_000_000).split("\n")
-        replaced: Obj = go_yaml.load("\n".join(line.replace(old, new, 1) for line in lines))
+        lines = go_yaml.dump(obj, width=1_000_000).splitlines(keepends=True)
+        replaced: Obj = go_yaml.load("".join(line.replace(old, new, 1) for line in lines))
         return replaced
     resource = api_resources.by_resource(patch.ref.resource)
     if resource is None:

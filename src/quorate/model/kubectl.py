@@ -9,10 +9,9 @@ from typing import Any, assert_never
 
 from quorate.kube import go_yaml
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.model.command import Command, Document, Option, command, get, has_placeholder, kubectl
+from quorate.model.command import NUMBER, Command, Document, Option, command, get, has_placeholder, kubectl
 from quorate.model.fix import (
     ALL_CONTAINERS,
-    RESTARTED_AT,
     Chain,
     Create,
     Delete,
@@ -23,6 +22,7 @@ from quorate.model.fix import (
     Patch,
     Step,
     Wait,
+    is_restart,
     nested,
     pod_template_path,
     value_at,
@@ -98,7 +98,7 @@ def _on(ref: ObjectRef, *verb: str, **options: Option) -> Command:
 
 
 def _json(value: Any) -> str:
-    return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
+    return json.dumps(value, separators=(",", ":"), ensure_ascii=False).replace(f'"{NUMBER}"', NUMBER)
 
 
 def _text(value: Any, as_yaml: bool) -> str:
@@ -112,8 +112,9 @@ def _patch(patch: Patch, as_yaml: bool) -> Command:
     type_ = patch.type != "strategic" and patch.type
     if patch.type == "text":
         old, new = re.sub(r"([\\.*\[\]^$|])", r"\\\1", patch.body[0]), re.sub(r"([\\&|])", r"\\\1", patch.body[1])
+        script = f"s|{old[:-1]}$|{new[:-1]}|" if old.endswith("\n") else f"s|{old}|{new}|"
         # A line break would end the command of sed, and begin another.
-        read |= command("sed", f"s|{old}|{new}|".replace("\n", r"\n"))
+        read |= command("sed", script.replace("\n", r"\n"))
     elif not patch.recreate:
         return _idiom(patch) or _on(
             ref, "patch", subresource=patch.subresource, type=type_, p=_text(patch.body, as_yaml)
@@ -149,7 +150,7 @@ def _idiom(patch: Patch) -> Command | None:
         return kubectl("cordon" if unschedulable else "uncordon", ref.name)
     if ref.kind == "Deployment" and (paused := _only(body, "spec", "paused")) is not ...:
         return _on(ref, "rollout", "pause" if paused else "resume")
-    if _only(body, "spec", "template", "metadata", "annotations", RESTARTED_AT) is not ...:
+    if is_restart(patch):
         return _on(ref, "rollout", "restart")
     for verb, field in (("label", "labels"), ("annotate", "annotations")):
         if isinstance(values := _only(body, "metadata", field), dict) and (pairs := _pairs(values)):
@@ -170,12 +171,12 @@ def _setting(patch: Patch) -> tuple[str, tuple[str, ...]] | None:
     spec = _only(patch.body, *pod_template_path(patch.ref.kind), "spec")
     if patch.type != "strategic" or not isinstance(spec, dict) or len(spec) != 1:
         return None
-    entries = spec.get("containers") or spec.get("initContainers") or ()
+    entries = spec.get("containers") or spec.get("initContainers") or []
     if len(entries) != 1 or len(entries[0]) != 2:
         return None
     name, image, env, kinds = (entries[0].get(key) for key in ("name", "image", "env", "resources"))
-    container = () if name == ALL_CONTAINERS else ("-c", name)
-    if image and (pairs := _pairs({name: image})):
+    container: tuple[str, ...] = () if name == ALL_CONTAINERS else ("-c", name)
+    if image and (pairs := _pairs({name if container else "*": image})):
         return "image", pairs
     is_plain = env and all(("value" in e or e.get("$patch") == "delete") and not e.get("valueFrom") for e in env)
     if is_plain and (pairs := _pairs({e["name"]: e.get("value") for e in env})):

@@ -1,9 +1,11 @@
 """What a dump leaves out: values that stand for it in objects that were read from tables and descriptions."""
 
 import re
+from itertools import pairwise
 from typing import Any
 
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import Command, command, kubectl, placeholder
 
 UNNAMED_CONTAINER = "(name not seen)"
 """The name of a container in a table of pods, which only counts them."""
@@ -38,28 +40,32 @@ def is_from_text(obj: dict[str, Any]) -> bool:
     return bool(meta.get("uid") == f"{obj.get('kind')}/{meta.get('namespace', '')}/{meta['name']}")
 
 
-def without_unseen(command: str) -> str:
+def without_unseen(shown: Command) -> Command:
     """Return a command that can be run, with placeholders for names that only a person knows.
 
     Where the name of a container was not seen, kubectl finds it itself.
     """
-    if (program := _OF_NO_POD.search(command)) is not None:
-        is_client = program[1] == CLIENT
-        return "kubectl config view --minify" if is_client else f"journalctl -u {program[1]} -n 100 --no-pager"
-    command = command.replace(f" -c {UNNAMED_CONTAINER}", "").replace(f"{UNNAMED_CONTAINER}=", "'*='")
-    if UNNAMED_CONTAINER in command:  # then its namespace was not seen either
-        command = _OF_RESOURCE.sub(r"\1/<\1>", _NODE.sub(r"\1<node>", command))
-        command = re.sub(r" -n \S+", " -n <namespace>", command.replace(UNNAMED_CONTAINER, "<pod>"))
-    command = _NO_WORD.sub("", _NO_NODE.sub(r"\1<node>", command))
-    return _NO_NAMESPACE.sub(" -n <namespace>", command)
+    if program := next(filter(None, map(_OF_NO_POD.search, shown.words)), None):
+        if program[1] == CLIENT:
+            return kubectl("config", "view", minify=True)
+        return command("journalctl", u=program[1], n=100, no_pager=True)
+    words = list(shown.words)
+    if shown.option("-c") == UNNAMED_CONTAINER:
+        del words[words.index("-c") : words.index("-c") + 2]
+    is_unplaced = any(UNNAMED in word for word in words)  # then its namespace was not seen either
+    for i, (before, word) in enumerate(pairwise(tuple(words)), 1):
+        if before == "-n" and is_unplaced:
+            words[i] = placeholder("namespace")
+        elif _OF_NODE.search(word):
+            words[i] = _OF_NODE.sub(placeholder("node"), word)
+        elif UNNAMED in word:
+            kind = word.partition("/")[0] if f"/{UNNAMED}" in word else "node" if before.endswith("node") else "pod"
+            words[i] = word.replace(UNNAMED, placeholder(kind if kind.isalpha() else "name"))
+    return Command(tuple(words))
 
 
-_OF_NODE = r"((?:describe|get|delete|cordon|drain) node |\bcsinode |\bdebug node/|\bcordon |spec\.nodeName=|/nodes/)"
-_NODE, _NO_NODE = lazy_regex(rf"{_OF_NODE}\(name not seen\)"), lazy_regex(rf"{_OF_NODE}(?=$|[ /])")
-_OF_RESOURCE = lazy_regex(r"\b([a-z]+)/\(name not seen\)")
-_NO_NAMESPACE = lazy_regex(r" -n *(?=$| -[a-z-])")
-_NO_WORD = lazy_regex(r" \| grep(?: -\w+)* *$| -c *(?=$| -[a-z-])")
-"""Parts of a command that need a name behind them, and have none."""
+_OF_NODE = lazy_regex(r"(?:(?<=^node/)|(?<=spec\.nodeName=)|(?<=/nodes/))(?:\(name not seen\))?(?=$|/)")
+"""The place of the name of a node in an argument, if it has none."""
 
 
 _OF_KIND = lazy_regex(r"\b([A-Z]\w+)/\(name not seen\)")

@@ -13,6 +13,7 @@ later line says when it no longer holds. `meaning`, `advice` and `risk` say more
 
 import pickle
 import re
+import shlex
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
@@ -198,10 +199,6 @@ class Phrase:
         """Return its meaning, advice or risk with what a line names: " ({expected})" becomes " (17.2)", or nothing."""
         return re.sub(r" \(\{(\w+)\}\)", lambda m: f" ({names[m[1]]})" if names.get(m[1]) else "", text)
 
-    def command_with(self, names: Mapping[str, str]) -> str:
-        """Return its command with what a line names."""
-        return _PLACE.sub(lambda m: names.get(m[1]) or f"<{m[1]}>", self.command)
-
     @cached_property
     def _limited(self) -> Any:
         import regex  # only for phrases of users: Python's own module has no time limit
@@ -357,6 +354,10 @@ def _phrase(entry: Field, file: _PhraseFile, checked: bool) -> Phrase:
     for name in _PLACE.findall(pattern):
         if name not in NAMES:
             raise at.error(f"there is no {{{name}}} ({suggestion(name, NAMES)})")
+    try:
+        shlex.split(phrase.command)
+    except ValueError as error:
+        raise entry.error(at, f"command: {error}") from None
     try:
         _ = phrase.regex, phrase.ending and phrase.ending.regex
     except re.error as error:

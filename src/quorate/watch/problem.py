@@ -6,6 +6,7 @@ from quorate.audit.report.commands import for_cluster
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.kube.clock import Instant
 from quorate.model.command import KubeconfigOptions
+from quorate.model.kubectl import shell_lines
 from quorate.watch.workload import Problem
 
 MAX_EVIDENCE, MAX_OTHERS = 4, 3
@@ -21,7 +22,9 @@ def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | 
     first = diagnosis.first
     if first is None:
         symptoms = tuple(symptom.message for symptom in diagnosis.symptoms[:MAX_EVIDENCE])
-        return Problem(began, diagnosis.headline, evidence=symptoms, commands=diagnosis.next_steps, diagnose=command)
+        return Problem(
+            began, diagnosis.headline, evidence=symptoms, commands=shell_lines(diagnosis.next_steps), diagnose=command
+        )
     others = (f.title for f in diagnosis.findings if f.severity == "problem" and f is not first and not f.explained_by)
     return Problem(
         began,
@@ -29,8 +32,8 @@ def problem_of(diagnosis: Diagnosis, since: Instant | None = None) -> Problem | 
         first.cause,
         first.title,
         tuple(item.message for item in first.evidence_for[:MAX_EVIDENCE]),
-        first.advice.summary,
-        first.advice.commands,
+        first.advice.title,
+        shell_lines(first.advice.steps),
         first.advice.risk,
         tuple(others)[:MAX_OTHERS],
         command,

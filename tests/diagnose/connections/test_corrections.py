@@ -11,6 +11,7 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.engine import diagnose
 from quorate.model.evidence import Evidence, collect
+from quorate.model.kubectl import shell_lines
 
 Obj = dict[str, Any]
 UNRESOLVED = "dial tcp: lookup {} on 10.96.0.10:53: no such host"
@@ -85,7 +86,7 @@ def advice(env: dict[str, str], line: str) -> tuple[str, ...]:
     assert found is not None
     first = diagnose(evidence, found).first
     assert first is not None
-    return first.advice.commands
+    return shell_lines(first.advice.steps)
 
 
 @pytest.mark.parametrize(
@@ -130,7 +131,7 @@ def correction(file: str, key: str, old: str, new: str) -> str:
     evidence = Evidence(collect([proxy, obj("ConfigMap", "routes", {}, data={"file": file})]), 0)
     case = Case(evidence, evidence.list("deployments.apps")[0])
     setting = [s for s in settings_of(evidence, case.obj) if s.key.endswith(key)][-1]
-    return correct_setting(case, setting, old, new).commands[0]
+    return shell_lines(correct_setting(case, setting, old, new).steps)[0]
 
 
 @pytest.mark.parametrize("first", ["8000", "80"])

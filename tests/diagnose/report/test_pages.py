@@ -14,6 +14,7 @@ from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.report import render
 from quorate.diagnose.target import parse_target, resolve
+from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
 SOME = SCENARIOS[::5]
@@ -60,7 +61,7 @@ def test_html(case: Scenario) -> None:
     page = Page(render([found], "html", source="a dump"))
     assert found.headline in page.text and "a dump" in page.text
     for finding in found.findings:
-        assert finding.sentence in page.text and all(c in page.text for c in finding.advice.commands)
+        assert finding.sentence in page.text and all(c in page.text for c in shell_lines(finding.advice.steps))
     assert found.playbook is None or all(step.instruction in page.text for step in found.playbook.steps)
 
 
@@ -74,7 +75,7 @@ def test_markdown(case: Scenario) -> None:
         columns = {len(re.findall(r"(?<!\\)\|", row)) for row in block.splitlines()}
         assert len(columns) == 1, block
     for finding in found.findings:
-        assert f"`{finding.cause}`" in text and all(c in text for c in finding.advice.commands)
+        assert f"`{finding.cause}`" in text and all(c in text for c in shell_lines(finding.advice.steps))
 
 
 def test_text_of_objects_is_escaped() -> None:

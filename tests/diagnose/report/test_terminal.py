@@ -12,11 +12,12 @@ from scenarios.scenario import Scenario
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.finding import Subject
 from quorate.diagnose.report import terminal
 from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.times import time_text
 from quorate.model.evidence import UnreadResource
+from quorate.model.fix import ObjectRef
+from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
 SCREEN = 24
@@ -47,7 +48,7 @@ def shown(
 def test_the_first_screen(case: Scenario) -> None:
     found = answer(case)
     lines = shown([found])
-    commands = {c for f in found.findings for c in f.advice.commands}
+    commands = {c for f in found.findings for c in shell_lines(f.advice.steps)}
     assert all(len(line) <= 80 or line.strip() in commands for line in lines), lines
     assert lines[0].startswith(f"{found.label} in {found.namespace}: {found.verdict}")
     if found.first is None:
@@ -60,9 +61,9 @@ def test_the_first_screen(case: Scenario) -> None:
         f"1. {found.first.title} ({found.first.cause}, {found.first.confidence:.0%}, {found.first.likelihood}" in whole
     )
     assert found.first.sentence.split(":")[0][:60] in whole
-    if found.first.advice.summary:
-        assert f"Do: {found.first.advice.summary[:60]}" in whole
-    for command in found.first.advice.commands[:1]:
+    if found.first.advice.title:
+        assert f"Do: {found.first.advice.title[:60]}" in whole
+    for command in shell_lines(found.first.advice.steps)[:1]:
         assert any(line.strip() == command for line in lines[:DO]), "\n".join(screen)
 
 
@@ -110,7 +111,7 @@ def test_the_object_at_fault_stands_above_what_it_affects() -> None:
     found = answer(next(c for c in SCENARIOS if c.cause == "crash-application"))
     bare = replace(found.blast_radius, desired=0, ready=0, has_quorum=None, claims_at_risk=())
     policy = replace(found, kind="NetworkPolicy", name="closed", blast_radius=bare, onset=None)
-    first = replace(found.findings[0], caused_by=Subject("NetworkPolicy", found.namespace, "closed"))
+    first = replace(found.findings[0], caused_by=ObjectRef("NetworkPolicy", found.namespace, "closed"))
     caller = replace(found, name="caller", findings=(first,), blast_radius=replace(found.blast_radius, ready=0))
     other = replace(found, kind="CronJob", name="backup", blast_radius=bare)
     lines = shown([other, policy, caller], width=None, one=False)

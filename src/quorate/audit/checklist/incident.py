@@ -188,13 +188,11 @@ def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     for diagnosis in diagnosed.problems:
         command, cause = quorate("diagnose", diagnosis.label.lower(), n=diagnosed.namespace, v=True), diagnosis.first
         if cause is None:
-            yield ItemEntry(
-                "needs a person", "no cause was found", (*map(Command.from_template, diagnosis.next_steps), command)
-            )
+            yield ItemEntry("needs a person", "no cause was found", (*diagnosis.next_steps, command))
             continue
         risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
-        text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.summary}{risk}"
-        yield ItemEntry("needs a person", text, (*map(Command.from_template, cause.advice.commands), command))
+        text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.title}{risk}"
+        yield ItemEntry("needs a person", text, (*commands_for(cause.advice.steps), command))
     if workload.keeps_data and workload.is_stateful_set:
         command = drill_command(workload).followed_by("--keep")
         yield ItemEntry(

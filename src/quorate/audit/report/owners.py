@@ -37,7 +37,7 @@ def writers_of(findings: Sequence[Finding], given: Evidence) -> dict[ObjectRef, 
     for finding in findings:
         for ref in (finding.subject, finding.workload, *(a.ref for a in finding.fix.actions if isinstance(a, Patch))):
             if ref is not None and (workload := operated.get(ref)) is not None:
-                edit = Command.from_template(workload.owner.edit) if workload.owner and workload.owner.edit else None
+                edit = workload.owner.edit if workload.owner else None
                 writers[ref] = Writer(f"{workload.operator}, from which an operator makes it", edit, is_operator=True)
             elif ref in objects and (writer := _writer(objects[ref], given)) is not None:
                 writers[ref] = writer
@@ -50,7 +50,7 @@ def _writer(obj: Obj, evidence: Evidence) -> Writer | None:
         return Writer(f"the repository that {owner.name} applies", is_gitops=True)
     if owner is not None:
         source = f"{owner.label}, from which an operator makes it" if owner.label else owner.name
-        return Writer(source, Command.from_template(owner.edit) if owner.edit else None, is_operator=True)
+        return Writer(source, owner.edit, is_operator=True)
     if release is not None:
         return Writer(
             f"the values or the chart of the Helm release {release[0]}",

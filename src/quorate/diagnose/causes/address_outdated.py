@@ -3,16 +3,16 @@
 from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.connections.addresses import addresses_in
 from quorate.diagnose.connections.calls import service_at, service_of_host
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.host_network import pod_at
 from quorate.diagnose.connections.ports import ports_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged_problems, state_of_pods
 from quorate.kube.owners import WORKLOADS
+from quorate.model.fix import Fix, Patch
 
 ID = "address-outdated"
 TITLE = "It calls an IP address that its server does not have"
@@ -46,8 +46,8 @@ def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Finding | None]:
                 continue
             text = f"hostAliases gives {host} the address {address}, which is not that of Service {service['metadata']['name']}"
             path = f"/spec/template/spec/hostAliases/{i}" + (f"/hostnames/{j}" if len(alias["hostnames"]) > 1 else "")
-            command = patch_command(case.resource, case.namespace, [{"op": "remove", "path": path}])
-            advice = Advice(
+            command = Patch(case.ref, [{"op": "remove", "path": path}], "json")
+            advice = Fix(
                 f"Take {host} out of hostAliases: the cluster's DNS knows it",
                 (command,) if case.kind in WORKLOADS else (),
                 "its pods are replaced",

@@ -3,13 +3,15 @@
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.disruption import scale_down_blocker
 from quorate.diagnose.placement import anti_terms, domains, term_for_own_pods, volume_nodes, volumes_of
 from quorate.diagnose.scheduling import SchedulingFailure, assess, find_unschedulable
 from quorate.kube.clock import SECOND, Instant
+from quorate.model.command import describe, get
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.fix import Delete, Fix, Patch, Remedy, Step, scale
 from quorate.model.pod_state import PodState
 
 ID = "anti-affinity"
@@ -60,20 +62,20 @@ def detect(case: Case) -> Finding | None:
         f"{names(blocked_pods.pods)} cannot be scheduled: anti-affinity: "
         f"{detail or 'every node runs a pod that it must avoid'}"
     )
-    commands = [f"kubectl get nodes -L {key or 'kubernetes.io/hostname'}"]
-    remedies: tuple[RemedyRef, ...] = ()
+    commands: list[Step] = [get("nodes", L=key or "kubernetes.io/hostname")]
+    remedies: tuple[Remedy, ...] = ()
     if 0 < count < case.desired and scale_down_blocker(case, count) is None:
-        commands.append(f"kubectl scale {case.resource} -n {case.namespace} --replicas={count}")
-        remedies = (RemedyRef("scale", case.label, (("to", count),)),)
+        commands.append(scale(case.ref, count))
+        remedies = (Remedy("scale", case.label, (("to", count),)),)
     if surges and case.desired == count:
-        patch = '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}'
-        advice = Advice(
+        patch = {"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}
+        advice = Fix(
             "Let the rollout end an old pod before it creates a new one: set maxSurge to 0 and maxUnavailable to 1",
-            (f"kubectl patch {case.resource} -n {case.namespace} -p '{patch}'",),
+            (Patch(case.ref, patch, "strategic"),),
             "during a rollout one pod fewer serves",
         )
         return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
-    advice = Advice(
+    advice = Fix(
         "Add nodes (zones), run fewer replicas, or make the anti-affinity a preference (preferredDuringScheduling...)",
         tuple(commands),
         "before you scale down a quorum system, let the members leave the cluster",
@@ -142,26 +144,23 @@ def _may_hold_data(claim: Obj, volume: Obj, created: Instant) -> bool:
     )
 
 
-def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Advice:
+def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Fix:
     class_hint = (
         "A storage class with volumeBindingMode: WaitForFirstConsumer makes each volume where its pod can run, so that this does "
         "not happen again"
     )
     if not shared.is_new:
-        return Advice(
+        return Fix(
             f"Both members need a node of their own: copy the data of {shared.claim} to a volume elsewhere, or restore it there "
             f"from the peers. {class_hint}",
-            (f"kubectl describe pv {shared.volume}",),
+            (describe("pv", shared.volume),),
             f"{shared.claim} may have data: do not delete it before the member has them elsewhere",
         )
     volume = case.evidence.get("persistentvolumes", "", shared.volume) or {}
     by_hand = "pv.kubernetes.io/provisioned-by" not in ((volume.get("metadata") or {}).get("annotations") or {})
     first = "Make a volume on another node. Then create" if by_hand else "Create"
-    return Advice(
+    return Fix(
         f"{first} the claim {shared.claim} again: no pod has ever used it, so it is empty. {class_hint}",
-        (
-            f"kubectl delete pvc {shared.claim} -n {case.namespace} --wait=false",
-            f"kubectl delete pod {pod.name} -n {case.namespace}",
-        ),
+        (Delete(case.ref_to("PersistentVolumeClaim", shared.claim), wait=False), Delete(case.ref_to("Pod", pod.name))),
         "delete only this claim: those of the members that run have their data",
     )

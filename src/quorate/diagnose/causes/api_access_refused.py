@@ -1,9 +1,7 @@
 """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
 
-import json
-
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -16,6 +14,8 @@ from quorate.diagnose.logged_problems import (
 )
 from quorate.diagnose.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get, grep
+from quorate.model.fix import Fix, ObjectRef, Patch
 
 ID = "api-access-refused"
 TITLE = "Its service account may not do what it needs to"
@@ -48,7 +48,7 @@ def detect(case: Case) -> Finding | None:
     refused = FORBIDDEN.search(problem.message.text) or FORBIDDEN_BEFORE.search(problem.message.text)
     if absent := _NO_ROLE.search(problem.message.text):
         return _without_role(case, problem, "ClusterRole" if absent[1] else "Role", absent[2])
-    advice = Advice(GRANT)
+    advice = Fix(GRANT)
     what = problem.message.text
     if refused is not None and len(account) == 4:
         verb, resource, group, namespace = refused.groups()
@@ -74,27 +74,26 @@ def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> F
         f"Create {kind} {role} again, with the rules that the chart or the manifests of the application have for it "
         "(in charts mostly rbac.create: true). Its binding is there, and holds at once"
     )
-    command = f"kubectl get clusterrolebindings,rolebindings -A -o wide | grep {role}"
+    command = get("clusterrolebindings,rolebindings", A=True, o="wide") | grep(role)
     sentence = f"{state_of_pods(problem)}: its service account is bound to {kind} {role}, which does not exist, so it may do nothing: {problem.message.text}"
     return assessment.finding(
         ID,
         f"{kind} {role} does not exist",
         sentence,
         objects=[f"{kind}/{role}", *problem.labels, case.label],
-        advice=Advice(summary, (command,), "grant no more than it needs: not cluster-admin"),
+        advice=Fix(summary, (command,), "grant no more than it needs: not cluster-admin"),
     )
 
 
 def _correct(case: Case, problem: LoggedProblem, fault: AccessFault, what: str) -> Finding | None:
     """Blame the binding or role that was meant to allow it: a second one beside it would hide the mistake."""
     meta, kind = fault.obj["metadata"], fault.obj["kind"]
-    scope = f" -n {meta['namespace']}" if meta.get("namespace") else ""
     path, value = fault.patch
-    body = json.dumps([{"op": "add" if path.endswith("/-") else "replace", "path": path, "value": value}])
+    body = [{"op": "add" if path.endswith("/-") else "replace", "path": path, "value": value}]
     label = f"{kind}/{meta['name']}"
     assessment = assess(case, problem).supports(0.8, fault.text, label)
-    command = f"kubectl patch {kind.lower()} {meta['name']}{scope} --type=json -p '{body}'"
-    advice = Advice(fault.summary, (command,), "others may use the same role: grant no more than is needed")
+    command = Patch(ObjectRef.of(fault.obj), body, "json")
+    advice = Fix(fault.summary, (command,), "others may use the same role: grant no more than is needed")
     objects = [label, *problem.labels, case.label]
     sentence = f"{state_of_pods(problem)}: {what}: {fault.text}"
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)

@@ -3,10 +3,12 @@
 from quorate.diagnose.api_services import api_service
 from quorate.diagnose.autoscaling import AUTOSCALERS
 from quorate.diagnose.case import Case, plural
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import workload_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.selectors import of_labels
+from quorate.model.command import describe, get, logs
+from quorate.model.fix import Fix, ObjectRef
 
 ID = "api-service-down"
 TITLE = "The server of an API group does not answer"
@@ -24,10 +26,7 @@ def detect(case: Case) -> Finding | None:
     space, name = service.server or ("", "")
     backend = case.evidence.get("services", space, name)
     by, problem = None, "its server does not answer"
-    commands = [
-        f"kubectl get service {name} -n {space}",
-        f"kubectl get endpointslices -n {space} -l kubernetes.io/service-name={name}",
-    ]
+    commands = [get("service", name, n=space), get("endpointslices", n=space, l=f"kubernetes.io/service-name={name}")]
     if backend is None and case.evidence.was_read("services", space):
         problem = f"its Service {space}/{name} does not exist"
         assessment.supports(0.5, f"there is no Service {name} in {space}", f"{case.label} spec.service")
@@ -36,18 +35,15 @@ def detect(case: Case) -> Finding | None:
         pods = [p for p in case.evidence.list("pods", space) if picks.matches(p["metadata"].get("labels"))]
         if pods:
             workload = workload_of(case.evidence, pods[0])
-            by = Subject(workload["kind"], space, workload["metadata"]["name"])
-            commands = [
-                f"kubectl describe {by.kind.lower()} {by.name} -n {space}",
-                f"kubectl logs {by.kind.lower()}/{by.name} -n {space} --tail=50",
-            ]
+            by = ObjectRef(workload["kind"], space, workload["metadata"]["name"])
+            commands = [describe(by.kind.lower(), by.name, n=space), logs(f"{by.kind.lower()}/{by.name}", space)]
         elif case.evidence.was_read("pods", space):
             problem = f"no pod runs behind its Service {space}/{name}"
             assessment.supports(0.3, f"Service {name} selects no pods", f"Service/{name} spec.selector")
     broken = _broken(case, service.group)
     for text in broken:
         assessment.supports(0.1, text)
-    advice = Advice(
+    advice = Fix(
         f"Bring the server of {service.group} back. If it was removed for good, delete {case.name}: it blocks the deletion of every namespace",
         tuple(commands),
         "without its APIService, clients that need the group fail",

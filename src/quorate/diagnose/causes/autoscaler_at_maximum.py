@@ -5,11 +5,12 @@ from typing import Any
 
 from quorate.diagnose.autoscaling import target_object, target_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import logged
 from quorate.kube.pod import condition
 from quorate.kube.quantity import parse
 from quorate.model.events import instant
+from quorate.model.fix import Fix, Patch
 
 Obj = dict[str, Any]
 
@@ -50,11 +51,9 @@ def detect(case: Case) -> Finding | None:
     if limited is not None and limited.get("status") == "True":
         since = instant(limited.get("lastTransitionTime"))
         assessment.supports(0.5, str(limited.get("message")), f"{case.label} condition ScalingLimited", since)
-    advice = Advice(
+    advice = Fix(
         f"By its load {name} needs {needed} pods. Allow them if the nodes have room and what it calls can serve them; or find out why each request costs so much",
-        (
-            f'kubectl patch hpa {case.name} -n {case.namespace} --type=merge -p \'{{"spec":{{"maxReplicas":{needed}}}}}\'',
-        ),
+        (Patch(case.ref, {"spec": {"maxReplicas": needed}}),),
         "more pods open more connections to its database",
     )
     sentence = f"autoscaler {case.name} has {kind.lower()} {name} at its maximum of {max_} pods, and {metric} is still at {share:.0%} of the target"

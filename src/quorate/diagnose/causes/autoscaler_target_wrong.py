@@ -2,9 +2,11 @@
 
 from quorate.diagnose.autoscaling import failing, made_by_keda, target_object, target_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix, Patch, scale
 
 ID = "autoscaler-target-wrong"
 TITLE = "An autoscaler cannot scale its target"
@@ -28,9 +30,9 @@ def detect(case: Case) -> Finding | None:
     assessment = Assessment().supports(0.7, disabled[1], f"{case.label} condition ScalingActive", disabled[2])
     if target is not None:
         assessment.supports(0.3, f"{kind.lower()} {name} has replicas: 0", f"{kind}/{name} spec.replicas")
-    advice = Advice(
+    advice = Fix(
         "If it was not meant to stand still, start it again: the autoscaler then takes over",
-        (f"kubectl scale {kind.lower()}/{name} -n {case.namespace} --replicas={replicas}",),
+        (scale(case.ref_to(kind, name), replicas),),
     )
     sentence = f"{kind.lower()} {name} was scaled to 0, and autoscaler {case.name} does not scale what stands at 0"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)
@@ -53,20 +55,15 @@ def _unreachable(case: Case, kind: str, name: str, is_absent: bool, message: str
     similar = nearest(name, (n for _, n in here), 1)
     found = (of_name[0], name) if of_name else next((h for h in here if similar and h[1] == similar[0]), None)
     if found is None:
-        advice = Advice(
+        advice = Fix(
             f"Create {kind.lower()} {name}, or delete the autoscaler if its target is gone for good",
-            (
-                f"kubectl get deployments,statefulsets -n {case.namespace}",
-                f"kubectl describe hpa {case.name} -n {case.namespace}",
-            ),
+            (get("deployments,statefulsets", n=case.namespace), describe("hpa", case.name, n=case.namespace)),
         )
     else:
-        ref = f'{{"apiVersion":"apps/v1","kind":"{found[0]}","name":"{found[1]}"}}'
-        advice = Advice(
+        ref = {"apiVersion": "apps/v1", "kind": found[0], "name": found[1]}
+        advice = Fix(
             f"Let it scale {found[0].lower()} {found[1]}, if that is meant",
-            (
-                f'kubectl patch hpa {case.name} -n {case.namespace} --type=merge -p \'{{"spec":{{"scaleTargetRef":{ref}}}}}\'',
-            ),
+            (Patch(case.ref, {"spec": {"scaleTargetRef": ref}}),),
         )
     problem = "which does not exist" if is_absent or "not found" in message else "whose scale it cannot read"
     sentence = f"autoscaler {case.name} scales {kind.lower()} {name}, {problem}"

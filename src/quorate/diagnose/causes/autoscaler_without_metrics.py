@@ -6,8 +6,10 @@ from quorate.diagnose.api_services import service_of_group
 from quorate.diagnose.autoscaling import failing, target_of, target_subject
 from quorate.diagnose.case import Case
 from quorate.diagnose.components import component_down
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, get, grep, kubectl, placeholder
+from quorate.model.fix import ALL_CONTAINERS, Fix, ObjectRef, patch_pod_spec, patch_template
 
 ID = "autoscaler-without-metrics"
 TITLE = "An autoscaler cannot measure the load"
@@ -47,7 +49,7 @@ def detect(case: Case) -> Finding | None:
     group_found = _GROUP.search(message)
     group = "" if group_found is None else group_found[1] or _GROUPS[group_found[2]]
     service = service_of_group(case.evidence, group) if group else None
-    by: Subject | None = None
+    by: ObjectRef | None = None
     unknown = _UNKNOWN.search(message)
     metric = next((m for m in unknown.groups() if m), "").strip("\"'") if unknown else ""
     lacks_api = "could not find the requested resource" in message or f"no custom metrics API ({group})" in message
@@ -55,35 +57,35 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(
             0.5, f"{service.name} is not available: {service.message}", f"APIService/{service.name}", service.since
         )
-        problem, by = f"{group} does not answer", Subject("APIService", "", service.name)
-        advice = Advice(f"Bring the server of {group} back", (f"kubectl describe apiservice {service.name}",))
+        problem, by = f"{group} does not answer", ObjectRef("APIService", "", service.name)
+        advice = Fix(f"Bring the server of {group} back", (describe("apiservice", service.name),))
     elif service is None and "unable to handle the request" in message:
         problem, by = f"{group or 'the metrics API'} does not answer", component_down(case.evidence, "metrics-server")
-        advice = Advice("Bring its server back", ("kubectl get apiservices", "kubectl get pods -A | grep metrics"))
+        advice = Fix("Bring its server back", (get("apiservices"), get("pods", A=True) | grep("metrics")))
     elif service is None and group and (lacks_api or case.evidence.was_read("apiservices.apiregistration.k8s.io")):
         assessment.supports(0.4, f"no APIService serves {group}", "APIServices")
         problem = f"nothing in the cluster serves {group}"
-        advice = Advice(f"Install {SERVED_BY[group]}", (f"kubectl get --raw /apis/{group}", "kubectl get apiservices"))
+        advice = Fix(f"Install {SERVED_BY[group]}", (get(raw=f"/apis/{group}"), get("apiservices")))
     elif "pods might be unready" in message or "no pods returned" in message:
         problem, by = f"no pod of {target} is ready", target_subject(case)
-        advice = Advice(
+        advice = Fix(
             f"Get the pods of {target} ready: an autoscaler does not measure the others",
-            (f"kubectl get pods -n {case.namespace}",),
+            (get("pods", n=case.namespace),),
         )
     elif metric:
         problem = f"there is no metric {metric}"
-        advice = Advice(
+        advice = Fix(
             "Correct the name of the metric, or let its adapter provide it",
             (
-                f"kubectl get --raw /apis/{group or 'custom.metrics.k8s.io'}/v1beta1",
-                f"kubectl describe hpa {case.name} -n {case.namespace}",
+                get(raw=f"/apis/{group or 'custom.metrics.k8s.io'}/v1beta1"),
+                describe("hpa", case.name, n=case.namespace),
             ),
         )
     else:
         problem = message
-        advice = Advice(
+        advice = Fix(
             "See whether metrics-server answers (kubectl top), and whether each container of the pods has a request for what is measured",
-            (f"kubectl describe hpa {case.name} -n {case.namespace}", f"kubectl top pods -n {case.namespace}"),
+            (describe("hpa", case.name, n=case.namespace), kubectl("top", "pods", n=case.namespace)),
         )
     sentence = f"autoscaler {case.name} does not scale {target}: {problem}"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice, suspect=by)
@@ -94,18 +96,19 @@ def _without_request(case: Case, assessment: Assessment, request: re.Match[str])
     resource, container, pod = request[1], request[2] or "", (request[3] or "").rpartition("/")[2]
     kind, name = kind or "Deployment", name or _OF_PODS.sub("", pod) or "<name>"
     amount, namespace = FIRST_REQUEST.get(resource, "1"), (request[3] or "").rpartition("/")[0] or case.namespace
-    only = f" -c {container}" if container else ""
+    target = ObjectRef(kind, namespace, placeholder("name") if name == "<name>" else name)
     where = f"container {container} of {kind.lower()} {name}" if container else f"a container of {kind.lower()} {name}"
     summary = f"Give {where} a request for {resource}: the autoscaler measures the use in percent of it. Begin with what it uses on average. "
-    change = f"kubectl set resources {kind.lower()}/{name} -n {namespace}{only} --requests={resource}={amount}"
+    change = patch_pod_spec(
+        target, containers=[{"name": container or ALL_CONTAINERS, "resources": {"requests": {resource: amount}}}]
+    )
     if resource == "cpu" and (annotation := PROXIES.get(container)) is not None:
         # The webhook that injects it would overwrite its resources.
         summary += f"It is injected, so its pods say it by the annotation {annotation}"
-        patch = f'{{"spec":{{"template":{{"metadata":{{"annotations":{{"{annotation}":"{amount}"}}}}}}}}}}'
-        change = f"kubectl patch {kind.lower()} {name} -n {namespace} --type merge -p '{patch}'"
+        change = patch_template(target, {"metadata": {"annotations": {annotation: amount}}})
     else:
         summary += "If the container is injected, set it where it is injected, or scale by a ContainerResource metric of the main container"
-    commands = (f"kubectl top pods -n {namespace} --containers", change)
-    advice = Advice(summary, commands, "this replaces its pods one after the other")
+    commands = (kubectl("top", "pods", n=namespace, containers=True), change)
+    advice = Fix(summary, commands, "this replaces its pods one after the other")
     sentence = f"autoscaler {case.name} cannot measure the load: {where} requests no {resource}"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, f"{kind}/{name}"], advice=advice)

@@ -4,8 +4,10 @@ from typing import Any
 
 from quorate.diagnose.autoscaling import AUTOSCALERS, failing, target_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -45,13 +47,10 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(0.8, ambiguous[1], f"{case.label} condition ScalingActive", ambiguous[2])
     pair = sorted((case.name, *others))
     if not same:
-        advice = Advice(
+        advice = Fix(
             "Their targets are different, but the selector of one also matches the pods of the other: give each workload a label of its own "
             "in its selector and template. A selector cannot be changed: the workload has to be created again",
-            (
-                f"kubectl get hpa {' '.join(pair)} -n {case.namespace}",
-                f"kubectl get deployments -n {case.namespace} -o wide",
-            ),
+            (get("hpa", *pair, n=case.namespace), get("deployments", n=case.namespace, o="wide")),
         )
         sentence = f"autoscalers {' and '.join(pair)} find the same pods, so neither scales"
         return assessment.finding(
@@ -61,12 +60,9 @@ def detect(case: Case) -> Finding | None:
         (case.obj, *same), key=lambda a: (str(a["metadata"].get("creationTimestamp") or ""), a["metadata"]["name"])
     )
     extra = str(newest["metadata"]["name"])
-    advice = Advice(
+    advice = Fix(
         f"Keep the one that is meant, with the metrics and limits of both if they are needed, and delete the other. {extra} is the newer one",
-        (
-            f"kubectl get hpa {' '.join(pair)} -n {case.namespace} -o yaml",
-            f"kubectl delete hpa {extra} -n {case.namespace}",
-        ),
+        (get("hpa", *pair, n=case.namespace, o="yaml"), Delete(case.ref_to("HorizontalPodAutoscaler", extra))),
         "without any autoscaler the number of pods stays as it is",
     )
     effect = "so neither does" if ambiguous is not None else "and each undoes what the other does"
@@ -98,11 +94,9 @@ def _vertical(case: Case, kind: str, name: str) -> Finding | None:
             f"it changes the requests for {shared}, by which {case.name} measures the load",
             f"VerticalPodAutoscaler/{other} spec",
         )
-        advice = Advice(
+        advice = Fix(
             f"Let {other} only recommend, or let {case.name} scale by another metric",
-            (
-                f'kubectl patch vpa {other} -n {case.namespace} --type=merge -p \'{{"spec":{{"updatePolicy":{{"updateMode":"Off"}}}}}}\'',
-            ),
+            (Patch(ObjectRef.of(vertical), {"spec": {"updatePolicy": {"updateMode": "Off"}}}),),
         )
         sentence = f"autoscalers {case.name} (number of pods) and {other} (their size) both react to {shared} of {kind.lower()} {name}"
         return assessment.finding(

@@ -1,8 +1,10 @@
 """An alert says that no backup has succeeded for more than a day: of a claim of the workload, or of a schedule of this Velero."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.troubled import alert_about
+from quorate.model.command import describe
+from quorate.model.fix import Fix
 
 ID = "backup-old"
 TITLE = "No backup has succeeded for more than a day"
@@ -11,7 +13,6 @@ TELLS_WHY = False
 
 
 def detect(case: Case) -> Finding | None:
-    space = f"-n {case.namespace}"
     schedules = (s for s in case.evidence.signs if s.kind == ID and s.labels.get("schedule"))
     if case.kind == "Deployment" and "velero" in case.name:
         sign = next((s for s in schedules if s.labels.get("namespace", case.namespace) == case.namespace), None)
@@ -20,12 +21,17 @@ def detect(case: Case) -> Finding | None:
     if sign is None or not case.template:
         return None
     if schedule := sign.labels.get("schedule"):
-        what, command = f"the schedule {schedule}", f"backups.velero.io {space} -l velero.io/schedule-name={schedule}"
+        what, command = (
+            f"the schedule {schedule}",
+            describe("backups.velero.io", n=case.namespace, l=f"velero.io/schedule-name={schedule}"),
+        )
     else:
-        what, command = f"the claim {sign.labels.get('persistentvolumeclaim', '')}", f"volumesnapshots {space}"
-    advice = Advice(
-        "Read why the newest backups have failed; if there are none, repair or resume their schedule",
-        (f"kubectl describe {command}",),
+        what, command = (
+            f"the claim {sign.labels.get('persistentvolumeclaim', '')}",
+            describe("volumesnapshots", n=case.namespace),
+        )
+    advice = Fix(
+        "Read why the newest backups have failed; if there are none, repair or resume their schedule", (command,)
     )
     assessment = Assessment().supports(0.85, sign.text, "metrics", sign.since)
     return assessment.finding(ID, TITLE, f"{case.label}: {sign.text} for {what}", objects=[case.label], advice=advice)

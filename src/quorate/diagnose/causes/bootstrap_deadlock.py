@@ -3,10 +3,10 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import recreate_command
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.side_issues import OF_MEMBERS
+from quorate.model.fix import Fix, Patch
 from quorate.model.logs.messages import messages_of
 
 ID = "bootstrap-deadlock"
@@ -64,13 +64,17 @@ def detect(case: Case) -> Finding | None:
         f"{first.name} waits for {', '.join(case.missing[:2])}, which {case.label} creates only once "
         f"{first.name} is ready"
     )
-    advice = Advice(
+    advice = Fix(
         "Start the pods together, and let them find each other before they are ready: set podManagementPolicy: Parallel "
         "(re-create the StatefulSet without deleting its pods) and publishNotReadyAddresses: true on the Service. "
         "Or configure the first pod so that it becomes ready alone",
         (
-            f'kubectl patch service {case.spec.get("serviceName")} -n {case.namespace} -p \'{{"spec":{{"publishNotReadyAddresses":true}}}}\'',
-            recreate_command(case, "podManagementPolicy: OrderedReady", "podManagementPolicy: Parallel"),
+            Patch(
+                case.ref_to("Service", str(case.spec.get("serviceName"))),
+                {"spec": {"publishNotReadyAddresses": True}},
+                "strategic",
+            ),
+            Patch(case.ref, {"spec": {"podManagementPolicy": "Parallel"}}, recreate="orphan"),
         ),
         "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay",
     )

@@ -4,10 +4,11 @@ Kubernetes replaces no pod, not even that one, before it is ready (kubernetes/ku
 """
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.events import instant
+from quorate.model.fix import Delete, Fix, Remedy
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 
@@ -100,12 +101,12 @@ def detect(case: Case) -> Finding | None:
         f"{pod.name}, of the abandoned revision {revision}, never became ready and blocks {case.label} from "
         f"rolling out {case.update_hash}"
     )
-    advice = Advice(
+    advice = Fix(
         f"The template is correct now, so delete {pod.name}. The new pod runs {case.update_hash}, and the rollout "
         "continues",
-        (f"kubectl delete pod {pod.name} -n {case.namespace}",),
+        (Delete(case.ref_to("Pod", pod.name)),),
         "check first that the template is correct: otherwise the new pod fails too",
-        (RemedyRef("delete-pod", pod.label, (("uid", pod.pod["metadata"].get("uid")), ("revision", revision))),),
+        (Remedy("delete-pod", pod.label, (("uid", pod.pod["metadata"].get("uid")), ("revision", revision))),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[pod.label, case.label], advice=advice)
 
@@ -125,9 +126,9 @@ def _never_replaced(case: Case) -> Finding | None:
     )
     assessment.supports(0.4, f"pods of the newest revision are ready ({good[0].name})")
     sentence = f"{names(stuck)} cannot start with an old revision, and under OnDelete {case.label} does not replace it by {case.update_hash}, which runs"
-    advice = Advice(
+    advice = Fix(
         f"Delete {names(stuck)}: the new pods have the present template",
-        tuple(f"kubectl delete pod {p.name} -n {case.namespace}" for p in stuck),
+        tuple(Delete(case.ref_to("Pod", p.name)) for p in stuck),
         "delete no pod that serves",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[*(p.label for p in stuck), case.label], advice=advice)
@@ -156,9 +157,9 @@ def _by_image(case: Case) -> Finding | None:
         sentence = (
             f"{pod.name} still has the image {old}, never became ready, and blocks {case.label} from rolling out {new}"
         )
-        advice = Advice(
+        advice = Fix(
             f"The template has another image now, so delete {pod.name}. The new pod runs {new}",
-            (f"kubectl delete pod {pod.name} -n {case.namespace}",),
+            (Delete(case.ref_to("Pod", pod.name)),),
             "check first that the template is correct: otherwise the new pod fails too",
         )
         return assessment.finding(ID, TITLE, sentence, objects=[pod.label, case.label], advice=advice)

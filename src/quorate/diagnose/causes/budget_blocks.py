@@ -1,15 +1,24 @@
 """A PodDisruptionBudget never allows an eviction, so drains of its nodes hang."""
 
-import re
 from dataclasses import replace
-
-from quorate.diagnose.case import Case, names, verb
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
+from quorate.diagnose.case import verb
 from quorate.diagnose.concerned import concerned_objects
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef, Severity, Subject
+from quorate.diagnose.finding import Assessment
+from quorate.diagnose.finding import Finding
+from quorate.diagnose.finding import Severity
 from quorate.diagnose.node_states import node_states
 from quorate.kube.budgets import Budget
+from quorate.model.command import describe
+from quorate.model.command import get
 from quorate.model.events import REFUSED
+from quorate.model.fix import Fix
+from quorate.model.fix import ObjectRef
+from quorate.model.fix import Patch
+from quorate.model.fix import Remedy
 from quorate.model.pod_state import state_of
+import re
 
 ID = "budget-blocks"
 TITLE = "A disruption budget blocks every drain"
@@ -17,7 +26,7 @@ NEEDS = ("poddisruptionbudgets.policy", "pods", "nodes")
 EXPLAINS = ()
 
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
-ONE_UNAVAILABLE = '{"spec":{"minAvailable":null,"maxUnavailable":1}}'
+ONE_UNAVAILABLE = {"spec": {"minAvailable": None, "maxUnavailable": 1}}
 
 
 def detect(case: Case) -> Finding | None:
@@ -124,14 +133,12 @@ def _of_eviction(case: Case) -> Finding | None:
         if unready
         else f", though all {len(others)} pods are ready: a drain of any of their nodes waits for ever"
     )
-    change = (
-        f"""kubectl patch pdb {budget["metadata"]["name"]} -n {case.namespace} --type=merge -p '{ONE_UNAVAILABLE}'"""
-    )
-    advice = Advice(
+    change = Patch(case.ref_to("PodDisruptionBudget", budget["metadata"]["name"]), ONE_UNAVAILABLE)
+    advice = Fix(
         f"Get {names(unready)} ready first: the budget then allows the eviction, and the drain goes on"
         if unready
         else "Let the budget allow one unavailable pod: the drain then goes on by itself",
-        (f"kubectl get pods -n {case.namespace}",) if unready else (change,),
+        (get("pods", n=case.namespace),) if unready else (change,),
         "do not evict past the budget: it protects the other members",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[label, pod.label], advice=advice)
@@ -143,7 +150,7 @@ def _of_budget(case: Case) -> Finding | None:
         protected = Case(case.evidence, obj)
         finding = detect(protected)
         if finding is not None and case.label in finding.objects:
-            by = Subject(protected.kind, protected.namespace, protected.name) if protected.unhealthy_pods else None
+            by = ObjectRef(protected.kind, protected.namespace, protected.name) if protected.unhealthy_pods else None
             return replace(finding, suspect=by)
     return None if case.evidence.was_read("pods", case.namespace) else _of_budget_alone(case)
 
@@ -154,44 +161,47 @@ def _of_budget_alone(case: Case) -> Finding | None:
         return None
     given = next((f"{k} {case.spec[k]}" for k in ("minAvailable", "maxUnavailable") if k in case.spec), "")
     assessment = Assessment().supports(0.8, "it allows 0 disruptions", f"{case.label} status.disruptionsAllowed")
-    advice = Advice(
+    advice = Fix(
         "If all its pods are ready, run one more replica, or let it allow one unavailable pod (maxUnavailable: 1). Else get them ready first",
-        (f"kubectl get pods -n {case.namespace}", f"kubectl describe pdb {case.name} -n {case.namespace}"),
+        (get("pods", n=case.namespace), describe("pdb", case.name, n=case.namespace)),
     )
     sentence = f"budget {case.name}{f' ({given})' if given else ''} allows no eviction of a pod now, so a drain of their nodes waits"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
 
 
-def _let_unready_go(case: Case, budget: Budget) -> Advice:
-    policy = '{"spec":{"unhealthyPodEvictionPolicy":"AlwaysAllow"}}'
+def _let_unready_go(case: Case, budget: Budget) -> Fix:
     first = (
         "Let"
         if budget.never_allows
         else f"Get {names(case.unhealthy_pods)} ready: then the budget allows the next eviction. Or let"
     )
-    return Advice(
+    return Fix(
         f"{first} the budget allow the eviction of pods that are not ready (unhealthyPodEvictionPolicy: AlwaysAllow): they serve nobody, and the drain goes on",
-        (f"kubectl patch pdb {budget.name} -n {case.namespace} --type=merge -p '{policy}'",),
+        (
+            Patch(
+                case.ref_to("PodDisruptionBudget", budget.name), {"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}
+            ),
+        ),
         "keep the budget: it protects the pods when they are ready again",
     )
 
 
-def _advice(case: Case, budget: Budget) -> Advice:
+def _advice(case: Case, budget: Budget) -> Fix:
     if not budget.never_allows:
         unhealthy = names(case.unhealthy_pods)
         if not case.ready and case.kind == "Deployment":
             return _let_unready_go(case, budget)
-        return Advice(
+        return Fix(
             f"Get {unhealthy} ready first: then the budget allows the next eviction, and the drain continues",
-            (f"kubectl get pods -n {case.namespace}",),
+            (get("pods", n=case.namespace),),
             "a weaker budget would let the drain take another member down while one is missing",
         )
-    return Advice(
+    return Fix(
         "Run one more replica, or let the budget allow one unavailable pod"
         if case.desired > 1
         else "A single replica cannot be drained without an interruption: allow that (maxUnavailable: 1), or run more replicas",
-        (f"kubectl patch pdb {budget.name} -n {case.namespace} --type=merge -p '{ONE_UNAVAILABLE}'",),
+        (Patch(case.ref_to("PodDisruptionBudget", budget.name), ONE_UNAVAILABLE),),
         "while one pod is down for maintenance, "
         + ("the other has no majority" if case.needed == case.desired else "there is less room for another failure"),
-        (RemedyRef("budget", budget.label),),
+        (Remedy("budget", budget.label),),
     )

@@ -1,12 +1,14 @@
 """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
 
 from collections.abc import Sequence
-from typing import Any
-
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import patch_command
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment
+from quorate.diagnose.finding import Finding
 from quorate.kube.budgets import Budget
+from quorate.model.command import get
+from quorate.model.fix import Fix
+from quorate.model.fix import Patch
+from typing import Any
 
 ID = "budgets-overlap"
 TITLE = "Two disruption budgets select the same pods"
@@ -29,7 +31,7 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[b.label for b in overlapping], advice=advice)
 
 
-def _narrowing(case: Case, overlapping: Sequence[Budget]) -> Advice | None:
+def _narrowing(case: Case, overlapping: Sequence[Budget]) -> Fix | None:
     """Take the pods out of a budget for many workloads, if they have one of their own that protects them."""
     wide, own = sorted(overlapping[:2], key=lambda b: len(_selector(b).get("matchLabels") or {}))
     labels, common = _selector(own).get("matchLabels") or {}, _selector(wide).get("matchLabels") or {}
@@ -48,9 +50,13 @@ def _narrowing(case: Case, overlapping: Sequence[Budget]) -> Advice | None:
         *(_selector(wide).get("matchExpressions") or ()),
         {"key": key, "operator": "NotIn", "values": [value]},
     ]
-    return Advice(
+    return Fix(
         f"Let {wide.name} leave out the pods with {key}={value}: {own.name} goes on protecting them",
-        (patch_command(f"pdb/{wide.name}", case.namespace, {"spec": {"selector": {"matchExpressions": expressions}}}),),
+        (
+            Patch(
+                case.ref_to("PodDisruptionBudget", wide.name), {"spec": {"selector": {"matchExpressions": expressions}}}
+            ),
+        ),
         f"{wide.name} then counts fewer pods: see that its minAvailable, if it has one, can still be met",
     )
 
@@ -59,11 +65,11 @@ def _selector(budget: Budget) -> dict[str, Any]:
     return budget.obj["spec"].get("selector") or {}
 
 
-def _decision(case: Case, overlapping: Sequence[Budget]) -> Advice:
+def _decision(case: Case, overlapping: Sequence[Budget]) -> Fix:
     """Which budget goes is not for the person on call to say: a chart or an operator brings it back."""
     strongest = max(overlapping, key=lambda b: (not b.never_allows, b.required))
-    return Advice(
+    return Fix(
         f"Whoever owns these budgets has to decide, where they are written, which one the pods keep. {strongest.name} protects them best",
-        (f"kubectl get pdb {' '.join(b.name for b in overlapping)} -n {case.namespace} -o yaml",),
+        (get("pdb", *(b.name for b in overlapping), n=case.namespace, o="yaml"),),
         "a pod without any budget may be evicted together with its peers",
     )

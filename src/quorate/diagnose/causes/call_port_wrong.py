@@ -8,10 +8,11 @@ from quorate.diagnose.connections.hints import hint_about
 from quorate.diagnose.connections.listening import declared_ports, is_headless, signs_of, specs_behind
 from quorate.diagnose.connections.missing import GENERAL
 from quorate.diagnose.connections.ports import ServicePort, ports_of, set_port
-from quorate.diagnose.finding import Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import ObjectRef
 
 ID = "call-port-wrong"
 TITLE = "It calls a Service on a port that the Service does not have"
@@ -171,7 +172,7 @@ def _assess(case: Case, call: Call) -> Finding | None:
     else:
         advice = correct_setting(case, setting, str(call.port), right)
     by = (
-        Subject("Service", call.namespace, call.name)
+        ObjectRef("Service", call.namespace, call.name)
         if (renumbered := _renumbered_port(case.evidence, call.service)) is not None and renumbered[1] == call.port
         else None
     )

@@ -10,10 +10,13 @@ from quorate.diagnose.connections.hints import hint_about
 from quorate.diagnose.connections.listening import declared_ports
 from quorate.diagnose.connections.missing import fitting_service, full_quota, is_slip, unserved_workload
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.logged_problems import OBSERVERS
+from quorate.diagnose.steps import expose
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import ASIDE
 from quorate.software.configuration import image_name
 
@@ -84,7 +87,7 @@ def _assess(case: Case, call: Call) -> Finding | None:
             0.5, f"no Service selects the pods of {workload['kind']}/{name}", f"{workload['kind']}/{name}"
         )
     if workload is not None and quota is not None:
-        subject = Subject("ResourceQuota", call.namespace, quota["metadata"]["name"])
+        subject = ObjectRef("ResourceQuota", call.namespace, quota["metadata"]["name"])
         return assessment.finding(ID, TITLE, sentence, objects=objects, caused_by=subject)
     if fitting is not None:
         name = fitting["metadata"]["name"]
@@ -104,21 +107,14 @@ def _assess(case: Case, call: Call) -> Finding | None:
             advice=correct_setting(case, setting, *_old_and_new(call, fitting, right)),
         )
     if workload is not None:
-        resource, port = (
-            f"{workload['kind'].lower()}/{workload['metadata']['name']}",
-            call.port or _only_port(workload) or 80,
-        )
-        target = f" --target-port={p}" if (p := _only_port(workload)) and p != port else ""
-        advice = Advice(
-            "Create the Service",
-            (f"kubectl expose {resource} -n {call.namespace} --name={call.name} --port={port}{target}",),
-        )
+        port = call.port or _only_port(workload) or 80
+        advice = Fix("Create the Service", (expose(workload, call.name, port, _only_port(workload)),))
     elif setting.logged:
         advice = correct_setting(case, setting, call.host, "")
     else:
-        advice = Advice(
+        advice = Fix(
             f"Create Service {call.name}, or correct {setting.place} of {setting.holder}",
-            (f"kubectl get services -n {call.namespace}",),
+            (get("services", n=call.namespace),),
         )
         if (full := full_count(evidence, call.namespace, "services")) is not None:
             sentence += f", and {full.text}"

@@ -3,13 +3,12 @@
 import re
 
 from quorate.diagnose.case import Case, plural, verb
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import complaining_callers, complaints_naming
 from quorate.diagnose.connections.listening import ready_behind
 from quorate.diagnose.connections.missing import is_unserved
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.logged_problems import logged
 from quorate.diagnose.placement import selector_text
@@ -19,7 +18,9 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Patch, Remedy, scale
 
 ID = "called-workload-at-zero"
 TITLE = "A workload that others need is scaled to 0"
@@ -87,18 +88,18 @@ def detect(case: Case) -> Finding | None:
         else ""
     )
     replicas = _earlier_replicas(case)
-    advice = Advice(
+    advice = Fix(
         f"Scale it up again{'' if replicas else ', to as many replicas as it had'}; if it was stopped on purpose, its callers must do without it",
-        (f"kubectl scale {case.resource} -n {case.namespace} --replicas={replicas or 1}",),
-        remedies=(RemedyRef("scale", case.label, (("to", replicas or 1),)),),
+        (scale(case.ref, replicas or 1),),
+        remedies=(Remedy("scale", case.label, (("to", replicas or 1),)),),
     )
     objects = [case.label, f"Service/{service}"]
     if (successor := _successor(case, services[0])) is not None:
         label, key, value = successor
         sentence += f"; {label} runs, but has {key}={value}, which the Service does not select"
-        switch = patch_command(f"service/{service}", case.namespace, {"spec": {"selector": {key: value}}})
+        switch = Patch(case.ref_to("Service", service), {"spec": {"selector": {key: value}}})
         advice, objects = (
-            Advice(
+            Fix(
                 f"If {label} has taken its place, let the Service select that. Else scale {case.label} up again",
                 (switch,),
             ),
@@ -132,8 +133,8 @@ def _on_no_node(case: Case) -> Finding | None:
     assessment.supports(0.6, complaint.text, complaint.where, complaint.message.since)
     name = service["metadata"]["name"]
     sentence = f"{case.label} has no pods, as {why}, so Service {name} has no endpoint, and {caller['metadata']['name']} calls it"
-    advice = Advice(
-        "Label the nodes on which it is to run, or correct what it asks of them", ("kubectl get nodes --show-labels",)
+    advice = Fix(
+        "Label the nodes on which it is to run, or correct what it asks of them", (get("nodes", show_labels=True),)
     )
     title = "A DaemonSet that others need runs on no node"
     return assessment.finding(ID, title, sentence, objects=[case.label, f"Service/{name}"], advice=advice)
@@ -175,10 +176,10 @@ def _missed(case: Case, broker: Case) -> Finding | None:
         "The consumer of a full queue is scaled to 0",
         f"{case.label}, which takes messages out of {broker.label}, as its name says, is scaled to 0, and {broker.label} is full",
         objects=[case.label, broker.label],
-        advice=Advice(
+        advice=Fix(
             "Scale it up again: it then works off what has piled up. Delete no queue, its messages would be lost",
-            (f"kubectl scale {case.resource} -n {case.namespace} --replicas={replicas}",),
-            remedies=(RemedyRef("scale", case.label, (("to", replicas),)),),
+            (scale(case.ref, replicas),),
+            remedies=(Remedy("scale", case.label, (("to", replicas),)),),
         ),
     )
 
@@ -190,10 +191,10 @@ def _stopped(case: Case) -> Finding | None:
         return None
     assessment = Assessment().supports(0.55, stopped[-1].message, case.label, stopped[-1].last)
     replicas = _earlier_replicas(case) or 1
-    advice = Advice(
+    advice = Fix(
         "If it was not stopped on purpose, scale it up again",
-        (f"kubectl scale {case.resource} -n {case.namespace} --replicas={replicas}",),
-        remedies=(RemedyRef("scale", case.label, (("to", replicas),)),),
+        (scale(case.ref, replicas),),
+        remedies=(Remedy("scale", case.label, (("to", replicas),)),),
     )
     sentence = f"{case.label} was scaled to 0, so nobody does its work"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

@@ -5,14 +5,16 @@ import re
 from quorate.diagnose.called_server import called_server, label_of, server_behind
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Finding, Subject
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, explained, logged, state_of_pods
 from quorate.diagnose.refusing_servers import HANDSHAKES, refusing_server
 from quorate.diagnose.secret_makers import maker_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
+from quorate.model.command import Command, get, kubectl, placeholder
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Fix, ObjectRef, Step, restart
 from quorate.model.operator_status import complaints
 
 ID = "certificate-refused"
@@ -53,11 +55,11 @@ REASONS = (
     ),
 )
 
-STARTTLS = {
-    "PostgreSQL": " -starttls postgres",
-    "5432": " -starttls postgres",
-    "MySQL": " -starttls mysql",
-    "3306": " -starttls mysql",
+STARTTLS: dict[str, tuple[str, ...]] = {
+    "PostgreSQL": ("-starttls", "postgres"),
+    "5432": ("-starttls", "postgres"),
+    "MySQL": ("-starttls", "mysql"),
+    "3306": ("-starttls", "mysql"),
 }
 """By software or port: how a client begins to speak TLS with a server that first wants to be asked for it."""
 RISK = "do not turn the verification off: then anybody can answer in the server's place"
@@ -76,11 +78,10 @@ def detect(case: Case) -> Finding | None:
         f"{state_of_pods(problem)}: the certificate{f' of {host}' if host else ' of a server that it calls'} {reason}"
     )
     port = problem.named("port") or (str(call.port) if call is not None and call.port else "443")
-    address = host if ":" in host else f"{host or '<server>'}:{port}"
-    command = (
-        f"kubectl debug {problem.first.name} -n {case.namespace} -it --image=alpine/openssl -- "
-        f"openssl s_client{STARTTLS.get(problem.message.phrase.software) or STARTTLS.get(port, '')} -connect {address}"
-    )
+    address = host if ":" in host else f"{host or placeholder('server')}:{port}"
+    starttls = STARTTLS.get(problem.message.phrase.software) or STARTTLS.get(port, ())
+    debug = kubectl("debug", problem.first.name, n=case.namespace, it=True, image="alpine/openssl")
+    command: Step = debug.running("openssl", "s_client", *starttls, "-connect", address)
     server = server_behind(case, call)
     secret = _certificate(server) if server is not None else ""
     objects = [*problem.labels, case.label]
@@ -90,7 +91,11 @@ def detect(case: Case) -> Finding | None:
     if server is not None and secret:
         objects.insert(0, f"Secret/{secret}")
         namespace = server["metadata"]["namespace"]
-        command = f"kubectl get secret {secret} -n {namespace} -o jsonpath='{{.data.tls\\.crt}}' | base64 -d | openssl x509 -noout -subject -dates"
+        command = (
+            get("secret", secret, n=namespace, o="jsonpath={.data.tls\\.crt}")
+            | Command(("base64", "-d"))
+            | Command(("openssl", "x509", "-noout", "-subject", "-dates"))
+        )
     source = _source(case.evidence, server, secret) if server is not None and secret else None
     suspect = None
     if source is not None:
@@ -99,15 +104,15 @@ def detect(case: Case) -> Finding | None:
             instant((source.get("status") or {}).get("notAfter")),
         )
         if complaints(source):
-            suspect = Subject("Certificate", source["metadata"]["namespace"], source["metadata"]["name"])
+            suspect = ObjectRef("Certificate", source["metadata"]["namespace"], source["metadata"]["name"])
             sentence += f"; {label}, from which it is made, is not ready"
         elif reason == "has expired" and until is not None and until > case.now and server is not None:
             sentence += (
                 f". {label} has been renewed and is valid until {time_text(until)}: the server still serves the old one"
             )
             summary = "Let the server read the new certificate: restart it, or let it watch the files. A further renewal does not help"
-            command = f"kubectl rollout restart {label_of(server).lower()} -n {server['metadata']['namespace']}"
-    advice = Advice(summary, (command,), RISK)
+            command = restart(ObjectRef.of(server))
+    advice = Fix(summary, (command,), RISK)
     return assess(case, problem).finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=suspect)
 
 

@@ -4,10 +4,12 @@ Or it refuses that a controller deletes an old pod.
 """
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.kube.clock import MINUTE
+from quorate.model.command import get
 from quorate.model.events import CHANGED, REFUSED
+from quorate.model.fix import Delete, Fix, Step
 
 ID = "change-refused"
 TITLE = "The API server refuses a change"
@@ -29,10 +31,10 @@ def detect(case: Case) -> Finding | None:
     meaning = meaning_of(case.evidence, event.message)
     assessment = Assessment().supports(0.88, event.message, "the output of the command", event.last)
     why = f"{meaning.text}: " if meaning is not None else ""
-    commands = (f"kubectl get {case.resource} -n {case.namespace} -o yaml",)
+    commands: tuple[Step, ...] = (get(case.resource, n=case.namespace, o="yaml"),)
     if OTHER_FIELDS in event.message:
-        commands = (f"kubectl delete {case.resource} -n {case.namespace} --cascade=orphan",)
-    advice = Advice(
+        commands = (Delete(case.ref, orphan=True),)
+    advice = Fix(
         meaning.advice
         if meaning is not None and meaning.advice
         else "Correct what the message names, and apply it again",
@@ -57,9 +59,9 @@ def _of_controller(case: Case) -> Finding | None:
         return None
     event = events[-1]
     assessment = Assessment().supports(0.88, event.message, f"event on {event.regarding}", event.first)
-    advice = Advice(
+    advice = Fix(
         "Find out from the owner of this webhook or policy what it protects, and meet its condition, or get it to answer. The controller tries again by itself",
-        ("kubectl get validatingwebhookconfigurations",),
+        (get("validatingwebhookconfigurations"),),
         "operators refuse it while a member must not stop: do not remove the webhook",
     )
     sentence = f"{case.label} cannot remove an old pod: {event.message}"

@@ -1,9 +1,11 @@
 """`quorate resize` or `quorate rollout` has begun to change the StatefulSet and has not ended: it still runs, waits, or was interrupted."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.ages import human_duration
+from quorate.model.command import command
+from quorate.model.fix import Fix
 
 ID = "change-unfinished"
 TITLE = "A change by quorate has not ended"
@@ -26,7 +28,8 @@ def detect(case: Case) -> Finding | None:
         summary = f"If nobody runs it any more, go back ({go_back}), or go on once its pods are well: {go_on}"
         go_on = go_back
     if change.kind == "rollout" and case.strategy == "OnDelete" and case.outdated:
-        summary += f". Until then lost members come back with the new template; to end that: {change.go_on.replace(' promote ', ' pause ', 1)}"
+        pause = command("quorate", "rollout", "pause", change.label.lower(), n=case.namespace)
+        summary += f". Until then lost members come back with the new template; to end that: {pause}"
     return assessment.finding(
         ID,
         TITLE,
@@ -34,5 +37,5 @@ def detect(case: Case) -> Finding | None:
         objects=[case.label],
         # Beside a problem only notices are shown.
         severity="notice" if case.unhealthy_pods else "progress",
-        advice=Advice(summary, (go_on,)),
+        advice=Fix(summary, (go_on,)),
     )

@@ -1,7 +1,9 @@
 """A claim has lost its volume: the PersistentVolume was deleted."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "claim-lost"
 TITLE = "A claim has lost its volume"
@@ -48,13 +50,13 @@ def detect(case: Case) -> Finding | None:
         f"claim {', '.join(c['metadata']['name'] for c, _, _ in lost)} has lost its volume: its data "
         "can no longer be reached through the cluster"
     )
-    advice = Advice(
+    advice = Fix(
         "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a "
         "claimRef to this claim. If not, "
         "restore a backup, or let the peers copy the data to a new claim",
         (
-            f"kubectl get pvc {name} -n {case.namespace} -o yaml",
-            f"kubectl get events -n {case.namespace} --field-selector involvedObject.name={name}",
+            get("pvc", name, n=case.namespace, o="yaml"),
+            get("events", n=case.namespace, field_selector=f"involvedObject.name={name}"),
         ),
         "if you delete the claim, the pod gets an empty volume: for a member of a quorum do that only while the others are healthy",
     )
@@ -73,10 +75,10 @@ def _told_alone(case: Case) -> Finding | None:
     if not pods or case.evidence.was_read("persistentvolumeclaims", case.namespace):
         return None
     assessment = Assessment().supports(0.8, pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
-    advice = Advice(
+    advice = Fix(
         "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a claimRef to this claim. If not, restore a "
         "backup, or let the peers copy the data to a new claim",
-        (f"kubectl get pvc -n {case.namespace}", "kubectl get pv"),
+        (get("pvc", n=case.namespace), get("pv")),
         "if you delete the claim, the pod gets an empty volume",
     )
     sentence = f"{names(pods)} cannot be scheduled: the volume of its claim no longer exists"

@@ -3,11 +3,13 @@
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.components import operator_down
 from quorate.diagnose.external_owners import owner_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.suggestions import nearest
+from quorate.model.command import describe, get, grep
+from quorate.model.fix import Delete, Fix
 from quorate.model.unseen import is_from_text
 
 ID = "claim-missing"
@@ -65,7 +67,7 @@ def detect(case: Case) -> Finding | None:
                 "the StatefulSet creates it again, with a new, empty claim"
             )
             if claims_read and pod.stage == "unscheduled" and _has_no_volume(case, name):
-                deletion = [f"kubectl delete pod {pod.name} -n {case.namespace}"]
+                deletion = [Delete(case.ref_to("Pod", pod.name))]
         elif owner is not None and owner.label:
             instruction = (
                 f"{owner.label} owns {pod.name}, and its operator has to make the claim: see its status and the log of the operator. A "
@@ -74,17 +76,13 @@ def detect(case: Case) -> Finding | None:
         else:
             instruction = f"create it{f', or name {suggestions[0]}' if suggestions else ''}"
         sentence = f"{names(pods)} cannot start: claim {name} does not exist"
-        advice = Advice(
+        advice = Fix(
             f"Claim {name}: {instruction}",
             (
-                f"kubectl get pvc -n {case.namespace}",
-                "kubectl get pv | grep Released",
+                get("pvc", n=case.namespace),
+                get("pv") | grep("Released"),
                 *deletion,
-                *(
-                    (f"kubectl describe {owner.resource} -n {case.namespace}",)
-                    if owner is not None and owner.label
-                    else ()
-                ),
+                *((describe(owner.resource, n=case.namespace),) if owner is not None and owner.label else ()),
             ),
             "a new claim gets a new, empty volume. The claim of another member is no substitute: two would write to one volume",
         )

@@ -5,9 +5,10 @@ A StatefulSet takes a claim that exists as it is, also after it was installed ag
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.claims import CLASSES, PendingClaim, assess, concerned_objects, pending_claims
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import MINUTE
+from quorate.model.fix import Delete, Fix, set_annotations
 from quorate.model.unseen import is_from_text
 
 ID = "claim-outdated"
@@ -60,10 +61,10 @@ def _of_earlier_template(case: Case, claim: PendingClaim) -> Finding | None:
     assessment = assess(claim, 0.4, f"claim {claim.name} is Pending")
     assessment.supports(0.85, f"it has {has}, and the template {wanted}", f"{case.label} spec.volumeClaimTemplates")
     sentence = f"claim {claim.name} cannot be bound: it is of an earlier template and has {has}, while {case.label} now asks for {wanted}"
-    pods = [f"kubectl delete pod {p.name} -n {case.namespace}" for p in case.pods_using(claim.obj)]
-    advice = Advice(
+    pods = [Delete(case.ref_to("Pod", p.name)) for p in case.pods_using(claim.obj)]
+    advice = Fix(
         f"Delete the claim and its pod: {case.label} creates both again, from its template",
-        (f"kubectl delete pvc {claim.name} -n {case.namespace}", *pods),
+        (Delete(case.ref_to("PersistentVolumeClaim", claim.name)), *pods),
         "the claim was never bound, so it holds no data",
     )
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, [claim]), advice=advice)
@@ -83,8 +84,8 @@ def _for_lost_node(case: Case, claim: PendingClaim) -> Finding | None:
         f"{claim.label} annotation {SELECTED_NODE}",
     )
     sentence = f"claim {claim.name} cannot be bound: the scheduler chose {node} for it, and that node is gone"
-    advice = Advice(
+    advice = Fix(
         "Take that choice out of the claim: the scheduler then makes a new one",
-        (f"kubectl annotate pvc {claim.name} -n {case.namespace} {SELECTED_NODE}-",),
+        (set_annotations(case.ref_to("PersistentVolumeClaim", claim.name), {SELECTED_NODE: None}),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, [claim]), advice=advice)

@@ -2,10 +2,12 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.claims import list_names, pending_claims, waits_for_node
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.scheduling import scheduling_failure
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix, ObjectRef
 
 ID = "claim-pending"
 TITLE = "A claim is not bound"
@@ -50,17 +52,14 @@ def detect(case: Case) -> Finding | None:
     if not case.evidence.was_read("storageclasses.storage.k8s.io"):
         assessment.missing("the storage classes were not read")
     subject = f"claim {list_names(waiting)}" if waiting else f"a claim of {names(pods)}"
-    advice = Advice(
+    advice = Fix(
         "Check its storage class and its events"
         + (
             ""
             if waiting
             else ": mostly it names no class and none is the default, or the driver that makes its volumes does not run"
         ),
-        (
-            f"kubectl describe pvc {waiting[0].name if waiting else ''} -n {case.namespace}".replace("  ", " "),
-            "kubectl get storageclass",
-        ),
+        (describe("pvc", *(claim.name for claim in waiting[:1]), n=case.namespace), get("storageclass")),
     )
     concerned_objects = [*(p.label for p in waiting), *(p.label for p in pods)]
     sentence = f"{subject} is not bound, so its pod cannot be scheduled"
@@ -68,8 +67,8 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects, advice=advice, suspect=suspect)
 
 
-def _only_pending_claim(case: Case) -> Subject | None:
+def _only_pending_claim(case: Case) -> ObjectRef | None:
     """Return the claim that the pod must mean, where a table does not show its volumes."""
     claims = case.evidence.list("persistentvolumeclaims", case.namespace)
     pending = [c for c in claims if (c.get("status") or {}).get("phase") == "Pending"]
-    return subject_of(pending[0]) if len(pending) == 1 else None
+    return ObjectRef.of(pending[0]) if len(pending) == 1 else None

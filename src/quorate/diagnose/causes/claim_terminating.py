@@ -1,10 +1,12 @@
 """A claim is being deleted. It is removed as soon as no pod uses it, and new pods cannot start with it."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
+from quorate.model.command import get
 from quorate.model.events import instant
+from quorate.model.fix import Fix, ObjectRef, Patch
 
 ID = "claim-terminating"
 TITLE = "A claim is being deleted"
@@ -50,12 +52,16 @@ def detect(case: Case) -> Finding | None:
         f"claim {', '.join(c['metadata']['name'] for c in terminating)} is being deleted{age}: when its pod ends, "
         f"the claim is removed, and its volume {fate}"
     )
-    keep_volume = f'kubectl patch pv {claim["spec"].get("volumeName")} -p \'{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}\''
-    advice = Advice(
+    keep_volume = Patch(
+        ObjectRef("PersistentVolume", "", claim["spec"].get("volumeName")),
+        {"spec": {"persistentVolumeReclaimPolicy": "Retain"}},
+        "strategic",
+    )
+    advice = Fix(
         "A deletion cannot be undone. To keep the data, set the reclaim policy of its volume to Retain now, before "
         "the pod ends. Then let the claim be deleted, and "
         "bind the volume to the new claim",
-        (keep_volume, f"kubectl get pvc {name} -n {case.namespace} -o yaml"),
+        (keep_volume, get("pvc", name, n=case.namespace, o="yaml")),
         "removing the finalizers by hand deletes the claim (and, with the policy Delete, its data) while a pod still "
         "writes to it",
     )

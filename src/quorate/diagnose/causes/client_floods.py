@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import callers_of, calls_of
 from quorate.diagnose.connections.listening import servers_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.fixing.revisions import newest
 from quorate.diagnose.logged_problems import logged
 from quorate.diagnose.rollback import undo_command
@@ -19,6 +19,7 @@ from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, Patch, scale
 
 ID = "client-floods"
 TITLE = "A client floods its server with requests"
@@ -59,7 +60,7 @@ class Rise:
     since: Instant
     what: str
     where: str
-    undo: str
+    undo: Patch
 
 
 def detect(case: Case) -> Finding | None:
@@ -115,7 +116,7 @@ def _rise(client: Case) -> Rise | None:
     if scaled is None or scaled[1] < MORE * scaled[0]:
         return None
     few, many, at = scaled
-    undo = f"kubectl scale {client.resource} -n {client.namespace} --replicas={few}"
+    undo = scale(client.ref, few)
     return Rise(at, f"it was scaled up from {few} to {many} pods", client.label, undo)
 
 
@@ -144,7 +145,7 @@ def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: 
     assessment = Assessment().supports(0.7, rise.what, rise.where, rise.since)
     assessment.supports(0.6, f"since then {strain}", server.label)
     ago = human_duration(server.now - rise.since)
-    advice = Advice(
+    advice = Fix(
         f"Let {client.name} do less again, or stop it if it is a test. If it is to stay so, give {server.name} more replicas first",
         (rise.undo,),
     )
@@ -155,5 +156,5 @@ def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: 
         objects=[client.label, server.label, *(p.label for p in server.pods)],
         since=rise.since,
         advice=advice,
-        caused_by=None if is_client else subject_of(client.obj),
+        caused_by=None if is_client else ObjectRef.of(client.obj),
     )

@@ -12,7 +12,10 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
+from quorate.diagnose.steps import run_now
 from quorate.kube.owners import controller_of
+from quorate.model.command import placeholder
+from quorate.model.fix import Step, patch_pod_spec
 
 ID = "client-version-wrong"
 TITLE = "A program does not fit the version of its server"
@@ -39,13 +42,15 @@ def detect(case: Case) -> Finding | None:
     has = f"{image} has {version}" if version else f"the programs of {image} have another version"
     is_ = f"{who} is {expected}" if expected else f"they do not fit {who}"
     owner = controller_of(case.obj) or {}
-    commands, maker = [log_command(case, problem)], case.label
+    commands: list[Step] = [log_command(case, problem)]
+    maker = case.label
     if owner.get("kind") == "CronJob":
         # A Job cannot change its image: the next one has that of its CronJob.
         name, maker = owner["name"], f"CronJob/{owner['name']}"
+        cron_job, image = case.ref_to("CronJob", name), placeholder("image with programs of that version")
         commands += [
-            f"kubectl set image cronjob/{name} -n {case.namespace} {problem.container}=<image with programs of that version>",
-            f"kubectl create job {name}-again -n {case.namespace} --from=cronjob/{name}",
+            patch_pod_spec(cron_job, containers=[{"name": problem.container, "image": image}]),
+            run_now(cron_job, f"{name}-again"),
         ]
     advice = advice_of(problem, "Run it from an image whose client programs fit the version of the server", *commands)
     return assessment.finding(

@@ -3,13 +3,15 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.node_clocks import ClockError, clock_error
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import kubectl
 from quorate.model.events import instant
+from quorate.model.fix import Fix
 from quorate.model.pod_state import PodState
 
 ID = "clock-skew"
@@ -85,10 +87,10 @@ def _of_events(case: Case) -> Finding | None:
     return None
 
 
-def _synchronise(nodes: list[str], risk: str) -> Advice:
-    return Advice(
+def _synchronise(nodes: list[str], risk: str) -> Fix:
+    return Fix(
         "Synchronise the clocks: containers have that of their node, so look at its chrony or ntpd",
-        tuple(f"kubectl debug node/{node} -it --image=busybox -- date -u" for node in nodes[:2]),
+        tuple(kubectl("debug", f"node/{node}", it=True, image="busybox").running("date", "-u") for node in nodes[:2]),
         risk,
     )
 

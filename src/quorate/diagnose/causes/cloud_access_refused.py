@@ -3,10 +3,12 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, explained, log_command, logged, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import get, grep, placeholder
+from quorate.model.fix import Fix, Step, restart, set_annotations
 
 ID = "cloud-access-refused"
 TITLE = "A cloud does not let its ServiceAccount in"
@@ -27,9 +29,9 @@ EXPLAINS = (
 )
 
 IDENTITIES = {
-    "eks.amazonaws.com/role-arn": ("<ARN of the role>", "AWS_ROLE_ARN"),
-    "iam.gke.io/gcp-service-account": ("<account@project.iam.gserviceaccount.com>", ""),
-    "azure.workload.identity/client-id": ("<client id>", "AZURE_CLIENT_ID"),
+    "eks.amazonaws.com/role-arn": (placeholder("ARN of the role"), "AWS_ROLE_ARN"),
+    "iam.gke.io/gcp-service-account": (placeholder("account@project.iam.gserviceaccount.com"), ""),
+    "azure.workload.identity/client-id": (placeholder("client id"), "AZURE_CLIENT_ID"),
 }
 """Annotations of ServiceAccounts that name an identity: the form of their value, and the variable that pods are given with it."""
 SOFTWARE = {
@@ -78,21 +80,21 @@ def detect(case: Case) -> Finding | None:
     lacks = account is not None and not identity and not any(map(KEYS.search, variables))
     if problem is refused and not (lacks and others):
         return None  # Nothing shows that it should have an identity.
+    commands: list[Step]
     assessment, commands = assess(case, problem), [log_command(case, problem)]
-    restart = f"kubectl rollout restart {case.resource} -n {case.namespace}"
     if lacks and usual:
         why = f"ServiceAccount {name} has no annotation {usual}, so its pods have no identity of their own"
         assessment.supports(0.6, why, f"ServiceAccount/{name} metadata.annotations")
         summary = f"Give ServiceAccount {name} its identity again, then replace the pods: they are given it when they are created"
-        commands = [f"kubectl annotate serviceaccount {name} -n {case.namespace} {usual}={IDENTITIES[usual][0]}"]
-        commands += [restart] if case.kind in WORKLOADS and case.kind != "Job" else []
+        commands = [set_annotations(case.ref_to("ServiceAccount", name), {usual: IDENTITIES[usual][0]})]
+        commands += [restart(case.ref)] if case.kind in WORKLOADS and case.kind != "Job" else []
     elif identity and (variable := IDENTITIES[identity][1]) and variable not in variables:
         why = f"{problem.first.name} was created before ServiceAccount {name} had its identity {notes[identity]}, or the cluster does not hand it out"
         assessment.supports(
             0.5, f"{problem.first.name} has no variable {variable}", f"{problem.first.label} spec.containers"
         )
         summary = "Replace its pods: they are given the identity when they are created"
-        commands = [restart] if case.kind in WORKLOADS and case.kind != "Job" else commands
+        commands = [restart(case.ref)] if case.kind in WORKLOADS and case.kind != "Job" else commands
     elif (node_role := NODE_ROLE.search(problem.message.text)) is not None:
         why = f"it comes with the role of its node ({node_role[1]}), as it gets none of its own, and that role may not do this"
         summary = (
@@ -105,7 +107,7 @@ def detect(case: Case) -> Finding | None:
             f"Give its ServiceAccount one ({usual or ' or '.join(IDENTITIES)}), see that the pods use this ServiceAccount (serviceAccountName), and replace "
             "them: they are given it when they are created"
         )
-        commands = [f"kubectl get serviceaccounts -n {case.namespace} -o yaml | grep -B3 -A6 annotations", *commands]
+        commands = [get("serviceaccounts", n=case.namespace, o="yaml") | grep("annotations", B=3, A=6), *commands]
     else:
         who = (
             f"the identity {notes[identity]} of ServiceAccount {name}"
@@ -119,5 +121,5 @@ def detect(case: Case) -> Finding | None:
         TITLE,
         f"{state_of_pods(problem)}: {why}: {problem.message.text}",
         objects=[*problem.labels, case.label, *([] if is_unseen else [f"ServiceAccount/{name}"])],
-        advice=Advice(summary, tuple(commands), "allow it no more than it needs"),
+        advice=Fix(summary, tuple(commands), "allow it no more than it needs"),
     )

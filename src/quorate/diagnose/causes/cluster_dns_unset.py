@@ -1,7 +1,9 @@
 """The kubelet of a node has no address of the cluster's DNS, so pods there ask the DNS of the node, which knows no Services."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "cluster-dns-unset"
 TITLE = "The kubelet does not know the cluster's DNS"
@@ -22,9 +24,9 @@ def detect(case: Case) -> Finding | None:
         f"the kubelet of {node} has no clusterDNS, so {pod.name} asks the DNS of the node: names of Services have no address there, "
         "others have"
     )
-    advice = Advice(
+    advice = Fix(
         "Set clusterDNS in /var/lib/kubelet/config.yaml of the node to the address of the Service kube-dns, and clusterDomain to cluster.local "
         "(k3s, RKE2: leave --cluster-dns out). Restart the kubelet, then let the pods of that node be created again",
-        ("kubectl get service kube-dns -n kube-system", f"kubectl get --raw /api/v1/nodes/{node}/proxy/configz"),
+        (get("service", "kube-dns", n="kube-system"), get(raw=f"/api/v1/nodes/{node}/proxy/configz")),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[f"Node/{node}", pod.label], advice=advice)

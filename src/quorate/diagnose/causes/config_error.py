@@ -3,11 +3,12 @@
 import re
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.model.command import describe, get
+from quorate.model.fix import Patch
 from quorate.model.pod_state import PodState
 
 ID = "config-error"
@@ -63,7 +64,7 @@ def detect(case: Case) -> Finding | None:
             (text for pattern, text in _SUMMARIES if re.search(pattern, pod.message, re.I)),
             f"Correct the configuration of container {pod.container}",
         ),
-        f"kubectl describe pod {pod.name} -n {case.namespace}",
+        describe("pod", pod.name, n=case.namespace),
     )
     title = TITLE if meaning is None else meaning.title(TITLE)
     return assessment.finding(ID, title, sentence, objects=[p.label for p in pods], advice=advice)
@@ -99,9 +100,7 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
     advice = advice_with_rollback(
         case,
         f"Correct containerName in the resourceFieldRef of {' and '.join(wrong)}: {' or '.join(there)}",
-        patch_command(case.resource, case.namespace, patch)
-        if is_clear
-        else f"kubectl get {case.resource} -n {case.namespace} -o yaml",
+        Patch(case.ref, patch, "json") if is_clear else get(case.resource, n=case.namespace, o="yaml"),
     )
     title = "A variable refers to a container that does not exist"
     return assessment.finding(

@@ -7,7 +7,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.changes import configured_at
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Advice, Finding, Subject
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.revisions import template_of
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
@@ -23,6 +23,8 @@ from quorate.diagnose.probing import find_flaw, probe_of
 from quorate.diagnose.rollback import undo_command
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
+from quorate.model.command import get
+from quorate.model.fix import Fix, ObjectRef, Step
 from quorate.software.log_phrases import GENERAL
 
 ID = "connection-settings-differ"
@@ -80,7 +82,7 @@ def detect(case: Case) -> Finding | None:
     server = Case(case.evidence, obj) if obj is not None else None
     blamed = server if server is not None and _server_changed_last(case, server) else None
     return _assess(
-        case, problem, server, None if blamed is None else Subject(blamed.kind, blamed.namespace, blamed.name)
+        case, problem, server, None if blamed is None else ObjectRef(blamed.kind, blamed.namespace, blamed.name)
     )
 
 
@@ -96,7 +98,7 @@ def _server_changed_last(client: Case, server: Case) -> bool:
     return client_at is not None and server_at is not None and server_at > client_at
 
 
-def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: Subject | None) -> Finding | None:
+def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: ObjectRef | None) -> Finding | None:
     kind, text = problem.message.kind, problem.message.text
     software = problem.message.phrase.software
     address = f"{problem.named('host')}:{problem.named('port')}".strip(":")
@@ -136,7 +138,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
         objects.append(server.label)
     advice = correct_setting(client, *scheme) if scheme is not None else _advice(blamed, setting, at_server, client)
     if setting is None and problem.message.phrase.advice:
-        advice = advice_of(problem, advice.summary, log_command(client, problem))
+        advice = advice_of(problem, advice.title, log_command(client, problem))
     return assessment.finding(ID, title, sentence, objects=objects, advice=advice, suspect=suspect)
 
 
@@ -168,15 +170,15 @@ def _texts_before(case: Case) -> str:
     return str(template_of(case.kind, earlier[-1])) if earlier else ""
 
 
-def _advice(blamed: Case, setting: Setting | None, at_server: bool, client: Case) -> Advice:
+def _advice(blamed: Case, setting: Setting | None, at_server: bool, client: Case) -> Fix:
     kind, _, name = (setting.holder if setting is not None else blamed.label).partition("/")
-    command = f"kubectl get {kind.lower()}/{name} -n {blamed.namespace} -o yaml"
+    command: Step = get(f"{kind.lower()}/{name}", n=blamed.namespace, o="yaml")
     if not at_server:
-        return Advice(f"Let {client.label} connect in the way that the server wants", (command,))
+        return Fix(f"Let {client.label} connect in the way that the server wants", (command,))
     earlier = [r for r in blamed.revisions if r.hash != blamed.update_hash]
     if earlier and not (setting is not None and setting.holder.startswith("ConfigMap")):
         command = undo_command(blamed, earlier[-1])
-    return Advice(
+    return Fix(
         f"If {blamed.label} is to stay as it is, let its clients, first {client.label}, connect in the new way. Until they do, take its change back; "
         "whether it may do without is for its owner to decide",
         (command,),

@@ -2,11 +2,12 @@
 
 from quorate.diagnose.called_server import label_of, possible_servers
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, log_command, logged
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.model.fix import Fix, restart
 
 ID = "connection-stale"
 TITLE = "It does not connect again to a server that is back"
@@ -35,10 +36,9 @@ def detect(case: Case) -> Finding | None:
             assessment.supports(0.4, f"{name} is ready", f"{name} status")
     what = "has stopped trying to connect" if message.kind == "gave-up" else "still uses a connection that was closed"
     is_back = f", though {name} is ready" if server is not None else ""
-    restart = f"kubectl rollout restart {case.resource} -n {case.namespace}"
-    advice = Advice(
+    advice = Fix(
         f"Restart {case.name}, not {name}: it does not connect again by itself. Its developers should let it reconnect",
-        (restart,) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
     )
     return assessment.finding(
         ID,

@@ -10,7 +10,7 @@ from quorate.diagnose.connections.complaints import complaints_of
 from quorate.diagnose.connections.hints import repeated_error
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import MANY, STILL, assess, logged, logged_problems, state_of_pods
 from quorate.diagnose.scalings import scaled_up
 from quorate.diagnose.server_software import is_named_after
@@ -18,6 +18,7 @@ from quorate.diagnose.workload import desired_pods
 from quorate.kube.ages import human_duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import has_ended
 from quorate.software.log_phrases import GENERAL
 
@@ -174,17 +175,15 @@ def _number(case: Case, workload: Obj, name: re.Pattern[str]) -> Setting | None:
     return None
 
 
-def _advice(case: Case, limit: Setting | None, callers: list[tuple[Obj, Call]]) -> Advice:
+def _advice(case: Case, limit: Setting | None, callers: list[tuple[Obj, Call]]) -> Fix:
     """Advise to share the connections among the pods of all callers, if the size of the own pool is a variable."""
     pool, pods = _number(case, case.obj, POOL), sum(desired_pods(workload) for workload, _ in callers)
     commands = []
     if limit is not None and pool is not None and pool.container and pods:
         share = max(1, int(int(limit.value) * SHARED) // pods)
         if share < int(pool.value):
-            commands.append(
-                f"kubectl set env {case.resource} -n {case.namespace} -c {pool.container} {pool.key}={share}"
-            )
-    return Advice(
+            commands.append(set_env(case.obj, pool.container, {pool.key: str(share)}))
+    return Fix(
         "Let each pod open fewer connections, run fewer pods (with an autoscaler: lower its maxReplicas), or put a pooler between them; or let the server take more, if its "
         "memory suffices for that",
         tuple(commands),

@@ -1,10 +1,11 @@
 """An application takes connections from its pool and does not give them back, until none is left."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, log_command, logged
 from quorate.diagnose.stack_frames import own_frame
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.model.fix import Fix, restart
 from quorate.model.logs.messages import log_of, messages_of
 
 ID = "connections-leaked"
@@ -35,11 +36,10 @@ def detect(case: Case) -> Finding | None:
     place = own_frame(log_of(case.evidence, problem.first.pod, problem.container), leak.text)
     if place:
         assessment.supports(0.4, f"the stack trace leads to {place}", problem.where)
-    restart = f"kubectl rollout restart {case.resource} -n {case.namespace}"
-    advice = Advice(
+    advice = Fix(
         f"Close the connections {f'in {place}' if place else 'where the stack trace of the leak says'}, whatever happens there. Until then a restart "
         "gives them back; a larger pool only delays it",
-        (restart,) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
     )
     sentence = f"{case.label} has no connection left in its pool, because {place or 'it'} does not give them back"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, *problem.labels], advice=advice)

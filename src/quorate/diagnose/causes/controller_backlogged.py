@@ -11,9 +11,11 @@ from quorate.diagnose.controllers import (
     peers,
     unobserved_for,
 )
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.command import get, grep, kubectl
+from quorate.model.fix import Fix
 
 ID = "controller-backlogged"
 TITLE = "The controller does not process the object"
@@ -109,13 +111,13 @@ def detect(case: Case) -> Finding | None:
             )
     what = f"the newest spec of {case.label}" if case.unobserved else f"the missing pods of {case.label}"
     sentence = f"the {case.kind} controller does not process {what}: it hangs, is throttled, or has a backlog"
-    advice = Advice(
+    advice = Fix(
         "Check the log of the controller manager for throttling and errors, then restart it: a new leader "
         "processes every object again",
         (
-            "kubectl logs -n kube-system -l component=kube-controller-manager --tail=200 | grep -iE "
-            "'throttl|error|statefulset|deployment'",
-            "kubectl get --raw /metrics | grep -E 'workqueue_depth|apiserver_flowcontrol_rejected'",
+            kubectl("logs", n="kube-system", l="component=kube-controller-manager", tail=200)
+            | grep("throttl|error|statefulset|deployment", i=True, E=True),
+            get(raw="/metrics") | grep("workqueue_depth|apiserver_flowcontrol_rejected", E=True),
         ),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

@@ -11,9 +11,11 @@ from quorate.diagnose.controllers import (
     peers,
     unobserved_for,
 )
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.model.command import get, kubectl
+from quorate.model.fix import Fix
 
 ID = "controller-down"
 TITLE = "The controller manager is down or not the leader"
@@ -91,12 +93,12 @@ def detect(case: Case) -> Finding | None:
         if leader is not None
         else f"the newest spec of {case.label} has not been processed, and no controller manager shows any activity"
     )
-    advice = Advice(
+    advice = Fix(
         "Bring the controller manager back. Running pods keep running meanwhile, but failed ones are not replaced",
         (
-            "kubectl get lease -n kube-system kube-controller-manager -o yaml",
-            "kubectl get pods -n kube-system -l component=kube-controller-manager -o wide",
-            "kubectl logs -n kube-system -l component=kube-controller-manager --tail=100",
+            get("lease", "kube-controller-manager", n="kube-system", o="yaml"),
+            get("pods", n="kube-system", l="component=kube-controller-manager", o="wide"),
+            kubectl("logs", n="kube-system", l="component=kube-controller-manager", tail=100),
         ),
         "when it is back, it processes everything that has waited at once",
     )

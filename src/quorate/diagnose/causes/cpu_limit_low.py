@@ -10,6 +10,8 @@ from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import compare
+from quorate.model.command import kubectl
+from quorate.model.fix import set_resources
 
 ID = "cpu-limit-low"
 TITLE = "The cpu limit is so low that it answers too late"
@@ -66,8 +68,8 @@ def detect(case: Case) -> Finding | None:
             advice = advice_with_rollback(
                 case,
                 "Raise or remove the cpu limit; kubectl top shows whether it is reached",
-                f"kubectl top pod {pod.name} -n {case.namespace} --containers",
-                f"kubectl set resources {case.resource} -n {case.namespace} -c {name} --limits=cpu=500m",
+                kubectl("top", "pod", pod.name, n=case.namespace, containers=True),
+                set_resources(case.obj, name, limits={"cpu": "500m"}),
             )
             sentence = f"{pod.name} answers too late: container {name} is throttled at {limit} of a cpu"
             return assessment.finding(ID, TITLE, sentence, objects=[pod.label, case.label], advice=advice)

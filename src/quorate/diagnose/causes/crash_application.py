@@ -5,7 +5,7 @@ from quorate.diagnose.churn import find_churn
 from quorate.diagnose.connections.settings import setting_in, settings_of
 from quorate.diagnose.crashes import ERROR_LINE, Crash, assess, crashes, describe_exit, largest_crash, log_command
 from quorate.diagnose.deciding_line import CONTRAST
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.hidden_files import given_file
 from quorate.diagnose.huge_pages import denied_huge_pages
 from quorate.diagnose.logged_problems import logged_problems
@@ -13,6 +13,8 @@ from quorate.diagnose.programs import words
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update, undo_command
 from quorate.diagnose.template_changes import latest_changes, update_that_began_it
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import logs
+from quorate.model.fix import Fix
 
 ID = "crash-application"
 TITLE = "The application exits with an error"
@@ -92,7 +94,7 @@ def detect(case: Case) -> Finding | None:
         if len(case.revisions) > 1 and any(c.what.startswith(("command", "args")) for c in latest_changes(case)):
             to = case.revisions[-2]
             summary = f"Go back to revision {to.number}, or give it a command that keeps running"
-            advice = Advice(summary, (undo_command(case, to),), "its pods are replaced")
+            advice = Fix(summary, (undo_command(case, to),), "its pods are replaced")
     return assessment.finding(ID, title, sentence, objects=[p.label for p in crash.pods], advice=advice)
 
 
@@ -121,9 +123,7 @@ def _ends_at_once(case: Case) -> Finding | None:
     assessment.missing("no failed pod was read, so the exit code is not known")
     sentence = f"{loop.pod} of {case.label} ends soon after each start and has been re-created {loop.times} times"
     advice = advice_with_rollback(
-        case,
-        "Read what it logs before it ends",
-        f"kubectl logs {case.resource} -n {case.namespace} --all-containers --tail=50",
+        case, "Read what it logs before it ends", logs(case.resource, case.namespace, all_containers=True)
     )
     objects = [case.label, *(p.label for p in case.pods if p.name == loop.pod)]
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)

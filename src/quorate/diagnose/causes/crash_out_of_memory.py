@@ -8,11 +8,13 @@ from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.crashes import assess, largest_crash, log_command
-from quorate.diagnose.finding import Advice, Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.limit_range import has_default_limit
 from quorate.diagnose.logged_problems import explained, logged
 from quorate.diagnose.runtime_memory import SHARE, leaves_too_little, runtime_limit
 from quorate.kube.quantity import add, parse
+from quorate.model.command import placeholder
+from quorate.model.fix import Fix, Remedy, Step, set_resources
 from quorate.model.unseen import UNSEEN_EXIT_CODE
 
 ID = "crash-out-of-memory"
@@ -59,7 +61,7 @@ def detect(case: Case) -> Finding | None:
         rf"memory[\w, ]* limit for (?:init )?container {re.escape(pod.container)}(?:;|$)", " ".join(defaults.split())
     ):
         sentence += ", which is the default of the LimitRange of the namespace"
-    more = add(limit, limit) if limit else "<more>"
+    more = add(limit, limit) if limit else placeholder("more")
     summary = "Raise the memory limit (and request) above what it needs, or reduce its memory use" + (
         ". Begin with twice the limit, and look at what it then uses" if limit else ""
     )
@@ -74,7 +76,7 @@ def detect(case: Case) -> Finding | None:
         objects += ranges[:1]
     settings = [s for s in settings_of(case.evidence, case.obj) if s.container in ("", pod.container)]
     own = runtime_limit(settings, limit) if limit else None
-    commands: tuple[str, ...] = ()
+    commands: tuple[Step, ...] = ()
     if limit and own is not None and leaves_too_little(own, limit):
         size, place = format_quantity("memory", Fraction(own.size)), f"{own.setting.place} of {own.setting.holder}"
         assessment.supports(0.5, f"{place} lets its {own.what} grow to {size} ({own.text})", own.setting.holder)
@@ -84,21 +86,20 @@ def detect(case: Case) -> Finding | None:
         summary = f"Let its {own.what} take at most three quarters of the limit ({own.text} in {place}), or raise the limit above it"
         objects.append(own.setting.holder)
         if own.percentage:  # It grows with the limit.
-            commands = correct_setting(case, own.setting, own.percentage, "70").commands
+            commands = correct_setting(case, own.setting, own.percentage, "70").steps
     # A runtime that takes a share of the limit would fill a higher one, too.
     to_set = None if commands else (f"memory={more}", f"requests.memory={more}")
-    advice = Advice(
+    advice = Fix(
         summary,
         commands
         or (
-            f"kubectl set resources {case.resource} -n {case.namespace} -c {pod.container} --limits=memory={more} "
-            f"--requests=memory={more}",
+            set_resources(case.obj, pod.container, limits={"memory": more}, requests={"memory": more}),
             log_command(case, pod),
         ),
         "the change restarts all pods, also those that still serve; one whose node has no room for the request stays Pending",
         ()
         if pod.init
-        else (RemedyRef("resources", case.label, (("resource", "memory"), ("container", pod.container)), to_set),),
+        else (Remedy("resources", case.label, (("resource", "memory"), ("container", pod.container)), to_set),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)
 

@@ -3,8 +3,10 @@
 from quorate.diagnose.admission_failures import missing_pods
 from quorate.diagnose.case import Case
 from quorate.diagnose.creation_failures import CreationFailure
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.security_context_constraints import advice_for, refused_fields
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix
 
 ID = "creation-refused"
 TITLE = "The API server refuses the pods"
@@ -39,9 +41,7 @@ def detect(case: Case) -> Finding | None:
             advice = advice_for(fields, case.namespace, account)
             return assessment.finding(ID, title, sentence, objects=missing_pods(case), advice=advice)
         what = f"{refusal.what} {refusal.name}".strip() if refusal.name else "its pods"
-        advice = Advice(
-            "Correct the template as the message says", (f"kubectl describe {case.resource} -n {case.namespace}",)
-        )
+        advice = Fix("Correct the template as the message says", (describe(case.resource, n=case.namespace),))
         sentence = f"{what} cannot be created: {refusal.message.strip()}"
         return assessment.finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)
     return None
@@ -51,12 +51,9 @@ def _untold(case: Case, refusal: CreationFailure) -> Finding | None:
     """Say where the reason stands, if only the condition was read."""
     assessment = Assessment().supports(0.6, "its pods cannot be created (FailedCreate)", refusal.where, refusal.first)
     assessment.missing("the message of the refusal was not read")
-    advice = Advice(
+    advice = Fix(
         "Read the reason in the events of its ReplicaSet. Often it is a quota, a LimitRange, a Pod Security level or a webhook",
-        (
-            f"kubectl describe replicasets -n {case.namespace}",
-            f"kubectl get resourcequotas,limitranges -n {case.namespace}",
-        ),
+        (describe("replicasets", n=case.namespace), get("resourcequotas,limitranges", n=case.namespace)),
     )
     sentence = f"the API server refuses the pods of {case.label}, and the reason was not read"
     return assessment.finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from quorate.diagnose.called_server import server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, log_command, logged, state_of_pods
 from quorate.diagnose.server_software import has_data
 from quorate.diagnose.shared_credentials import credentials_of
@@ -18,6 +18,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, restart
 
 ID = "credentials-outdated"
 TITLE = "It still has a key or password that has changed since it started"
@@ -47,7 +48,7 @@ def detect(case: Case) -> Finding | None:
             return _finding(case, problem, source, latest)
     if not is_token:
         return None
-    advice = Advice(
+    advice = Fix(
         "Compare the key with which the tokens are signed with the one that checks them, and restart whoever has read it before it was changed",
         (log_command(case, problem),),
     )
@@ -78,9 +79,9 @@ def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Fi
     started = f"{newer.label} has started later{f', {human_duration(case.now - since)} ago' if since else ''}"
     assessment = assess(case, problem)
     assessment.supports(0.75, f"{_names(older)} and {newer.label} take it from {source}; {started}", newer.label, since)
-    advice = Advice(
+    advice = Fix(
         f"If {source} was changed, restart all that still have what it said before",
-        (f"kubectl rollout restart {' '.join(f'{u.kind.lower()}/{u.name}' for u in older)} -n {case.namespace}",),
+        tuple(restart(u.ref) for u in older),
         "tokens that were signed with the old key are no longer valid" if is_token else "",
     )
     return assessment.finding(

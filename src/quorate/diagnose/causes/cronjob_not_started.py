@@ -5,10 +5,12 @@ import re
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.controllers import MANAGER, leader_of
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix, Patch
 
 ID = "cronjob-not-started"
 TITLE = "Due runs of a CronJob do not start"
@@ -41,7 +43,7 @@ def detect(case: Case) -> Finding | None:
     for event in events[-1:]:
         assessment.supports(0.6, event.message, f"event on {case.label}", event.first)
     leader = leader_of(case, MANAGER)
-    patch = f'kubectl patch {case.resource} -n {case.namespace} --type=merge -p \'{{"spec":{{"startingDeadlineSeconds":%d}}}}\''
+
     if deadline is not None and int(deadline) < MIN_DEADLINE:
         assessment.supports(
             0.8,
@@ -49,20 +51,22 @@ def detect(case: Case) -> Finding | None:
             f"{case.label} spec",
         )
         reason = f"its startingDeadlineSeconds of {deadline} s is shorter than the time in which the controller reacts"
-        advice = Advice("Give the runs some minutes to start", (patch % 300,))
+        advice = Fix(
+            "Give the runs some minutes to start", (Patch(case.ref, {"spec": {"startingDeadlineSeconds": 300}}),)
+        )
     elif any(_TOO_MANY.search(e.message) for e in events) and deadline is None:
         reason = "more than 100 runs were missed, and older controllers then start none"
-        advice = Advice(
+        advice = Fix(
             "Set a startingDeadlineSeconds: the controller then counts only the runs since that long ago",
-            (patch % 600,),
+            (Patch(case.ref, {"spec": {"startingDeadlineSeconds": 600}}),),
         )
     elif leader is not None and not leader.is_healthy:
         assessment.supports(
             0.8, f"no instance renews the Lease {MANAGER}", f"{leader.label} spec.renewTime", leader.renewed
         )
         reason = "the controller manager does not work"
-        advice = Advice(
-            "Bring the controller manager back", (f"kubectl get pods -n kube-system -l component={MANAGER} -o wide",)
+        advice = Fix(
+            "Bring the controller manager back", (get("pods", n="kube-system", l=f"component={MANAGER}", o="wide"),)
         )
     else:
         if runs.missed < 2 and case.now - (runs.last or 0) < 5 * MINUTE:
@@ -73,9 +77,9 @@ def detect(case: Case) -> Finding | None:
             if deadline is None
             else f"each missed its starting deadline of {deadline} s"
         )
-        advice = Advice(
+        advice = Fix(
             "See whether the controller manager works, and whether the clocks of the control plane agree",
-            (f"kubectl describe {case.resource} -n {case.namespace}", f"kubectl get lease {MANAGER} -n kube-system"),
+            (describe(case.resource, n=case.namespace), get("lease", MANAGER, n="kube-system")),
         )
     sentence = f"{count} of {case.label} {'has' if runs.missed == 1 else 'have'} not started: {reason}"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

@@ -3,12 +3,13 @@
 from typing import Any
 
 from quorate.diagnose.case import Case, plural
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity, Subject
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.command import get, logs
 from quorate.model.events import instant
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -73,41 +74,41 @@ def detect(case: Case) -> Finding | None:
         severity=slow,
         since=started,
         advice=_advice(case, runs, names[0], policy),
-        suspect=Subject("Job", case.namespace, names[0]),
+        suspect=ObjectRef("Job", case.namespace, names[0]),
     )
 
 
-def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Advice:
+def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Fix:
     """A deadline ends the next runs that hang. The present one a person has to end."""
     if policy == "Replace":
-        return Advice(
+        return Fix(
             "Let a run end before the next one begins: concurrencyPolicy Forbid, or a schedule with more time between two runs. "
             f"If {job} should long be done, see what it waits for",
             (
-                f"kubectl logs job/{job} -n {case.namespace} --all-containers --tail=50",
-                patch_command(case.resource, case.namespace, {"spec": {"concurrencyPolicy": "Forbid"}}),
+                logs(f"job/{job}", case.namespace, all_containers=True),
+                Patch(case.ref, {"spec": {"concurrencyPolicy": "Forbid"}}),
             ),
             "runs that are due meanwhile are left out",
         )
     deadline = max(10 * MINUTE, runs.interval or 0, 3 * (runs.longest or 0)) // SECOND
-    spec = f'"jobTemplate":{{"spec":{{"activeDeadlineSeconds":{deadline}}}}}'
+    spec: Obj = {"jobTemplate": {"spec": {"activeDeadlineSeconds": deadline}}}
     forbid = policy == "Allow"
     if forbid:
-        spec = f'"concurrencyPolicy":"Forbid",{spec}'
+        spec = {"concurrencyPolicy": "Forbid", **spec}
     others = len(runs.running) - 1
     then = (
         f", and so the other {others}: a deadline holds only for new runs"
         if others > 1
         else ": the next run then starts"
     )
-    return Advice(
+    return Fix(
         f"See what {job} waits for, and end it if it will not end by itself{then}. "
         f"Give the runs an activeDeadlineSeconds{', and let no two run together' if forbid else ''}, so that it does not happen again",
         (
-            f"kubectl logs job/{job} -n {case.namespace} --all-containers --tail=50",
-            f"kubectl patch {case.resource} -n {case.namespace} --type=merge -p '{{\"spec\":{{{spec}}}}}'",
-            f"kubectl delete job {job} -n {case.namespace}",
-            *([f"kubectl get jobs -n {case.namespace}"] if others > 1 else []),
+            logs(f"job/{job}", case.namespace, all_containers=True),
+            Patch(case.ref, {"spec": spec}),
+            Delete(case.ref_to("Job", job)),
+            *([get("jobs", n=case.namespace)] if others > 1 else []),
         ),
         "a run that is ended half-way may leave its work half done: whoever knows the job decides. Two runs side by side "
         "(concurrencyPolicy Allow) are only safe if it was written for that",

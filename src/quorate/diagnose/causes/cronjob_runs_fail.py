@@ -2,10 +2,13 @@
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.cron_runs import CronRuns, outcome
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.steps import run_now
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import time_text
+from quorate.model.command import logs
 from quorate.model.events import instant
+from quorate.model.fix import Fix, ObjectRef, Patch
 
 ID = "cronjob-runs-fail"
 TITLE = "The runs of a CronJob fail"
@@ -32,12 +35,9 @@ def _failed(case: Case, names: list[str]) -> Finding | None:
         f"its last {'run has' if len(names) == 1 else f'{len(names)} runs have'} failed: {', '.join(names[:3])}",
         f"Job/{names[0]} condition Failed",
     )
-    advice = Advice(
+    advice = Fix(
         "Find out why its pods fail. The next run starts at its scheduled time, or by hand",
-        (
-            f"kubectl logs job/{names[0]} -n {case.namespace} --all-containers --tail=50",
-            f"kubectl create job {case.name[:40]}-by-hand -n {case.namespace} --from={case.resource}",
-        ),
+        (logs(f"job/{names[0]}", case.namespace, all_containers=True), run_now(case.ref, f"{case.name[:40]}-by-hand")),
         "start one by hand only if a run outside of the schedule does no harm",
     )
     sentence = f"{plural(len(names), 'run')} of {case.label} {'has' if len(names) == 1 else 'have'} failed, the last one as {names[0]}"
@@ -47,7 +47,7 @@ def _failed(case: Case, names: list[str]) -> Finding | None:
         sentence,
         objects=[case.label, f"Job/{names[0]}"],
         advice=advice,
-        suspect=Subject("Job", case.namespace, names[0]),
+        suspect=ObjectRef("Job", case.namespace, names[0]),
     )
 
 
@@ -66,11 +66,8 @@ def _no_success(case: Case, runs: CronRuns) -> Finding | None:
         runs.last,
     )
     assessment.missing("its Job is not there any more, with its pods and logs")
-    spec = '{"spec":{"failedJobsHistoryLimit":3,"jobTemplate":{"spec":{"ttlSecondsAfterFinished":null}}}}'
-    advice = Advice(
-        "Keep failed Jobs, so that the next one shows its error",
-        (f"kubectl patch {case.resource} -n {case.namespace} --type=merge -p '{spec}'",),
-    )
+    spec = {"spec": {"failedJobsHistoryLimit": 3, "jobTemplate": {"spec": {"ttlSecondsAfterFinished": None}}}}
+    advice = Fix("Keep failed Jobs, so that the next one shows its error", (Patch(case.ref, spec),))
     sentence = (
         f"the last run of {case.label} has not succeeded, and its Job was deleted before anybody could read its log"
     )

@@ -2,9 +2,11 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.cron_runs import CronRuns
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube import cron
 from quorate.kube.suggestions import nearest
+from quorate.model.command import placeholder
+from quorate.model.fix import Fix, Patch
 
 ID = "cronjob-schedule-invalid"
 TITLE = "The schedule of a CronJob is never due"
@@ -20,7 +22,7 @@ def detect(case: Case) -> Finding | None:
     if case.spec.get("suspend"):
         return None  # A day that never comes is the usual schedule of what is only run by hand.
     schedule, zone = str(case.spec.get("schedule") or ""), str(case.spec.get("timeZone") or "")
-    runs, assessment, set_ = CronRuns(case), Assessment(), """{"spec":{"schedule":"'<schedule>'"}}"""
+    runs, assessment, change = CronRuns(case), Assessment(), {"schedule": placeholder("schedule")}
     try:
         cron.parse(schedule, zone)
     except cron.ScheduleError as error:
@@ -30,7 +32,7 @@ def detect(case: Case) -> Finding | None:
 
             found = nearest(zone, available_timezones(), 1)
             problem = f"there is no time zone {zone}{f' (did you mean {found[0]}?)' if found else ''}"
-            set_ = f"""{{"spec":{{"timeZone":"{found[0] if found else "'<zone>'"}"}}}}"""
+            change = {"timeZone": found[0] if found else placeholder("zone")}
         assessment.supports(0.93, problem, f"{case.label} spec")
     else:
         problem = f"no day matches its schedule {schedule!r}"
@@ -42,8 +44,8 @@ def detect(case: Case) -> Finding | None:
         # The controller manager may know other time zones than this machine.
         problem = problem if assessment.supporting else events[-1].message
         assessment.supports(0.85, events[-1].message, f"event on {case.label}", events[-1].first)
-    advice = Advice(
+    advice = Fix(
         "Correct its schedule. Times without a time zone are those of the controller manager, mostly UTC",
-        (f"kubectl patch {case.resource} -n {case.namespace} --type=merge -p '{set_}'",),
+        (Patch(case.ref, {"spec": change}),),
     )
     return assessment.finding(ID, TITLE, f"{case.label} never runs: {problem}", objects=[case.label], advice=advice)

@@ -4,10 +4,11 @@ import re
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.cron_runs import MAX_MISSED, CronRuns
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.kube.clock import DAY, Duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
+from quorate.model.fix import Fix, Patch
 
 ID = "cronjob-suspended"
 TITLE = "A CronJob is suspended"
@@ -45,9 +46,9 @@ def detect(case: Case) -> Finding | None:
         f"; the last one was due at {time_text(runs.last)}" if runs.last is not None else ""
     )
     late = case.spec.get("startingDeadlineSeconds") is None
-    advice = Advice(
+    advice = Fix(
         "Whoever suspended it may have had a reason, such as a migration: ask first, then resume it",
-        (f'kubectl patch {case.resource} -n {case.namespace} --type=merge -p \'{{"spec":{{"suspend":false}}}}\'',),
+        (Patch(case.ref, {"spec": {"suspend": False}}),),
         "without a startingDeadlineSeconds the run that was due last starts at once" if late else "",
     )
     severity: Severity = "notice" if runs.last is None or _is_on_purpose(case, case.now - runs.last) else "problem"

@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.concerned import concerned_objects
 from quorate.diagnose.custom_references import wrong_reference
 from quorate.diagnose.finalizers import keeper_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity, Subject
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.diagnose.monitor_selection import without_targets
@@ -20,8 +20,10 @@ from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import compare
+from quorate.model.command import Command, describe, get, logs
 from quorate.model.events import instant
 from quorate.model.evidence import resource_of
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operator_status import Complaint, complaints, is_custom
 from quorate.model.unseen import UNSEEN_GROUP, is_from_text
 
@@ -54,9 +56,9 @@ def _impossible(case: Case, group: str) -> Finding | None:
     where, name, request, limit = found
     sentence = f"{case.label} asks for more {name} ({request}) than its limit allows ({limit}), so the API server refuses every pod that is made from it"
     assessment = Assessment().supports(0.88, f"{name}: request {request}, limit {limit}", f"{case.label} {where}")
-    advice = Advice(
+    advice = Fix(
         f"Set {where}.limits.{name} to at least {request}, or lower the request",
-        (f"kubectl get {_resource(case, group)} -n {case.namespace} -o yaml",),
+        (get(_resource(case, group), n=case.namespace, o="yaml"),),
     )
     return assessment.finding(ID, "Its pods would be invalid", sentence, objects=[case.label], advice=advice)
 
@@ -102,15 +104,14 @@ def _reported(case: Case, group: str) -> Finding | None:
     # An event says what has just failed, a condition often only that something has.
     messages = (*(e.message for e in events), *(c.message for c in found))
     meaning = next((m for message in messages if (m := meaning_of(case.evidence, message)) is not None), None)
-    place = f" -n {case.namespace}" if case.namespace else ""
-    commands = (f"kubectl describe {_resource(case, group)}{place}",)
+    commands = (describe(_resource(case, group), n=case.namespace),)
     summary = "Do what its message says: correct the custom resource, or what it refers to. The operator then tries again by itself"
-    advice = Advice(summary, commands)
+    advice = Fix(summary, commands)
     why, title = "", TITLE
     if meaning is not None and meaning.advice:
         why, title = f"{meaning.text}: ", meaning.title(TITLE)
-        known = tuple(c.replace("<namespace>", case.namespace or "<namespace>") for c in meaning.commands)
-        advice = Advice(meaning.advice, known or commands, meaning.risk)
+        known = tuple(c.filled({"namespace": case.namespace}) for c in meaning.commands)
+        advice = Fix(meaning.advice, known or commands, meaning.risk)
     sentence, objects = f"{case.label} fails: {why}{_text(first)}", [case.label]
     if not why and troubled is None and (error := operator_error(case.evidence, case.obj)) is not None:
         assessment.supports(0.3, f"its operator logs: {error.text}", error.where)
@@ -118,7 +119,7 @@ def _reported(case: Case, group: str) -> Finding | None:
         objects.append(f"Pod/{error.pod['metadata']['name']}")
     elif not why and troubled is None and not events and all(map(_says_nothing, found)):
         assessment.contradicts(0.25, "its status does not say why")
-        advice = Advice("Read in the log of its operator why", (*commands, _operator_command(case, group)))
+        advice = Fix("Read in the log of its operator why", (*commands, _operator_command(case, group)))
     return assessment.finding(
         ID, title, sentence, objects=objects, since=first.since, severity=severity, advice=advice, suspect=troubled
     )
@@ -142,22 +143,22 @@ def _only_logged(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=_advice_for(case, error))
 
 
-def _advice_for(case: Case, error: OperatorError) -> Advice:
+def _advice_for(case: Case, error: OperatorError) -> Fix:
     if (refused := refused_access(error.text)) is not None:
         return grant_advice(refused)
     meaning = meaning_of(case.evidence, error.text)
     if meaning is not None and meaning.advice:
-        return Advice(meaning.advice, (error.command,), meaning.risk)
-    return Advice("Correct what its operator names: it then tries again by itself", (error.command,))
+        return Fix(meaning.advice, (error.command,), meaning.risk)
+    return Fix("Correct what its operator names: it then tries again by itself", (error.command,))
 
 
-def _operator_command(case: Case, group: str) -> str:
+def _operator_command(case: Case, group: str) -> Command:
     """Return the command that shows the log of its operator, or finds that."""
     controller = keeper_of(case.evidence, group).controller
     if controller is None:
-        return "kubectl get deployments -A"
+        return get("deployments", A=True)
     at = controller.subject
-    return f"kubectl logs {at.kind.lower()}/{at.name} -n {at.namespace} --tail=100"
+    return logs(f"{at.kind.lower()}/{at.name}", at.namespace, tail=100)
 
 
 def _is_past_run(case: Case) -> bool:
@@ -178,7 +179,7 @@ def _resource(case: Case, group: str) -> str:
     return f"{case.kind.lower()}{f'.{group}' if group != UNSEEN_GROUP else ''}/{case.name}"
 
 
-def _troubled(case: Case) -> Subject | None:
+def _troubled(case: Case) -> ObjectRef | None:
     """Return an object that it refers to and that is in trouble itself, workloads first: that is mostly the reason."""
     found = references(case.evidence, case.obj) + concerned_objects(case.evidence, case.obj)
     others = [Case(case.evidence, obj) for obj in found]
@@ -191,7 +192,7 @@ def _troubled(case: Case) -> Subject | None:
     troubled += [c for c in others if is_custom(c.obj) and any(m.kind == "failed" for m in complaints(c.obj))]
     troubled += [c for c in workloads if c.ready and logged_problems(c)]
     troubled += [c for c in others if is_custom(c.obj) and complaints(c.obj)]
-    return next((Subject(c.kind, c.namespace, c.name) for c in troubled), None)
+    return next((ObjectRef(c.kind, c.namespace, c.name) for c in troubled), None)
 
 
 def _ignored(case: Case, group: str) -> Finding | None:
@@ -212,7 +213,7 @@ def _ignored(case: Case, group: str) -> Finding | None:
         assessment.supports(0.7, keeper.text)
     sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {keeper.text}"
     by = keeper.down
-    advice = Advice("See whether its operator runs, and what it logs", (_operator_command(case, group),))
+    advice = Fix("See whether its operator runs, and what it logs", (_operator_command(case, group),))
     return assessment.finding(
         ID, "The operator of a custom resource does not work", sentence, objects=[case.label], advice=advice, suspect=by
     )

@@ -5,13 +5,15 @@ from dataclasses import dataclass
 
 from quorate.diagnose.called_server import label_of, server_of, troubled_clients
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding, Subject, subject_of
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import logs
 from quorate.model.events import instant
+from quorate.model.fix import Fix, ObjectRef, restart
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
 
@@ -52,14 +54,14 @@ def detect(case: Case) -> Finding | None:
     problem = logged(case, *MISSED)
     server = server_of(case, problem.message) if problem is not None else None
     if problem is not None and server is not None:
-        by = subject_of(server)
+        by = ObjectRef.of(server)
         return _finding(Case(case.evidence, server), case, problem, by)
     return next(
         (f for client, p in troubled_clients(case, *MISSED) if (f := _finding(case, client, p, None)) is not None), None
     )
 
 
-def _finding(server: Case, client: Case, problem: LoggedProblem, by: Subject | None) -> Finding | None:
+def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | None) -> Finding | None:
     loss = _loss(server)
     ran = [p for p in client.pods if loss is not None and _made_before(p, loss.since)]
     if loss is None or not ran:
@@ -82,11 +84,11 @@ def _finding(server: Case, client: Case, problem: LoggedProblem, by: Subject | N
     else:
         summary = f"Restore a backup, or run the migrations of {client.name}"
     command = (
-        f"kubectl rollout restart {client.resource} -n {client.namespace}"
+        restart(client.ref)
         if migrates and client.kind in ("Deployment", "StatefulSet")
-        else f"kubectl logs {loss.pod.name} -n {server.namespace} --tail=50"
+        else logs(loss.pod.name, server.namespace)
     )
-    advice = Advice(
+    advice = Fix(
         f"{summary}. Then keep the data of {server.name} on a PersistentVolumeClaim",
         (command,),
         f"each new pod of {server.name} is empty again until then",

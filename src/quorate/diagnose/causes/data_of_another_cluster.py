@@ -8,10 +8,11 @@ from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import advice_of, assess, log_command, logged, state_of_pods
 from quorate.diagnose.volatile_data import volatile_place
 from quorate.kube.pod import claim_names
+from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
 
 ID = "data-of-another-cluster"
@@ -54,7 +55,7 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(0.3, f"{label} keeps its data in {where}", label)
         sentence = f"{state_of_pods(problem)}: {label} has lost the id of the cluster, as it keeps its data in {where}: {message.text}"
         summary = f"Give {label} a volumeClaimTemplate for its data, and restore that from a backup: it also had the list of topics"
-        advice = Advice(summary, (log_command(case, problem),), risk)
+        advice = Fix(summary, (log_command(case, problem),), risk)
         objects.insert(0, label)
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)
 

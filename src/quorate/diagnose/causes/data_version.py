@@ -9,6 +9,8 @@ from quorate.diagnose.logged_problems import advice_of, assess, logged, state_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import claim_names
+from quorate.model.command import placeholder
+from quorate.model.fix import patch_container
 from quorate.software.log_phrases import GENERAL
 
 ID = "data-version"
@@ -45,9 +47,9 @@ def detect(case: Case) -> Finding | None:
     older = (
         f"{repository}:{version}"
         if version and is_release and colon and "/" not in image.rpartition(":")[2]
-        else "<image of that version>"
+        else placeholder("image of that version")
     )
-    command = f"kubectl set image {case.resource} -n {case.namespace} {problem.container}={older}"
+    command = patch_container(case.obj, problem.container, image=older)
     advice = advice_with_rollback(
         case,
         "Go back to an image of the version that wrote the data. Then update as the software requires it, with its upgrade program, "
@@ -58,7 +60,7 @@ def detect(case: Case) -> Finding | None:
     if problem.message.phrase.advice:
         sentence = f"{state_of_pods(problem)}: {problem.message.meaning}: {problem.message.text}"
         exact = advice_of(problem, "", risk=advice.risk)
-        advice = replace(advice, summary=exact.summary, risk=exact.risk)
+        advice = replace(advice, title=exact.title, risk=exact.risk)
     objects = [*problem.labels, case.label, *(f"PersistentVolumeClaim/{c}" for c in claims[:1])]
     return assess(case, problem).finding(ID, title_of(problem, TITLE), sentence, objects=objects, advice=advice)
 

@@ -1,11 +1,12 @@
 """The Deployment is paused, so changes of its template are not rolled out."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import condition
 from quorate.model.events import instant
+from quorate.model.fix import Fix, Patch, Remedy
 
 ID = "deployment-paused"
 TITLE = "The Deployment is paused"
@@ -34,11 +35,11 @@ def detect(case: Case) -> Finding | None:
         assessment.contradicts(0.2, f"it was paused {human_duration(age)} ago, perhaps on purpose")
     effect = "a changed template is not rolled out" if has_changes else "no change waits"
     sentence = f"{case.label} is paused" + (f" for {human_duration(age)}" if age is not None else "") + f": {effect}"
-    advice = Advice(
+    advice = Fix(
         "Resume it, unless it was paused on purpose",
-        (f"kubectl rollout resume {case.resource} -n {case.namespace}",),
+        (Patch(case.ref, {"spec": {"paused": None}}),),
         "all changes made while it was paused are rolled out at once",
-        (RemedyRef("resume", case.label),),
+        (Remedy("resume", case.label),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], since=since, severity=severity, advice=advice)
 

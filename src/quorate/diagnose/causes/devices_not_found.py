@@ -1,13 +1,14 @@
 """A device plugin runs, but finds no device on its nodes, so pods that request one wait for ever."""
 
-import json
 import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.device_plugins import awaited_devices, is_plugin_of, nodes_without
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.scheduling import node_names
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, logs
+from quorate.model.fix import Fix, patch_pod_spec
 from quorate.model.logs.messages import log_of
 
 ID = "devices-not-found"
@@ -48,7 +49,7 @@ def detect(case: Case) -> Finding | None:
     classes = [c["metadata"]["name"] for c in case.evidence.list("runtimeclasses.node.k8s.io")]
     runtime = next((name for name in classes if vendor in name), "")
     spec = case.template.get("spec") or {}
-    command = f"kubectl logs {case.resource} -n {case.namespace} --tail=50"
+    command = logs(case.resource, case.namespace)
     if runtime and not spec.get("runtimeClassName"):
         assessment.supports(
             0.5,
@@ -56,15 +57,14 @@ def detect(case: Case) -> Finding | None:
             f"{case.label} spec.template",
         )
         sentence += f". It runs with the default runtime, not with the RuntimeClass {runtime}"
-        body = json.dumps({"spec": {"template": {"spec": {"runtimeClassName": runtime}}}}, separators=(",", ":"))
-        advice = Advice(
+        advice = Fix(
             f"Let the plugin run with runtimeClassName {runtime}; further nodes would not offer {resource} either",
-            (f"kubectl patch {case.resource} -n {case.namespace} -p '{body}'", command),
+            (patch_pod_spec(case.ref, runtimeClassName=runtime), command),
         )
     else:
-        advice = Advice(
+        advice = Fix(
             f"Check the driver and the container runtime of {where}: the plugin has to see the devices. Further nodes of this kind would not offer {resource} either",
-            (command, f"kubectl describe node {nodes[0]['metadata']['name']}"),
+            (command, describe("node", nodes[0]["metadata"]["name"])),
         )
     objects = [case.label, *(f"Node/{n['metadata']['name']}" for n in nodes)]
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)

@@ -1,14 +1,15 @@
 """The cluster's DNS does not run, so pods cannot resolve the names of their peers."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.connections.listening import pods_behind
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import assess, logged
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.workload import workload_of
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import describe, get, kubectl
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, Patch, scale
 from quorate.model.pod_state import state_of
 
 ID = "dns-not-ready"
@@ -54,11 +55,11 @@ def detect(case: Case) -> Finding | None:
     sentence = "names cannot be resolved: the DNS of the cluster is not ready" + (
         f"; this affects {names(affected)}" if affected else ""
     )
-    advice = Advice(
+    advice = Fix(
         "Bring CoreDNS back. Old answers stay cached for up to 30 s",
         (
-            "kubectl get pods -n kube-system -l k8s-app=kube-dns -o wide",
-            "kubectl logs -n kube-system -l k8s-app=kube-dns --tail=50",
+            get("pods", n="kube-system", l="k8s-app=kube-dns", o="wide"),
+            kubectl("logs", n="kube-system", l="k8s-app=kube-dns", tail=50),
         ),
     )
     # Why a container is not ready says less than that the DNS is down.
@@ -69,7 +70,7 @@ def detect(case: Case) -> Finding | None:
         sentence,
         objects=[p.label for p in affected] or [case.label],
         advice=advice,
-        suspect=Subject(server["kind"], "kube-system", server["metadata"]["name"]) if server is not None else None,
+        suspect=ObjectRef(server["kind"], "kube-system", server["metadata"]["name"]) if server is not None else None,
     )
 
 
@@ -80,11 +81,11 @@ def _without_pods(case: Case) -> Finding | None:
     if not servers or any((d.get("status") or {}).get("readyReplicas") for d in servers):
         return None
     name = servers[0]["metadata"]["name"]
-    subject = Subject("Deployment", "kube-system", name)
+    subject = ObjectRef("Deployment", "kube-system", name)
     if any(d["spec"].get("replicas", 1) for d in servers):
-        advice = Advice("See why it has no pods", (f"kubectl describe deployment/{name} -n kube-system",))
+        advice = Fix("See why it has no pods", (describe(f"deployment/{name}", n="kube-system"),))
         return _of_log(case, subject, "has no ready pod", advice)
-    advice = Advice("Scale it up again", (f"kubectl scale deployment/{name} -n kube-system --replicas=2",))
+    advice = Fix("Scale it up again", (scale(ObjectRef("Deployment", "kube-system", name), 2),))
     return _of_log(case, subject, "is scaled to 0", advice)
 
 
@@ -94,12 +95,12 @@ def _unselected(case: Case, servers: list[Obj]) -> Finding | None:
     if service is None or not service["spec"].get("selector") or pods_behind(case.evidence, service):
         return None
     change: list[Obj] = [{"op": "replace", "path": "/spec/selector", "value": dict([LABEL])}]
-    advice = Advice("Let it select the pods of the DNS", (patch_command("service/kube-dns", "kube-system", change),))
+    advice = Fix("Let it select the pods of the DNS", (Patch(ObjectRef.of(service), change, "json"),))
     text = f"does not select {servers[0]['metadata']['name']}, nor any other pod"
-    return _of_log(case, Subject("Service", "kube-system", "kube-dns"), text, advice)
+    return _of_log(case, ObjectRef("Service", "kube-system", "kube-dns"), text, advice)
 
 
-def _of_log(case: Case, at: Subject, fault: str, advice: Advice) -> Finding | None:
+def _of_log(case: Case, at: ObjectRef, fault: str, advice: Fix) -> Finding | None:
     """Return the fault if the log misses a name: a cluster may have another DNS in the place of this one."""
     problem = logged(case, "unresolved")
     if problem is None:

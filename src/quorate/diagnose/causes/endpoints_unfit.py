@@ -1,9 +1,8 @@
 """The endpoints that somebody wrote for a Service without a selector have ports of other names than the Service, so it leads nowhere."""
 
-import json
-
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.fix import Fix, Patch
 
 ID = "endpoints-unfit"
 TITLE = "The ports of a Service and of its endpoints have different names"
@@ -24,12 +23,12 @@ def detect(case: Case) -> Finding | None:
         text = f"the port of its endpoints is {has}, and that of the Service {needs}"
         assessment = Assessment().supports(0.93, text, f"Endpoints/{case.name} subsets[{number}].ports")
         sentence = f"Service {case.name} leads nowhere: {text}. They belong together only if they have the same name"
-        patch = json.dumps([{"op": "add", "path": f"/subsets/{number}/ports/0/name", "value": wanted[0]}])
-        advice = Advice(
+        patch = [{"op": "add", "path": f"/subsets/{number}/ports/0/name", "value": wanted[0]}]
+        advice = Fix(
             f"Give the port of the endpoints the name {wanted[0]}"
             if wanted[0]
             else "Leave out the name of the port in the endpoints",
-            (f"kubectl patch endpoints {case.name} -n {case.namespace} --type=json -p '{patch}'",),
+            (Patch(case.ref, patch, "json"),),
         )
         return assessment.finding(ID, TITLE, sentence, objects=[case.label, f"Endpoints/{case.name}"], advice=advice)
     return None

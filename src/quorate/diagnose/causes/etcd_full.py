@@ -4,8 +4,10 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.control_plane import control_plane_pods
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import kubectl
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.lines import parse_lines
 
 ID = "etcd-full"
@@ -44,17 +46,16 @@ def detect(case: Case) -> Finding | None:
     assessment = Assessment().supports(0.93, text, where)
     at = str(servers[0]["metadata"]["name"]) if servers else ""
     label = f"Pod/{at}" if at else "etcd"
-    etcdctl = (
-        f"kubectl exec {at} -n kube-system -- etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
-        "--cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key"
-    )
-    advice = Advice(
+    folder = "/etc/kubernetes/pki/etcd"
+    login = (f"--cacert={folder}/ca.crt", f"--cert={folder}/server.crt", f"--key={folder}/server.key")
+    etcdctl = kubectl("exec", at, n="kube-system").running("etcdctl", "--endpoints=https://127.0.0.1:2379", *login)
+    advice = Fix(
         "Save a snapshot first. Then compact the history, defragment one member after the other, and disarm the alarm (etcdctl compact, defrag, alarm "
         "disarm). See what fills it, such as events or Secrets of old releases; --quota-backend-bytes may be at most 8 GiB",
-        (f"{etcdctl} endpoint status -w table", f"{etcdctl} alarm list") if at else (),
+        (etcdctl.followed_by("endpoint", "status", "-w", "table"), etcdctl.followed_by("alarm", "list")) if at else (),
         "a member does not answer while it is defragmented; a restart or a change of the API server does not help",
     )
-    by = None if is_server or not at else Subject("Pod", "kube-system", at)
+    by = None if is_server or not at else ObjectRef("Pod", "kube-system", at)
     objects = [label, case.label] if at else [case.label]
     sentence = f"{label} takes no more writes, as its database has reached its quota: {text}"
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=by)

@@ -3,9 +3,11 @@
 from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.consumption import Consumer, largest_consumer
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity, Subject
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.kube.clock import HOUR
 from quorate.kube.pod import condition
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.pod_state import PodState
 
 ID = "evicted"
@@ -56,12 +58,12 @@ def detect(case: Case) -> Finding | None:
         f"{', '.join(nodes) or 'its node'}: {message or short}"
     )
     is_disk = "ephemeral-storage" in sentence or any(kind == "DiskPressure" for _, kind in pressures)
-    advice = Advice(
+    advice = Fix(
         "Find what fills the disk of the node (df -h there: images, logs, emptyDir volumes), and free it or give the node a larger one. The kubelet "
         "evicts before it is full: by default when less than 10 % are free, or 15 % where the images are"
         if is_disk
         else "Set the request for memory to what the pod really uses: pods above their requests are evicted first. Or find what fills the node",
-        (f"kubectl describe node {nodes[0]}",) if nodes else (),
+        (describe("node", nodes[0]),) if nodes else (),
     )
     # Of several workloads that it concerns, the node is what they share.
     objects = [
@@ -87,9 +89,9 @@ def _eaten(
     disk = eater.resource == "ephemeral-storage"
     limit = "an ephemeral-storage request and limit" if disk else "a memory request near to what it needs, and a limit"
     where = f"; its emptyDir {', '.join(folders)} has no sizeLimit" if disk and folders else ""
-    advice = Advice(
+    advice = Fix(
         f"Give container {eater.container} of {eater.label} {limit}{where and ', and its emptyDir a sizeLimit'}, and see why it uses so much",
-        (f"kubectl describe node {nodes[0]}", f"kubectl get {eater.label.lower()} -n {meta.get('namespace')} -o yaml"),
+        (describe("node", nodes[0]), get(eater.label.lower(), n=meta.get("namespace"), o="yaml")),
         "with a limit, its own pods end when they reach it, and no longer its neighbours",
     )
     if meta["uid"] == case.obj["metadata"]["uid"]:
@@ -97,7 +99,7 @@ def _eaten(
         sentence = f"{eater.label} uses up the {eater.resource} of {node}: {used}{where}. The node evicts it and its neighbours"
         return assessment.finding(ID, title, sentence, objects=[eater.label], severity=severity, advice=advice)
     sentence = f"{names(evicted) or case.label} was evicted from {node}, as {eater.label} in {meta.get('namespace')} uses it up: {used}{where}"
-    by = Subject(eater.workload["kind"], meta.get("namespace", ""), meta["name"])
+    by = ObjectRef(eater.workload["kind"], meta.get("namespace", ""), meta["name"])
     objects = [eater.label, *([p.label for p in evicted] or [case.label])]
     return assessment.finding(ID, TITLE, sentence, objects=objects, severity=severity, advice=advice, suspect=by)
 

@@ -6,10 +6,11 @@ from quorate.diagnose.connections.calls import calls_of, service_of_host
 from quorate.diagnose.connections.listening import pods_behind
 from quorate.diagnose.experiment import Experiment
 from quorate.diagnose.experiments import experiments_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.logged_problems import logged_problems
 from quorate.kube.owners import WORKLOADS
+from quorate.model.fix import Fix
 
 ID = "experiment-running"
 TITLE = "A chaos experiment disturbs pods"
@@ -81,13 +82,9 @@ def _finding(case: Case, experiment: Experiment, weight: float) -> Finding | Non
     is_read = is_flag or subject.kind in WORKLOADS or custom_resource(case.evidence, subject.kind) is not None
     how, command = experiment.end
     who = "has turned it on" if is_flag else "runs the experiment"
-    advice = Advice(
-        f"Ask who {who}, and {how} if it is not needed any more: the application needs no change", (command,)
-    )
+    advice = Fix(f"Ask who {who}, and {how} if it is not needed any more: the application needs no change", (command,))
     if subject.kind in IN_PODS:
-        advice = Advice(
-            f"Replace the pod: {subject.label} has rules that Chaos Mesh could not take out of it", (command,)
-        )
+        advice = Fix(f"Replace the pod: {subject.label} has rules that Chaos Mesh could not take out of it", (command,))
     title = "A feature flag makes a service fail" if is_flag else TITLE
     return assessment.finding(
         ID,

@@ -19,6 +19,7 @@ from quorate.diagnose.logged_tokens import TOKEN, without_token
 from quorate.diagnose.misplaced_files import MisplacedFile, misplaced_file
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.model.evidence import Obj
+from quorate.model.fix import Patch
 
 ID = "file-missing"
 TITLE = "A file that it needs does not exist"
@@ -36,7 +37,7 @@ EXPLAINS = (
     "logged-error",
 )
 
-GIVE_TOKEN = '{"spec":{"template":{"spec":{"automountServiceAccountToken":true}}}}'
+GIVE_TOKEN = {"spec": {"template": {"spec": {"automountServiceAccountToken": True}}}}
 
 
 def detect(case: Case) -> Finding | None:
@@ -115,8 +116,8 @@ def detect(case: Case) -> Finding | None:
     is_exact = mount is None and misplaced is None and bool(problem.message.phrase.advice)
     sentence = f"{state_of_pods(problem)}: {lacks}{where}"
     if is_exact:
-        sentence, summary = sentence_of(problem, sentence), exact.summary
-    commands = [f"kubectl patch {case.resource} -n {case.namespace} -p '{GIVE_TOKEN}'"] if gets_no_token else []
+        sentence, summary = sentence_of(problem, sentence), exact.title
+    commands = [Patch(case.ref, GIVE_TOKEN, "strategic")] if gets_no_token else []
     if misplaced is not None and misplaced.wanted and case.kind in LONG_RUNNING_KINDS:
         commands = [_move(case, misplaced)]
     advice = advice_with_rollback(case, summary, *commands)
@@ -143,7 +144,7 @@ def _absent_part(case: Case, problem: LoggedProblem, path: str, volume: Obj) -> 
     return str(part) if is_absent else ""
 
 
-def _move(case: Case, file: MisplacedFile) -> str:
+def _move(case: Case, file: MisplacedFile) -> Patch:
     """Return the command that mounts a file, or the folder with it, where it is looked for."""
     old, new = file.path, file.wanted
     if not any(
@@ -152,5 +153,4 @@ def _move(case: Case, file: MisplacedFile) -> str:
         for m in c.get("volumeMounts") or ()
     ):
         old, new = dirname(old), dirname(new)
-    get = f"kubectl get {case.resource} -n {case.namespace} -o yaml"
-    return f"{get} | sed 's|mountPath: {old}$|mountPath: {new}|' | kubectl replace -f -"
+    return Patch(case.ref, (f"mountPath: {old}\n", f"mountPath: {new}\n"), "text")

@@ -1,14 +1,12 @@
 """An application refuses a file or directory because others than its own user may use it, mostly since fsGroup opened its volume."""
 
-import json
-import shlex
-
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.template_changes import latest_changes
 from quorate.kube.owners import WORKLOADS
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, patch_pod_spec
 
 ID = "file-too-open"
 TITLE = "Others may use a file that must be its own"
@@ -49,14 +47,14 @@ def detect(case: Case) -> Finding | None:
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, *problem.labels], advice=advice)
 
 
-def _copy(file: str) -> Advice:
-    return Advice(
+def _copy(file: str) -> Fix:
+    return Fix(
         f"Let an init container copy {file} to an emptyDir, with its own user as owner and mode 0400, and use the copy: the files of "
         "a Secret or ConfigMap belong to root, and fsGroup lets a group read them"
     )
 
 
-def _close(case: Case, problem: LoggedProblem, file: str, group: int | None) -> Advice:
+def _close(case: Case, problem: LoggedProblem, file: str, group: int | None) -> Fix:
     """Advise to take the permissions back before each start, and fsGroup away if the volume was used without it before."""
     is_new = group is not None and any(c.what == "securityContext.fsGroup" and not c.old for c in latest_changes(case))
     container: Obj = {
@@ -68,9 +66,8 @@ def _close(case: Case, problem: LoggedProblem, file: str, group: int | None) -> 
     if security := problem.spec.get("securityContext"):
         container["securityContext"] = security
     spec = {**({"securityContext": {"fsGroup": None}} if is_new else {}), "initContainers": [container]}
-    patch = shlex.quote(json.dumps({"spec": {"template": {"spec": spec}}}))
-    return Advice(
+    return Fix(
         f"{'Remove fsGroup again, without which it ran before, and let' if is_new else 'Let'} an init container close {file} to others",
-        (f"kubectl patch {case.resource} -n {case.namespace} -p {patch}",) if case.kind in WORKLOADS else (),
+        (patch_pod_spec(case.ref, **spec),) if case.kind in WORKLOADS else (),
         "its data is not damaged: delete no volume, and open nothing further",
     )

@@ -2,11 +2,13 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finalizers import BUILT_IN, Keeper, advice_for, keeper_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.model.command import Command, get
 from quorate.model.events import instant
+from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
 
 ID = "finalizer-stuck"
@@ -47,7 +49,7 @@ def _pods(case: Case) -> Finding | None:
     sentence = (
         f"{names(pods)} {verb(pods, 'has')} ended but {verb(pods, 'is')} kept by {', '.join(finalizers)}{age}{waits}"
     )
-    show = f"kubectl get pod {pod.name} -n {case.namespace} -o jsonpath='{{.metadata.finalizers}}'"
+    show = get("pod", pod.name, n=case.namespace, o="jsonpath={.metadata.finalizers}")
     return _found(assessment, sentence, [p.label for p in pods], finalizers[0], keeper, show)
 
 
@@ -75,8 +77,7 @@ def _object(case: Case) -> Finding | None:
     sentence = f"{case.label} was deleted {age} ago and is kept by {finalizer}; {keeper.text}"
     if case.kind == "CustomResourceDefinition":
         return _kind_of_object(case, assessment, sentence, finalizer)
-    where = f" -n {case.namespace}" if case.namespace else ""
-    return _found(assessment, sentence, [case.label], finalizer, keeper, f"kubectl get {case.resource}{where} -o yaml")
+    return _found(assessment, sentence, [case.label], finalizer, keeper, get(case.resource, n=case.namespace, o="yaml"))
 
 
 def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer: str) -> Finding | None:
@@ -86,16 +87,16 @@ def _kind_of_object(case: Case, assessment: Assessment, sentence: str, finalizer
         "the kind with them. Only if it is gone for good, whoever knows what they guard may take the finalizers out of these objects, not out of the kind"
     )
     columns = "NAMESPACE:.metadata.namespace,NAME:.metadata.name,FINALIZERS:.metadata.finalizers"
-    advice = Advice(summary, (f"kubectl get {case.name} -A -o custom-columns={columns}",), RISK)
+    advice = Fix(summary, (get(case.name, A=True, o=f"custom-columns={columns}"),), RISK)
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
 
 
 def _found(
-    assessment: Assessment, sentence: str, objects: list[str], finalizer: str, keeper: Keeper, show: str
+    assessment: Assessment, sentence: str, objects: list[str], finalizer: str, keeper: Keeper, show: Command
 ) -> Finding | None:
     summary, commands = advice_for(finalizer, keeper)
     return assessment.finding(
-        ID, TITLE, sentence, objects=objects, advice=Advice(summary, (show, *commands), RISK), suspect=keeper.down
+        ID, TITLE, sentence, objects=objects, advice=Fix(summary, (show, *commands), RISK), suspect=keeper.down
     )
 
 

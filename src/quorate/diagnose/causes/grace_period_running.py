@@ -1,11 +1,12 @@
 """Nothing is wrong: a pod is shutting down within its grace period."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import grace_period
+from quorate.model.fix import Fix
 
 ID = "grace-period-running"
 TITLE = "A pod is shutting down within its grace period"
@@ -29,7 +30,7 @@ def detect(case: Case) -> Finding | None:
     sentence = (
         f"{names(pods)} {verb(pods, 'is')} shutting down: {human_duration(elapsed)} of {grace // SECOND} s have passed"
     )
-    advice = Advice(
+    advice = Fix(
         "Wait. A preStop hook runs within the grace period, and a database needs the time to shut down cleanly"
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], severity="progress", advice=advice)

@@ -3,10 +3,12 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, explained, log_command, logged, logged_problems, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.model.command import logs
+from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of
 
 ID = "group-needs-bootstrap"
@@ -39,7 +41,7 @@ def detect(case: Case) -> Finding | None:
     assessment = assess(case, problem)
     if case.ready:
         sentence = f"{state_of_pods(problem)}: it does not reach the other members, of which {case.ready} serve: {problem.message.text}"
-        advice = Advice(
+        advice = Fix(
             "Let it reach the others on all ports of the group (4444, 4567, 4568), by the names in its configuration. Found no new group",
             (log_command(case, problem),),
         )
@@ -57,14 +59,11 @@ def detect(case: Case) -> Finding | None:
         if all_known
         else "find the member with the newest data: the highest seqno in grastate.dat of each claim, or by --wsrep-recover if that is -1"
     )
-    advice = Advice(
+    advice = Fix(
         f"Start the group from one member, and let the others join it: {which}. On that one set safe_to_bootstrap: 1 in grastate.dat, and start "
         "it as a new cluster: with Bitnami's chart by galera.bootstrap.forceBootstrap, forceSafeToBootstrap and bootstrapFromNode; with "
         "Percona's operator by the signal that its log names. Then take these settings back",
-        tuple(
-            f"kubectl logs {p.name} -n {case.namespace} -c {p.container or problem.container} --tail=100"
-            for p in case.pods[:3]
-        ),
+        tuple(logs(p.name, case.namespace, p.container or problem.container, tail=100) for p in case.pods[:3]),
         "from any other member the newest writes are lost; delete no claim",
     )
     claims = [f"PersistentVolumeClaim/{c}" for p in case.pods for c in claim_names(p.pod)[:1]]
@@ -91,10 +90,10 @@ def _each_waits(case: Case) -> Finding | None:
     sentence = (
         f"no member of {case.label} serves, and each waits for another one to start first: {waiting[0].message.text}"
     )
-    advice = Advice(
+    advice = Fix(
         "Find in their logs the member that led last, or has the newest data. Start that one without the others, as the documentation of "
         "the software says for a stop of the whole group; the others then join it",
-        tuple(f"kubectl logs {p.name} -n {case.namespace} -c {p.container} --tail=100" for p in case.pods[:3]),
+        tuple(logs(p.name, case.namespace, p.container, tail=100) for p in case.pods[:3]),
         "from any other member the newest writes are lost; delete no claim",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[*(p.label for p in case.pods), case.label], advice=advice)

@@ -5,10 +5,11 @@ The API server does not check it (kubernetes/kubernetes#69608): only the peers n
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import logs_were_read
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.logged_problems import logged
 from quorate.kube.suggestions import nearest
+from quorate.model.fix import Fix, create_service
 from quorate.model.logs.messages import may_say
 from quorate.model.pod_state import is_placeholder
 
@@ -54,24 +55,16 @@ def detect(case: Case) -> Finding | None:
         f"{case.label} names the Service {name}, which does not exist: "
         f"{case.name}-0.{name}.{case.namespace}.svc cannot be resolved"
     )
-    selector = ",".join(
-        f"{k}={v}" for k, v in sorted(((case.spec.get("selector") or {}).get("matchLabels") or case.pod_labels).items())
-    )
-    advice = Advice(
+    labels = dict(sorted(((case.spec.get("selector") or {}).get("matchLabels") or case.pod_labels).items()))
+    selector = ",".join(f"{k}={v}" for k, v in labels.items())
+    advice = Fix(
         f"Create the headless Service {name} with the selector {selector}"
         + (
             f". If {suggestions[0]} was meant: serviceName is immutable, so re-create the StatefulSet without deleting its pods"
             if suggestions
             else ""
         ),
-        (
-            f"kubectl create service clusterip {name} -n {case.namespace} --clusterip=None --tcp={port}:{port}",
-            *(
-                (f"kubectl set selector service {name} {selector} -n {case.namespace}",)
-                if selector != f"app={name}"
-                else ()
-            ),
-        ),
+        (create_service(case.namespace, str(name), clusterIP="None", selector=labels, ports=[{"port": port}]),),
         "none for running pods",
     )
     objects = [case.label, f"Service/{name}"]

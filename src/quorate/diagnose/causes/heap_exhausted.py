@@ -1,16 +1,16 @@
 """The runtime of an application has no memory left, below the container's limit: the kernel does not kill it."""
 
-import json
 import re
-import shlex
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, log_command, logged, state_of_pods
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import add, parse
+from quorate.model.command import placeholder
+from quorate.model.fix import Fix, Patch, patch_pod_spec, set_env, set_resources
 from quorate.software.log_phrases import GENERAL
 
 ID = "heap-exhausted"
@@ -52,22 +52,20 @@ def _bytes(setting: str) -> int:
     return int(size[1]) * {"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30}[unit]
 
 
-def _larger(case: Case, container: str, spec: Obj, setting: str) -> str:
-    """Return the command that doubles the size in a setting; "" if it is not in a variable or in the arguments."""
+def _larger(case: Case, container: str, spec: Obj, setting: str) -> Patch | None:
+    """Return the command that doubles the size in a setting; None if it is not in a variable or in the arguments."""
     if not _bytes(setting) or case.kind not in WORKLOADS:
-        return ""
+        return None
     new = _SIZE.sub(lambda m: f"{2 * int(m[1])}{m[2]}", setting)
     for variable in spec.get("env") or ():
         if setting in str(variable.get("value") or ""):
-            pair = shlex.quote(f"{variable['name']}={variable['value'].replace(setting, new)}")
-            return f"kubectl set env {case.resource} -n {case.namespace} -c {container} {pair}"
+            return set_env(case.obj, container, {variable["name"]: variable["value"].replace(setting, new)})
     for field in ("command", "args"):
         words = [str(w) for w in spec.get(field) or ()]
         if any(setting in w for w in words):
             changed = {"name": container, field: [w.replace(setting, new) for w in words]}
-            body = json.dumps({"spec": {"template": {"spec": {"containers": [changed]}}}})
-            return f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(body)}"
-    return ""
+            return patch_pod_spec(case.ref, containers=[changed])
+    return None
 
 
 THREADS = lazy_regex(r"(?:create|start) (?:a |any )?(?:new |native )*thread|pthread_create", re.I)
@@ -97,9 +95,7 @@ def _beside_the_heap(case: Case, problem: LoggedProblem) -> Finding | None:
         return None
     commands = (log_command(case, problem),)
     sentence = f"{state_of_pods(problem)}: {what}: {text}"
-    return assessment.finding(
-        ID, title, sentence, objects=[*problem.labels, case.label], advice=Advice(summary, commands)
-    )
+    return assessment.finding(ID, title, sentence, objects=[*problem.labels, case.label], advice=Fix(summary, commands))
 
 
 def detect(case: Case) -> Finding | None:
@@ -127,11 +123,11 @@ def detect(case: Case) -> Finding | None:
     bounds = ", ".join([*([set_to[0]] if set_to else []), *([f"memory limit {limit}"] if limit else [])])
     sentence = f"{state_of_pods(problem)}: {runtime} in container {problem.container} is out of memory{f' ({bounds})' if bounds else ''}"
     summary = f"Give the runtime more memory ({FLAGS.get(software, 'its own setting')}), and the container a limit above that. If its use only grows, it has a leak"
-    more = add(limit, limit) if limit else "<more>"
-    resources = f"kubectl set resources {case.resource} -n {case.namespace} -c {problem.container} --limits=memory={more} --requests=memory={more}"
+    more = add(limit, limit) if limit else placeholder("more")
+    resources = set_resources(case.obj, problem.container, limits={"memory": more}, requests={"memory": more})
     commands = [resources]
     if set_to is not None and (change := _larger(case, problem.container, spec, set_to[0])):
         doubled = 2 * _bytes(set_to[0])
         commands = [change, *([resources] if limit and doubled * 5 > parse(limit) * 4 else [])]
-    advice = Advice(summary, tuple(commands), "the change restarts all pods, one after the other")
+    advice = Fix(summary, tuple(commands), "the change restarts all pods, one after the other")
     return assessment.finding(ID, TITLE, sentence, objects=[*problem.labels, case.label], advice=advice)

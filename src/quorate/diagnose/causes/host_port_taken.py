@@ -1,13 +1,15 @@
 """The pod needs a host port, and another pod uses it on every node that could run the pod."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.placement import volume_affinity_text, volumes_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
 from quorate.diagnose.surge import end_old_pod_first, kept_old_pods
 from quorate.kube.pod import is_finished
+from quorate.model.command import get, grep
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 
 ID = "host-port-taken"
 TITLE = "The host port is taken"
@@ -45,10 +47,10 @@ def detect(case: Case) -> Finding | None:
     advice = advice_with_rollback(case, summary)
     if any("klipper-lb" in str(c.get("image")) for c in pod.pod["spec"].get("containers") or ()):
         sentence += ". k3s makes these pods for a Service of type LoadBalancer, with its ports as host ports"
-        advice = Advice(
+        advice = Fix(
             "Give that Service another port, or make it a ClusterIP behind the ingress controller if that has the port. For two Services on one "
             "port, use a load balancer with addresses of its own, such as MetalLB, and start k3s with --disable=servicelb",
-            ("kubectl get services -A | grep LoadBalancer",),
+            (get("services", A=True) | grep("LoadBalancer"),),
             "k3s takes back changes of the DaemonSet; without servicelb, no Service has the addresses of the nodes any more",
         )
     elif any(p.name in holders or (not holders and _host_ports(p.pod) & {*ports}) for p in kept_old_pods(case, pod)):

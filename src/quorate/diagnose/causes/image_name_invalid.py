@@ -4,6 +4,8 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.diagnose.rollback import advice_with_rollback
+from quorate.model.command import placeholder
+from quorate.model.fix import patch_container
 
 ID = "image-name-invalid"
 TITLE = "The image's name is not valid"
@@ -16,7 +18,7 @@ def detect(case: Case) -> Finding | None:
         if pull_error(case, pull) != "name":
             continue
         sentence = f"{names(pull.pods)} cannot start: {pull.image!r} is not a valid image name"
-        command = f"kubectl set image {case.resource} -n {case.namespace} {pull.first.container}=<image:tag>"
+        command = patch_container(case.obj, pull.first.container, image=placeholder("image:tag"))
         advice = advice_with_rollback(case, "Write the image as registry/repository:tag, in lower case", command)
         return assess(pull, 0.96).finding(ID, TITLE, sentence, objects=[p.label for p in pull.pods], advice=advice)
     return None

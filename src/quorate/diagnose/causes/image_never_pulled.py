@@ -1,9 +1,10 @@
 """The pull policy is Never, and the node does not have the image."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.kube.owners import WORKLOADS
+from quorate.model.fix import Fix, patch_pod_spec
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 ID = "image-never-pulled"
@@ -18,11 +19,10 @@ def detect(case: Case) -> Finding | None:
             continue
         node = pull.first.node or "the node"
         sentence = f"{names(pull.pods)} cannot start: {pull.image} is not on {node}, and imagePullPolicy is Never"
-        body = f'{{"spec":{{"template":{{"spec":{{"containers":[{{"name":"{pull.first.container}","imagePullPolicy":"IfNotPresent"}}]}}}}}}}}'
-        advice = Advice(
+        advice = Fix(
             "Allow the pull (imagePullPolicy: IfNotPresent), or load the image onto every node. What docker build has made on your machine is not there by "
             "itself: minikube image load, kind load docker-image, k3d image import",
-            (f"kubectl patch {case.resource} -n {case.namespace} -p '{body}'",)
+            (patch_pod_spec(case.ref, containers=[{"name": pull.first.container, "imagePullPolicy": "IfNotPresent"}]),)
             if case.kind in WORKLOADS and pull.first.container != UNNAMED_CONTAINER
             else (),
         )

@@ -15,6 +15,8 @@ from quorate.diagnose.images import (
 )
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.rollback import advice_with_rollback
+from quorate.model.command import placeholder
+from quorate.model.fix import patch_container
 
 ID = "image-not-found"
 TITLE = "The image cannot be found"
@@ -59,9 +61,9 @@ def detect(case: Case) -> Finding | None:
             meaning.advice
             if meaning is not None and meaning.advice
             else f"Set an image that exists instead of {pull.image}{hint}",
-            f"kubectl set image {case.resource} -n {case.namespace} {pull.first.container}={similar}"
+            patch_container(case.obj, pull.first.container, image=similar)
             if similar
-            else f"kubectl set image {case.resource} -n {case.namespace} {pull.first.container}=<image:tag>",
+            else patch_container(case.obj, pull.first.container, image=placeholder("image:tag")),
         )
         image = pull.image if pull.image.startswith("its ") else f"image {pull.image}"
         problem = {"not-found": "does not exist in its registry", "damaged": "is damaged or of an unknown format"}

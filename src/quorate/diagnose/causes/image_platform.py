@@ -1,10 +1,12 @@
 """The image exists, but not for the architecture or the operating system of the node."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.diagnose.scheduling import allowed_nodes
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.model.command import get
+from quorate.model.fix import Fix, Step, patch_pod_spec
 
 ID = "image-platform"
 TITLE = "The image is not made for the node's architecture"
@@ -28,21 +30,20 @@ def detect(case: Case) -> Finding | None:
         usable = allowed_nodes(case, pull.first.pod)
         others = sorted({a for n in usable if (a := _architecture(n)) and a != architecture})
         summary = f"Publish the image for {kind}, too"
-        commands = [f"kubectl get nodes -L {ARCHITECTURE}"]
+        commands: list[Step] = [get("nodes", L=ARCHITECTURE)]
         if not others:
             summary += ", or let it run on nodes for which it is made"
         elif architecture:
             summary += f", or run it only on nodes for which it is made, such as {others[0]}"
             if case.kind in ROLLED_OUT:
-                body = f'{{"spec":{{"template":{{"spec":{{"nodeSelector":{{"{ARCHITECTURE}":"{others[0]}"}}}}}}}}}}'
-                commands.append(f"kubectl patch {case.resource} -n {case.namespace} -p '{body}'")
+                commands.append(patch_pod_spec(case.ref, nodeSelector={ARCHITECTURE: others[0]}))
         sentence = f"{names(pull.pods)} cannot start: image {pull.image} is not published for {kind}, which {pull.first.node} is"
         return assessment.finding(
             ID,
             TITLE,
             sentence,
             objects=[p.label for p in pull.pods],
-            advice=Advice(summary, tuple(commands), "ask the image's makers for which architectures it is published"),
+            advice=Fix(summary, tuple(commands), "ask the image's makers for which architectures it is published"),
         )
     return None
 

@@ -4,10 +4,11 @@ import re
 from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import VALUE, patch_command
 from quorate.diagnose.connections.missing import fitting_service
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.command import VALUE, get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Patch
 
 ID = "ingress-backend-wrong"
 TITLE = "An Ingress sends to a Service or port that does not exist"
@@ -73,9 +74,9 @@ def _split_rule(case: Case) -> Finding | None:
             {"op": "add", "path": f"/spec/rules/{beside[0]}/host", "value": host},
             {"op": "remove", "path": f"/spec/rules/{i}"},
         ]
-        advice = Advice(
+        advice = Fix(
             "Make one rule of the two: in the manifest, host and http belong under the same dash",
-            (patch_command(f"ingress/{case.name}", case.namespace, patch),),
+            (Patch(case.ref, patch, "json"),),
             "requests for other host names, or for the bare address, then no longer reach these paths",
         )
         title, sentence = "The rule of a host has no paths", f"Ingress {case.name} names no Service for {host}: {text}"
@@ -93,12 +94,9 @@ def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> 
     where = f"Service {name} is in namespace {namespace}"
     assessment = Assessment().supports(0.8, f"{where}, and the Ingress in {case.namespace}", f"{case.label} {field}")
     sentence = f"Ingress {case.name} sends requests to {name} of its own namespace {case.namespace}, but {where}: an Ingress leads to no other one"
-    advice = Advice(
+    advice = Fix(
         f"Create the Ingress in namespace {namespace}, with the Secret of its certificate. The ingress controller serves those of all namespaces",
-        (
-            f"kubectl get ingress {case.name} -n {case.namespace} -o yaml",
-            f"kubectl get services,secrets -n {namespace}",
-        ),
+        (get("ingress", case.name, n=case.namespace, o="yaml"), get("services,secrets", n=namespace)),
     )
     title = "An Ingress sends to a Service of another namespace"
     return assessment.finding(ID, title, sentence, objects=[case.label, f"Service/{name}"], advice=advice)
@@ -118,24 +116,24 @@ def _described_empty(case: Case) -> Finding | None:
         if is_missing
         else f"See whether the selector of Service {name} fits the labels of the pods, whether they are ready, and whether it has the port {port}"
     )
-    command = f"kubectl get service,endpointslices,pods -n {case.namespace} -o wide --show-labels"
+    command = get("service,endpointslices,pods", n=case.namespace, o="wide", show_labels=True)
     title = TITLE if is_missing else "No pods are behind the Service of an Ingress"
     sentence = f"Ingress {case.name} sends requests to {name}:{port}, but {text}"
     objects = [case.label, f"Service/{name}"]
-    return assessment.finding(ID, title, sentence, objects=objects, advice=Advice(summary, (command,)))
+    return assessment.finding(ID, title, sentence, objects=objects, advice=Fix(summary, (command,)))
 
 
-def _advice(case: Case, field: str, wrong: str, right: list[str]) -> Advice:
+def _advice(case: Case, field: str, wrong: str, right: list[str]) -> Fix:
     """Advise to correct the name or the port of a backend: by a patch where only one value can be meant."""
     path = re.sub(r"[.\[\]]+", "/", f"/{field}/service/{wrong}")
     first = next(iter(right), VALUE)
     value = {"number": int(first)} if wrong == "port" and right else first
-    command = patch_command(f"ingress/{case.name}", case.namespace, [{"op": "replace", "path": path, "value": value}])
+    command = Patch(case.ref, [{"op": "replace", "path": path, "value": value}], "json")
     if not right:
-        listed = f"kubectl get services -n {case.namespace}"
-        return Advice(f"Correct {field} of the Ingress, or create what it names", (listed, command))
+        listed = get("services", n=case.namespace)
+        return Fix(f"Correct {field} of the Ingress, or create what it names", (listed, command))
     which = f"{first} exists" if len(right) == 1 else f"{' and '.join(right)} exist, and {first} is the most likely one"
-    return Advice(f"Correct {field} of the Ingress: {which}", (command,))
+    return Fix(f"Correct {field} of the Ingress: {which}", (command,))
 
 
 def _backends(spec: Obj) -> Iterator[tuple[str, Obj]]:

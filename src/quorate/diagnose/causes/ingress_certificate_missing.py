@@ -1,14 +1,17 @@
 """An Ingress names a Secret with a certificate that does not exist, so its clients get the default one of the controller."""
 
+import json
+
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import patch_command
-from quorate.diagnose.finding import Advice, Assessment, Finding, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
+from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.operator_status import complaints
 
 ID = "ingress-certificate-missing"
@@ -50,15 +53,15 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Finding | None:
     if is_issued:
         source = f"{maker['kind']}/{maker['metadata']['name']}" if maker is not None else "cert-manager"
         assessment.supports(0.3, f"{source} is to make it", f"{case.label} metadata.annotations")
-        advice = Advice(
+        advice = Fix(
             f"Wait: {source} is about to make it" if is_busy else f"See why {source} has not made it",
-            (f"kubectl get certificates,certificaterequests,orders,challenges -n {case.namespace}",),
+            (get("certificates,certificaterequests,orders,challenges", n=case.namespace),),
         )
     elif other := maker_of_another(case.evidence, case.namespace, name, case.spec["tls"][entry].get("hosts") or ()):
         source = f"{other[0]['kind']}/{other[0]['metadata']['name']}"
         sentence += f", and {source} writes Secret {other[1]}"
         assessment.supports(0.5, f"{source} writes Secret {other[1]}", f"{source} spec")
-        advice = Advice(f"Name the Secret that {source} writes: {other[1]}", (_rename(case, entry, other[1]),))
+        advice = Fix(f"Name the Secret that {source} writes: {other[1]}", (_rename(case, entry, other[1]),))
     else:
         advice = _advice(case, entry, name)
     return assessment.finding(
@@ -69,27 +72,30 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Finding | None:
         since=made,
         advice=advice,
         severity="progress" if is_busy else "problem",
-        caused_by=subject_of(maker) if maker is not None and complaints(maker) else None,
+        caused_by=ObjectRef.of(maker) if maker is not None and complaints(maker) else None,
     )
 
 
-def _advice(case: Case, entry: int, name: str) -> Advice:
+def _advice(case: Case, entry: int, name: str) -> Fix:
     """Advise to name the Secret that was meant, to copy it from another namespace, or to create it."""
     certificates: list[Obj] = [s for s in case.evidence.list("secrets") if s.get("type") == "kubernetes.io/tls"]
     here = [s["metadata"]["name"] for s in certificates if s["metadata"].get("namespace") == case.namespace]
     if right := nearest(name, here, 1):
-        return Advice(f"Name the Secret that exists: {right[0]}", (_rename(case, entry, right[0]),))
+        return Fix(f"Name the Secret that exists: {right[0]}", (_rename(case, entry, right[0]),))
     other = next((s["metadata"]["namespace"] for s in certificates if s["metadata"]["name"] == name), "")
     if other:
-        script = (
-            f"s/^  namespace: {other}$/  namespace: {case.namespace}/; /^  (uid|resourceVersion|creationTimestamp):/d"
-        )
-        copy = f"kubectl get secret {name} -n {other} -o yaml | sed -E '{script}' | kubectl create -f -"
-        return Advice(f"Copy it from namespace {other}: an Ingress takes only Secrets of its own", (copy,))
-    create = f"kubectl create secret tls {name} -n {case.namespace} --cert=<path> --key=<path>"
-    return Advice(f"Create Secret {name} from the certificate and its key", (create,))
+        moved = {
+            "metadata": {"namespace": case.namespace, **dict.fromkeys(("uid", "resourceVersion", "creationTimestamp"))}
+        }
+        change = kubectl("patch", local=True, f="-", type="merge", p=json.dumps(moved), o="yaml")
+        copy = Manual(get("secret", name, n=other, o="yaml") | change | kubectl("create", f="-"))
+        return Fix(f"Copy it from namespace {other}: an Ingress takes only Secrets of its own", (copy,))
+    create = Manual(
+        kubectl("create", "secret", "tls", name, n=case.namespace, cert=placeholder("path"), key=placeholder("path"))
+    )
+    return Fix(f"Create Secret {name} from the certificate and its key", (create,))
 
 
-def _rename(case: Case, entry: int, name: str) -> str:
+def _rename(case: Case, entry: int, name: str) -> Patch:
     patch = [{"op": "replace", "path": f"/spec/tls/{entry}/secretName", "value": name}]
-    return patch_command(case.resource, case.namespace, patch)
+    return Patch(case.ref, patch, "json")

@@ -1,9 +1,10 @@
 """The certificate of an Ingress is for a host that none of its rules names, so visitors get the controller's own certificate."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.ingress_nginx import is_served_by_nginx
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.fix import Fix, Patch
 
 ID = "ingress-certificate-unused"
 TITLE = "The certificate of an Ingress is for a host that no rule names"
@@ -35,10 +36,10 @@ def detect(case: Case) -> Finding | None:
             f"Ingress {case.name} has a certificate for {unnamed[0]}, and {what}: ingress-nginx shows a certificate only for hosts of rules, "
             "and its own one (Kubernetes Ingress Controller Fake Certificate) for all others"
         )
-        patch = f'[{{"op": "add", "path": "/spec/rules/{number}/host", "value": "{unnamed[0]}"}}]'
-        advice = Advice(
+        patch = [{"op": "add", "path": f"/spec/rules/{number}/host", "value": unnamed[0]}]
+        advice = Fix(
             f"Name {unnamed[0]} in the rule",
-            (f"kubectl patch ingress {case.name} -n {case.namespace} --type=json -p '{patch}'",),
+            (Patch(case.ref, patch, "json"),),
             "requests for other hosts, or for the bare address, no longer find this rule" if "" in ruled else "",
         )
         return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

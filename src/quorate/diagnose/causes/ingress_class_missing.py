@@ -1,9 +1,11 @@
 """An Ingress names a class that does not exist, or none where there is no default, so no controller serves it."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
+from quorate.model.command import get
+from quorate.model.fix import Fix, Patch
 
 ID = "ingress-class-missing"
 TITLE = "No controller serves the Ingress"
@@ -34,13 +36,8 @@ def detect(case: Case) -> Finding | None:
     right = next(iter(nearest(str(name or ""), known, 1)), "") or (next(iter(known)) if len(known) == 1 else "")
     assessment = Assessment().supports(0.85 if name else 0.6, text, f"{case.label} spec.ingressClassName")
     assessment.supports(0.4, "no controller has given it an address", f"{case.label} status.loadBalancer")
-    patch = f'{{"spec":{{"ingressClassName":"{right}"}}}}'
-    command = (
-        f"kubectl patch ingress {case.name} -n {case.namespace} --type=merge -p '{patch}'"
-        if right
-        else "kubectl get ingressclasses"
-    )
-    advice = Advice(f"Set its class to {right}" if right else "Set its class to one that exists", (command,))
+    command = Patch(case.ref, {"spec": {"ingressClassName": right}}) if right else get("ingressclasses")
+    advice = Fix(f"Set its class to {right}" if right else "Set its class to one that exists", (command,))
     return assessment.finding(ID, TITLE, f"{case.label} is not served: {text}", objects=[case.label], advice=advice)
 
 
@@ -53,11 +50,8 @@ def _classless(case: Case) -> Finding | None:
     assessment = Assessment().supports(0.7, "it names no class", f"{case.label} spec.ingressClassName")
     assessment.missing("the classes of the cluster were not read: one may be the default")
     sentence = f"{case.label} names no class: unless one is the default, the NGINX controllers leave it alone, and answer {message[0]} for it"
-    advice = Advice(
+    advice = Fix(
         "Name the class of the controller in spec.ingressClassName. The controller of NGINX Inc. (nginx-ingress) also needs a host in each rule",
-        (
-            "kubectl get ingressclasses",
-            f'kubectl patch ingress {case.name} -n {case.namespace} --type=merge -p \'{{"spec":{{"ingressClassName":"nginx"}}}}\'',
-        ),
+        (get("ingressclasses"), Patch(case.ref, {"spec": {"ingressClassName": "nginx"}})),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

@@ -1,16 +1,16 @@
 """The paths of an Ingress and its rewriting do not fit each other, so requests arrive with a wrong path, or not at all."""
 
-import json
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.ingress_nginx import ANNOTATIONS as NGINX
 from quorate.diagnose.ingress_nginx import is_served_by_nginx
 from quorate.diagnose.pods_with_labels import with_labels
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Patch, set_annotations
 from quorate.model.logs.messages import log_of
 
 ID = "ingress-rewrite-wrong"
@@ -101,24 +101,21 @@ def _not_found_at_root(case: Case, path: Obj) -> int:
     return count if count >= TIMES else 0
 
 
-def _advice(case: Case, at: str, path: str, target: str) -> Advice:
+def _advice(case: Case, at: str, path: str, target: str) -> Fix:
     if (below := ALL_BELOW.fullmatch(path)) is not None:
         prefix = [
             {"op": "replace", "path": f"{at}/path", "value": below[1]},
             {"op": "add", "path": f"{at}/pathType", "value": "Prefix"},
         ]
-        return Advice(
+        return Fix(
             f"Let its path be {below[1]}, with pathType Prefix: that is all below it, without an asterisk",
-            (f"kubectl patch ingress {case.name} -n {case.namespace} --type=json -p '{json.dumps(prefix)}'",),
+            (Patch(case.ref, prefix, "json"),),
         )
     values = {"path": path, "pathType": "ImplementationSpecific"}
-    patch = json.dumps([{"op": "replace", "path": f"{at}/{k}", "value": v} for k, v in values.items()])
-    notes = [f"{NGINX}use-regex=true", *([f"'{NGINX}rewrite-target={target}'"] if "$" in target else [])]
-    return Advice(
+    patch = [{"op": "replace", "path": f"{at}/{k}", "value": v} for k, v in values.items()]
+    notes = {f"{NGINX}use-regex": "true", **({f"{NGINX}rewrite-target": target} if "$" in target else {})}
+    return Fix(
         f"Let its path be {path}, with pathType ImplementationSpecific and use-regex",
-        (
-            f"kubectl annotate ingress {case.name} -n {case.namespace} --overwrite {' '.join(notes)}",
-            f"kubectl patch ingress {case.name} -n {case.namespace} --type=json -p '{patch}'",
-        ),
+        (set_annotations(case.ref, notes), Patch(case.ref, patch, "json")),
         "with use-regex all paths of this host are regular expressions, those of other Ingresses, too",
     )

@@ -1,11 +1,11 @@
 """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.commands import patch_command
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.helper_containers import why_it_never_ends
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
+from quorate.model.fix import Fix, Patch
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState
@@ -39,9 +39,9 @@ def detect(case: Case) -> Finding | None:
     declared = (case.template.get("spec") or {}).get("initContainers") or ()
     is_own = case.kind in WORKLOADS and [c["name"] for c in declared[index : index + 1]] == [pod.container]
     patch = [{"op": "add", "path": f"/spec/template/spec/initContainers/{index}/restartPolicy", "value": "Always"}]
-    advice = Advice(
+    advice = Fix(
         f"Give {pod.container} restartPolicy: Always, which makes it a sidecar (Kubernetes 1.29 and later), or move it to the containers",
-        (patch_command(case.resource, case.namespace, patch),) if is_own else (),
+        (Patch(case.ref, patch, "json"),) if is_own else (),
     )
     sentence = f"{names(pods)} {verb(pods, 'waits')} for the end of init container {pod.container}, which serves and never ends"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, *(p.label for p in pods)], advice=advice)

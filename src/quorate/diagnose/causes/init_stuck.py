@@ -4,10 +4,12 @@ from quorate.diagnose.awaited_jobs import awaited_job
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.addresses import addresses_in
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.crashes import describe_exit, last_log_lines, log_command
-from quorate.diagnose.finding import Assessment, Finding, Subject
+from quorate.diagnose.crashes import describe_exit, last_log_lines
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.ages import human_duration
+from quorate.model.command import logs
+from quorate.model.fix import ObjectRef
 
 ID = "init-stuck"
 TITLE = "An init container is stuck"
@@ -76,7 +78,7 @@ def detect(case: Case) -> Finding | None:
         else f"Check what {pod.container} waits for, and which errors it logs"
         if hangs or gave_up
         else f"Read the log of {pod.container}, and fix the error that it reports",
-        log_command(case, pod).replace(" --previous", ""),
+        logs(pod.name, case.namespace, pod.container),
     )
-    suspect = Subject("Job", case.namespace, job["metadata"]["name"]) if job is not None else None
+    suspect = ObjectRef("Job", case.namespace, job["metadata"]["name"]) if job is not None else None
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], advice=advice, suspect=suspect)

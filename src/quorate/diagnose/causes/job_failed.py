@@ -2,9 +2,11 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.crashes import crashes
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.command import describe, logs
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
 
 ID = "job-failed"
@@ -41,16 +43,12 @@ def detect(case: Case) -> Finding | None:
         )
     if not case.pods:
         assessment.missing("none of its pods is left to show the error")
-    advice = Advice(
+    advice = Fix(
         ADVICE.get(reason, "Check its pods, fix the error, and run it again"),
         (
-            f"kubectl describe {case.resource} -n {case.namespace}",
+            describe(case.resource, n=case.namespace),
             # kubectl waits for a pod that has not started.
-            *(
-                (f"kubectl logs {case.resource} -n {case.namespace} --all-containers --tail=50",)
-                if any(p.node for p in case.pods)
-                else ()
-            ),
+            *((logs(case.resource, case.namespace, all_containers=True),) if any(p.node for p in case.pods) else ()),
         ),
         "a failed Job does not restart: delete it and create it again",
     )

@@ -3,11 +3,13 @@
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.helper_containers import why_it_never_ends
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.model.command import kubectl, logs
 from quorate.model.events import instant
+from quorate.model.fix import Fix, Manual
 from quorate.model.logs.messages import log_of
 from quorate.model.logs.recovery_messages import SERVING
 from quorate.model.pod_state import PodState, containers_done
@@ -18,7 +20,7 @@ NEEDS = ("pods", "jobs.batch")
 EXPLAINS = ("not-ready", "crash-application")
 
 NATIVE_SINCE = "1.29"
-QUIT = {"istio-proxy": "pilot-agent request POST quitquitquit"}
+QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
 """Commands by which a proxy ends with code 0, so that the pod counts as succeeded."""
 
 
@@ -65,14 +67,14 @@ def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Finding |
     if len(known) < len(running):
         assessment.missing(f"whether {kept} still has work to do")
     quit_ = [
-        f"kubectl exec {pod.name} -n {case.namespace} -c {c['name']} -- {QUIT[c['name']]}"
+        Manual(kubectl("exec", pod.name, n=case.namespace, c=c["name"]).running(*QUIT[c["name"]]))
         for c in running
         if c["name"] in QUIT
     ]
-    advice = Advice(
+    advice = Fix(
         f"Declare {kept} as a sidecar: an init container with restartPolicy: Always (Kubernetes {NATIVE_SINCE} and later), which ends "
         f"with the work. If a webhook injects it, let it inject a native sidecar, or none into Jobs. Or let the work tell it to end",
-        (f"kubectl logs {pod.name} -n {case.namespace} -c {sorted(names)[0]} --tail=50", *quit_),
+        (logs(pod.name, case.namespace, sorted(names)[0]), *quit_),
         "see in its log that the work is done before you delete the Job: one that is created again does the work again",
     )
     has = "has done its work" if len(names) == 1 else "have done their work"

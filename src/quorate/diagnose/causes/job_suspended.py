@@ -1,11 +1,13 @@
 """A Job is suspended and starts no pods: a person or a queue such as Kueue holds it back."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import condition
+from quorate.model.command import describe, get
 from quorate.model.events import instant
+from quorate.model.fix import Fix, Patch
 
 ID = "job-suspended"
 TITLE = "A Job is suspended"
@@ -29,17 +31,14 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(
             0.6, f"it waits in queue {queue}, which starts it when there is room", f"{case.label} metadata.labels"
         )
-        advice = Advice(
+        advice = Fix(
             f"See why queue {queue} does not admit it: mostly its quota is used up. Do not resume it by hand: the queue would suspend it again",
-            (
-                f"kubectl get workloads.kueue.x-k8s.io -n {case.namespace}",
-                f"kubectl describe localqueue {queue} -n {case.namespace}",
-            ),
+            (get("workloads.kueue.x-k8s.io", n=case.namespace), describe("localqueue", queue, n=case.namespace)),
         )
     else:
-        advice = Advice(
+        advice = Fix(
             "Whoever suspended it may have had a reason: ask first, then resume it",
-            (f'kubectl patch {case.resource} -n {case.namespace} --type=merge -p \'{{"spec":{{"suspend":false}}}}\'',),
+            (Patch(case.ref, {"spec": {"suspend": False}}),),
         )
     # A queue holds a Job back for minutes, as a matter of course, and people create Jobs that are to start later.
     severity: Severity = "notice" if age < 10 * MINUTE else "problem"

@@ -1,11 +1,13 @@
 """Certificates of kubelets wait for approval: without them a node does not join, or the API server gets no logs from it."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS
 from quorate.kube.clock import MINUTE
+from quorate.model.command import kubectl
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Fix, Manual
 
 ID = "kubelet-certificate-pending"
 TITLE = "Certificates of kubelets wait for approval"
@@ -29,9 +31,9 @@ def detect(case: Case) -> Finding | None:
     since = min(filter(None, (instant(r["metadata"].get("creationTimestamp")) for r in pending)), default=None)
     text = f"no controller has approved or denied {case.name}"
     assessment = Assessment().supports(0.9, text, f"{case.label} status.conditions", since)
-    advice = Advice(
+    advice = Fix(
         f"Approve them, if these are machines of yours: {whose}. For new nodes an approver such as kubelet-csr-approver does it by itself",
-        (f"kubectl certificate approve {' '.join(sorted(r['metadata']['name'] for r in pending))}",),
+        (Manual(kubectl("certificate", "approve", *sorted(r["metadata"]["name"] for r in pending))),),
         "with the certificate, a machine can pose as the node of that name",
     )
     sentence = f"the kubelet of {whose} waits for its certificate: {EFFECTS[signer]}"

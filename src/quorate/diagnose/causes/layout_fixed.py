@@ -3,11 +3,11 @@
 from dataclasses import replace
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import edit_command
 from quorate.diagnose.connections.correction import set_value
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import advice_of, assess, logged, state_of_pods
+from quorate.model.fix import Delete, Fix, Patch, Step, scale
 
 ID = "layout-fixed"
 TITLE = "Its data is laid out for another number"
@@ -66,15 +66,15 @@ def _row(case: Case, members: int) -> str:
     return f"{{{case.start}...{case.start + members - 1}}}"
 
 
-def _scale_back(case: Case, former: int, holders: list[str], advice: Advice) -> Advice:
+def _scale_back(case: Case, former: int, holders: list[str], advice: Fix) -> Fix:
     """Add the commands. The row of members in its settings has to fit the replicas."""
     row, right = _row(case, case.desired), _row(case, former)
     # Each member waits for the others, and a rolling update for the first that it replaces.
-    pods = " ".join(p.name for p in case.unhealthy_pods if p.ordinal < case.start + former)
-    commands = (
-        f"kubectl scale {case.resource} -n {case.namespace} --replicas={former}",
-        *(edit_command(holder.lower(), case.namespace, row, right) for holder in holders),
-        *((f"kubectl delete pod {pods} -n {case.namespace}",) if pods else ()),
+    pods = [p.name for p in case.unhealthy_pods if p.ordinal < case.start + former]
+    commands: tuple[Step, ...] = (
+        scale(case.ref, former),
+        *(Patch(case.ref_to(*holder.split("/", 1)), (row, right), "text") for holder in holders),
+        *(Delete(case.ref_to("Pod", pod)) for pod in pods),
     )
-    summary = f"Scale it back to {former}, also in {' and '.join(holders)} ({right}). {advice.summary}"
-    return Advice(summary, commands, advice.risk or RISK)
+    summary = f"Scale it back to {former}, also in {' and '.join(holders)} ({right}). {advice.title}"
+    return Fix(summary, commands, advice.risk or RISK)

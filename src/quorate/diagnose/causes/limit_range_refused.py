@@ -4,12 +4,14 @@ from collections.abc import Iterator
 
 from quorate.diagnose.admission_failures import StatusError, assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import as_settings
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.limit_range import claim_limit_violations, limit_violations
+from quorate.diagnose.steps import as_settings
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.quantity import compare
+from quorate.model.command import describe
+from quorate.model.fix import Fix, Patch, Remedy, set_resources
 
 ID = "limit-range-refused"
 TITLE = "A LimitRange refuses the pods"
@@ -50,17 +52,17 @@ def detect(case: Case) -> Finding | None:
     message = failure.message if failure is not None else violations[0]
     sentence = f"LimitRange {', '.join(names) or 'of the namespace'} refuses {failure.subject if failure else 'its pods'}: {message}"
     changes = [*_within_bounds(case)]
-    advice = Advice(
+    advice = Fix(
         "Request what the LimitRange allows, or change the LimitRange",
-        (f"kubectl describe limitrange -n {case.namespace}", *changes),
+        (describe("limitrange", n=case.namespace), *changes),
         "a change of the template restarts all pods. If the application needs more than the LimitRange allows, its owner decides",
-        (RemedyRef("resources", case.label, to_set=as_settings(changes[0]) if len(changes) == 1 else None),),
+        (Remedy("resources", case.label, to_set=as_settings(changes[0]) if len(changes) == 1 else None),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)
 
 
-def _within_bounds(case: Case) -> Iterator[str]:
-    """Yield a command for each container whose requests or limits are outside of what a LimitRange allows for containers."""
+def _within_bounds(case: Case) -> Iterator[Patch]:
+    """Yield a patch for each container whose requests or limits are outside of what a LimitRange allows for containers."""
     bounds = [i for r in case.evidence.list("limitranges", case.namespace) for i in r["spec"].get("limits") or ()]
     for container in (case.template.get("spec") or {}).get("containers") or ():
         resources = container.get("resources") or {}
@@ -74,8 +76,7 @@ def _within_bounds(case: Case) -> Iterator[str]:
                     elif low is not None and compare(amount, low) < 0:
                         new.setdefault(kind, {})[name] = low
         if new:
-            flags = " ".join(f"--{kind}={','.join(f'{n}={a}' for n, a in v.items())}" for kind, v in new.items())
-            yield f"kubectl set resources {case.resource} -n {case.namespace} -c {container['name']} {flags}"
+            yield set_resources(case.obj, container["name"], **new)
 
 
 def _lowered(case: Case) -> StatusError | None:

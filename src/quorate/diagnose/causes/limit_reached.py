@@ -3,8 +3,10 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers
+from quorate.model.command import describe, kubectl, logs
+from quorate.model.fix import Fix, set_resources
 from quorate.model.measurements import Sign
 
 ID = "limit-reached"
@@ -44,26 +46,29 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _advice(case: Case, sign: Sign) -> Advice:
-    space = f"-n {case.namespace}"
+def _advice(case: Case, sign: Sign) -> Fix:
+
     if sign.kind == "volume-nearly-full":
         claim = sign.labels.get("persistentvolumeclaim", "")
-        return Advice(
+        return Fix(
             "Free space on its volume, or expand the claim",
-            (f"kubectl describe pvc {claim} {space}".replace("  ", " "),),
+            (describe("pvc", *filter(None, [claim]), n=case.namespace),),
         )
     if sign.kind not in RESOURCES:
-        return Advice(
+        return Fix(
             "Find out which client holds the connections, and limit its pool; a higher maximum needs more memory",
-            (f"kubectl logs {case.resource} {space} --tail=50",),
+            (logs(case.resource, case.namespace),),
         )
     resource, (container, limit) = RESOURCES[sign.kind], _limit(case, sign)
     number = re.fullmatch(r"(\d+(?:\.\d+)?)([A-Za-z]*)", limit)
     if number is None or case.kind == "Pod":
-        return Advice(f"Raise its {resource} limit, or run more replicas", (f"kubectl top pod {space} --containers",))
+        return Fix(
+            f"Raise its {resource} limit, or run more replicas",
+            (kubectl("top", "pod", n=case.namespace, containers=True),),
+        )
     doubled = f"{float(number[1]) * 2:g}{number[2]}"
-    command = f"kubectl set resources {case.resource} {space} -c {container} --limits={resource}={doubled}"
-    return Advice(
+    command = set_resources(case.obj, container, limits={resource: doubled})
+    return Fix(
         f"Raise its {resource} limit, here to twice as much, or run more replicas",
         (command,),
         "the change restarts all pods, one after the other",

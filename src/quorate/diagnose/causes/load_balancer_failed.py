@@ -2,13 +2,15 @@
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.components import component_down
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
+from quorate.model.command import Command, describe, get, grep
 from quorate.model.events import instant
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
 
 ID = "load-balancer-failed"
@@ -47,7 +49,7 @@ def detect(case: Case) -> Finding | None:
     assessment.supports(0.3, f"it has had no address{age}", f"{case.label} status.loadBalancer")
     pools = _pools(case) if "available IP" in last.message or "no ip" in last.message.lower() else []
     sentence = f"{case.label} has no address from outside: {last.message}"
-    commands = [f"kubectl describe {case.resource} -n {case.namespace}"]
+    commands = [describe(case.resource, n=case.namespace)]
     summary = f"Correct what {last.source or 'its controller'} reports: it tries again by itself"
     title, meaning = TITLE, meaning_of(case.evidence, last.message)
     if meaning is not None:
@@ -60,13 +62,13 @@ def detect(case: Case) -> Finding | None:
         summary = (
             f"Add addresses to {pools[0]['kind']} {names} that nobody else uses, or free one that is no longer needed"
         )
-        commands = ["kubectl get services -A | grep LoadBalancer", *(_describe(o) for o in pools[:1])]
+        commands = [get("services", A=True) | grep("LoadBalancer"), *(_describe(o) for o in pools[:1])]
     return assessment.finding(
         ID,
         title,
         sentence,
         objects=[*(f"{o['kind']}/{o['metadata']['name']}" for o in pools), case.label],
-        advice=Advice(summary, tuple(commands)),
+        advice=Fix(summary, tuple(commands)),
         suspect=component_down(case.evidence, *_CONTROLLERS),
     )
 
@@ -86,10 +88,10 @@ def _without_controller(case: Case, created: Instant | None) -> Finding | None:
         f"{case.label} has no address from outside{age}: nothing in the cluster seems to provide load balancers. "
         "Outside of a cloud Kubernetes has none of its own"
     )
-    advice = Advice(
+    advice = Fix(
         "Install a controller that provides load balancers, such as MetalLB or kube-vip, with addresses of your network that nobody else uses. Or reach "
         "the Service by its node port, or an ingress controller by the network of its host",
-        (f"kubectl describe {case.resource} -n {case.namespace}",),
+        (describe(case.resource, n=case.namespace),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
 
@@ -108,10 +110,10 @@ def _without_address(case: Case, created: Instant | None) -> Finding | None:
     if "default-http-backend" in case.evidence.text:
         sentence += ". That there is no default-http-backend is harmless"
     first = "" if name else "Set spec.ingressClassName to the class of the controller if it has none. "
-    advice = Advice(
+    advice = Fix(
         f"{first}If requests to it fail: see whether {by} runs, and what it logs about this Ingress. If they work, let the controller report its address: "
         "--publish-service for ingress-nginx, reportIngressStatus for that of NGINX, publishedService for Traefik; its own Service needs an address for that",
-        ("kubectl get ingressclasses", "kubectl get pods,services -A | grep -i -e ingress -e traefik"),
+        (get("ingressclasses"), get("pods,services", A=True) | grep("ingress", "traefik", i=True)),
     )
     return assessment.finding(ID, "An Ingress gets no address", sentence, objects=[case.label], advice=advice)
 
@@ -122,6 +124,5 @@ def _pools(case: Case) -> list[Obj]:
     return [o for k in _POOLS for r in kinds.get(k, ()) for o in case.evidence.list(r)]
 
 
-def _describe(pool: Obj) -> str:
-    space = f" -n {pool['metadata']['namespace']}" if pool["metadata"].get("namespace") else ""
-    return f"kubectl describe {pool['kind'].lower()} {pool['metadata']['name']}{space}"
+def _describe(pool: Obj) -> Command:
+    return describe(pool["kind"].lower(), pool["metadata"]["name"], n=pool["metadata"].get("namespace"))

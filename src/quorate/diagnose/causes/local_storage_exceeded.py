@@ -1,11 +1,13 @@
 """A pod writes more to its node's disk than its own limit allows, so the kubelet evicts it, and its successor after it."""
 
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.model.command import describe, placeholder
 from quorate.model.events import instant
+from quorate.model.fix import Fix, Step, patch_pod_spec, set_resources
 
 ID = "local-storage-exceeded"
 TITLE = "A pod writes more to the disk of its node than its limit allows"
@@ -39,7 +41,7 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(0.5, f"{plural(len(evicted), 'pod')} ended like this", f"{last.label} status.reason")
     size = match["size"] or match["total"] or match["own"]
     what = f"emptyDir {match['volume']}" if match["volume"] else "its containers' files"
-    advice = Advice(
+    advice = Fix(
         f"Find out what it writes there and does not delete. If it needs that much, raise the limit ({size}) or give it a claim",
         _raise(case, match["volume"] or "", match["container"] or ""),
         "what it wrote there is lost with each pod",
@@ -54,12 +56,10 @@ def detect(case: Case) -> Finding | None:
     )
 
 
-def _raise(case: Case, volume: str, container: str) -> tuple[str, ...]:
+def _raise(case: Case, volume: str, container: str) -> tuple[Step, ...]:
     """Return the command that sets another limit. Pods without a template cannot be changed so."""
     if case.kind not in ROLLED_OUT:
-        return (f"kubectl describe {case.resource} -n {case.namespace}",)
+        return (describe(case.resource, n=case.namespace),)
     if not volume:
-        option = f"-c {container} " if container else ""
-        return (f"kubectl set resources {case.resource} -n {case.namespace} {option}--limits=ephemeral-storage=<size>",)
-    body = f'{{"spec":{{"template":{{"spec":{{"volumes":[{{"name":"{volume}","emptyDir":{{"sizeLimit":"\'<size>\'"}}}}]}}}}}}}}'
-    return (f"kubectl patch {case.resource} -n {case.namespace} -p '{body}'",)
+        return (set_resources(case.obj, container, limits={"ephemeral-storage": placeholder("size")}),)
+    return (patch_pod_spec(case.ref, volumes=[{"name": volume, "emptyDir": {"sizeLimit": placeholder("size")}}]),)

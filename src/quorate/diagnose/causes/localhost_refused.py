@@ -1,7 +1,6 @@
 """An application looks for a server in its own pod, where none listens: localhost is the pod itself."""
 
 import re
-import shlex
 from dataclasses import replace
 
 from quorate.diagnose.called_server import label_of, runs
@@ -12,7 +11,7 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.host_network import uses_host_network
 from quorate.diagnose.connections.listening import declared_ports, servers_of
 from quorate.diagnose.connections.settings import Setting, containers_at_work, settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     assess,
@@ -21,10 +20,13 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
 )
 from quorate.diagnose.server_software import PORTS, WITHOUT_DATA, runs_one_of
+from quorate.diagnose.steps import list_variables
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import is_respelt
+from quorate.model.command import get, logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import log_of
 
 ID = "localhost-refused"
@@ -102,10 +104,7 @@ def _at_socket(case: Case, problem: LoggedProblem, software: str) -> Finding | N
     advice = (
         correct_setting(case, call.address.setting, call.host, service)
         if call is not None
-        else Advice(
-            f"Give it the address of the server, {service}:{port}",
-            (f"kubectl set env {case.resource} -n {case.namespace} --list",),
-        )
+        else Fix(f"Give it the address of the server, {service}:{port}", (list_variables(case),))
     )
     return assessment.finding(ID, TITLE, sentence, objects=[*problem.labels, case.label], advice=advice)
 
@@ -122,10 +121,10 @@ def _assess(case: Case, problem: LoggedProblem) -> Finding | None:
             f"{problem.first.label} spec.containers",
         )
         sentence = f"{state_of_pods(problem)}: {problem.container} does not reach container {listening} of its pod on port {port}"
-        advice = Advice(
+        advice = Fix(
             f"Let {listening} start first: make it a sidecar, an init container with restartPolicy: Always and a startupProbe. If it runs "
             "and still refuses, see its log",
-            (f"kubectl logs {problem.first.name} -n {case.namespace} -c {listening} --tail=50",),
+            (logs(problem.first.name, case.namespace, listening),),
         )
         return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)
     assessment.supports(0.3, f"no container of the pod declares port {port}", f"{problem.first.label} spec.containers")
@@ -139,7 +138,7 @@ def _assess(case: Case, problem: LoggedProblem) -> Finding | None:
         )
         advice = replace(
             correct_setting(Case(case.evidence, server), setting, own, f"{service}:{port}"),
-            summary=f"Let {label_of(server)} advertise the name under which its clients reach it, {service}:{port}",
+            title=f"Let {label_of(server)} advertise the name under which its clients reach it, {service}:{port}",
         )
         return assessment.finding(
             ID, TITLE, sentence, objects=[label_of(server), setting.holder, *objects], advice=advice
@@ -161,17 +160,16 @@ def _assess(case: Case, problem: LoggedProblem) -> Finding | None:
         sentence += f". It takes variables from ConfigMap {absent}, which does not exist: as that is optional, it starts without them"
         assessment.supports(0.4, f"there is no ConfigMap {absent}", f"{problem.first.label} spec")
         objects.insert(0, f"ConfigMap/{absent}")
-        advice = Advice(
+        advice = Fix(
             f"Create ConfigMap {absent}, or correct its name, and restart {case.label}",
-            (f"kubectl get configmaps -n {case.namespace}",),
+            (get("configmaps", n=case.namespace),),
         )
     elif misnamed is not None:
         wanted, given, value = misnamed
         assessment.supports(0.5, f"its log speaks of {wanted}, and it is given {given}", f"{problem.first.label} spec")
         sentence += f". The address is in {given}, but the program reads {wanted}"
-        variable = shlex.quote(f"{wanted}={value}")
-        command = f"kubectl set env {case.resource} -n {case.namespace} -c {problem.container} {variable} {given}-"
-        advice = Advice(f"Rename the variable {given} to {wanted}", (command,), "its pods are replaced")
+        command = set_env(case.obj, problem.container, {wanted: value, given: None})
+        advice = Fix(f"Rename the variable {given} to {wanted}", (command,), "its pods are replaced")
     else:
         is_unseen = problem.first.stage == "unseen"
         beside = (
@@ -179,11 +177,9 @@ def _assess(case: Case, problem: LoggedProblem) -> Finding | None:
             if is_unseen
             else ""
         )
-        advice = Advice(
+        advice = Fix(
             f"Give it the address of the server{f', {service}:{port}' if service else ''}{beside and '.'}{beside}",
-            (f"kubectl logs {problem.first.name} -n {case.namespace} --all-containers --tail=50",)
-            if is_unseen
-            else (f"kubectl set env {case.resource} -n {case.namespace} --list",),
+            (logs(problem.first.name, case.namespace, all_containers=True),) if is_unseen else (list_variables(case),),
         )
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)
 

@@ -8,7 +8,7 @@ import re
 from quorate.diagnose.called_server import label_of, server_of
 from quorate.diagnose.case import Case
 from quorate.diagnose.crashes import restarted_by_probe
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -24,7 +24,9 @@ from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.model.command import get, logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Patch, Step, scale
 from quorate.model.pod_state import state_of
 from quorate.software.configuration import image_name, names_server
 
@@ -79,7 +81,7 @@ def detect(case: Case) -> Finding | None:
     objects = [*problem.labels, case.label, *([f"Pod/{name}"] if holder is not None else [])]
     if holder is not None:
         summary = f"See what {name} does. If it works, let it finish; if it hangs, end it, and the lock with it"
-        command = f"kubectl logs {name} -n {case.namespace} --all-containers --tail=50"
+        command: Step = logs(name, case.namespace, all_containers=True)
         if (
             case.kind == "Deployment"
             and name in {p.name for p in case.pods}
@@ -92,7 +94,7 @@ def detect(case: Case) -> Finding | None:
             command = _recreate_strategy(case)
     else:
         summary = f"Find out who has the lock{f' ({name})' if name else ''} and whether it still works. If it is gone, release its lock where it is kept"
-        command = f"kubectl get pods,jobs -n {case.namespace} -o wide"
+        command = get("pods,jobs", n=case.namespace, o="wide")
         if not name and _OF_A_FILE.search(problem.message.text) and (volume := _on_file_server(case, problem)):
             sentence = (
                 f"{sentence.rstrip('.')}. Its volume is on NFS, where the lock of an earlier pod can outlast that pod"
@@ -101,13 +103,13 @@ def detect(case: Case) -> Finding | None:
                 "Make sure that the earlier process has ended: look for a node that is not ready or a pod that was deleted by force, and for another "
                 f"volume with the same directory as {volume}. Then let the file server drop the lock, or drain and restart the node that has it. Do not delete the lock file"
             )
-            command = "kubectl get nodes,persistentvolumes -o wide"
+            command = get("nodes,persistentvolumes", o="wide")
     risk = "a lock that is taken from a process at work can damage the data"
     if holder is None and problem.message.phrase.meaning:
         sentence = f"{state_of_pods(problem)}: {problem.message.meaning}: {problem.message.text}"
         advice = advice_of(problem, summary, log_command(case, problem), risk=risk)
         return assessment.finding(ID, title_of(problem, TITLE), sentence, objects=objects, advice=advice)
-    return assessment.finding(ID, TITLE, sentence, objects=objects, advice=Advice(summary, (command,), risk))
+    return assessment.finding(ID, TITLE, sentence, objects=objects, advice=Fix(summary, (command,), risk))
 
 
 def _on_file_server(case: Case, problem: LoggedProblem) -> str:
@@ -118,9 +120,8 @@ def _on_file_server(case: Case, problem: LoggedProblem) -> str:
     return str(volumes[0]["metadata"]["name"]) if is_remote else ""
 
 
-def _recreate_strategy(case: Case) -> str:
-    patch = '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
-    return f"kubectl patch {case.resource} -n {case.namespace} -p '{patch}'"
+def _recreate_strategy(case: Case) -> Patch:
+    return Patch(case.ref, {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}, "strategic")
 
 
 def _behind_old_leader(case: Case) -> Finding | None:
@@ -138,7 +139,7 @@ def _behind_old_leader(case: Case) -> Finding | None:
             0.4, f"{old[0].name} stays until the new pod is ready", f"{case.label} spec.strategy", pod.since
         )
         sentence = f"{pod.name} passes its probes only when it leads, and the rolling update keeps the leader {old[0].name} until it does: {line[:200]}"
-        advice = Advice(
+        advice = Fix(
             "Let the old pod end before the new one starts: set strategy.type to Recreate",
             (_recreate_strategy(case),),
             f"{case.name} does not serve while its pod is replaced",
@@ -187,9 +188,9 @@ def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Fin
         "Run one replica, with strategy Recreate, so that the old pod ends before the new one starts. For several: a StatefulSet whose "
         "volumeClaimTemplates give each pod a claim of its own, and the replication of the database"
     )
-    command = f"kubectl scale {case.resource} -n {case.namespace} --replicas=1"
+    command = scale(case.ref, 1)
     risk = "a volume that several nodes can mount (ReadWriteMany) does not help: two servers on one directory damage the data"
-    advice = Advice(summary, (command,), risk)
+    advice = Fix(summary, (command,), risk)
     objects = [case.label, f"PersistentVolumeClaim/{claim}"]
     return assessment.finding(ID, "Its replicas share one data directory", sentence, objects=objects, advice=advice)
 

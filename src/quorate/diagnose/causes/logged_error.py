@@ -8,7 +8,7 @@ from quorate.diagnose.components import network_down_on
 from quorate.diagnose.connections.calls import service_named
 from quorate.diagnose.connections.listening import ready_behind, servers_of
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import ADVICE
 from quorate.diagnose.logged_problems import (
     OF_CLIENTS,
@@ -27,7 +27,9 @@ from quorate.diagnose.pod_network import several_unreached
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
+from quorate.model.command import logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import PEER_KINDS, LogMessage, log_of
 from quorate.model.logs.quoted_errors import deciding_error
 from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
@@ -94,13 +96,13 @@ def detect(case: Case) -> Finding | None:
     # What a server says of itself outranks what its clients say of it.
     suspect = network_down_on(case.evidence, problem.first.node) if is_unreached else None
     if suspect is None and (node := lost_node_in(case.evidence, message.text)):
-        suspect = Subject("Node", "", node)
+        suspect = ObjectRef("Node", "", node)
     if suspect is None:
         # What is wrong with the server that it calls, or with one behind that, comes first.
         servers = possible_servers(case, message) if message.kind in PEER_KINDS else []
         behind = passes_on(case, message) if message.kind in PEER_KINDS else None
         at = behind or server or (servers[0] if len(servers) == 1 else None)
-        suspect = subject_of(at) if at is not None and at is not case.obj else None
+        suspect = ObjectRef.of(at) if at is not None and at is not case.obj else None
     suspect = suspect or _unserved(case, message)
     if suspect is None and server is None and message.kind == "refused":
         suspect = _unavailable_server(case, message) or _namesake(case, message)
@@ -156,13 +158,13 @@ def _quoted(case: Case) -> Finding | None:
                 assessment = Assessment().supports(0.6, f"its log says: {text[:300]}", where)
                 assessment.missing("no phrase that is known explains this error, and the state of the pod was not read")
                 summary = "Look up this message in the documentation of the software, and check the setting or file that it names"
-                command = f"kubectl logs {pod.name} -n {case.namespace} -c {container} --previous --tail=50"
+                command = logs(pod.name, case.namespace, container, previous=True)
                 return assessment.finding(
                     ID,
                     "Its log names an error",
                     f"the log of {pod.name} says: {text[:500]}",
                     objects=[pod.label],
-                    advice=Advice(summary, (command,)),
+                    advice=Fix(summary, (command,)),
                 )
     return None
 
@@ -192,7 +194,7 @@ def _sources(problem: LoggedProblem) -> dict[str, str]:
     return found
 
 
-def _unserved(case: Case, message: LogMessage) -> Subject | None:
+def _unserved(case: Case, message: LogMessage) -> ObjectRef | None:
     """Return the Service behind which an ingress controller finds no pods. A text often leaves out its namespace."""
     unserved = SERVICE.search(message.text)
     if unserved is None:
@@ -205,10 +207,10 @@ def _unserved(case: Case, message: LogMessage) -> Subject | None:
     service = next((s for s in found if s["metadata"].get("namespace") == namespace), None)
     if service is None and len(found) == 1 and is_from_text(found[0]):
         service = found[0]
-    return None if service is None else subject_of(service)
+    return None if service is None else ObjectRef.of(service)
 
 
-def _unavailable_server(case: Case, message: LogMessage) -> Subject | None:
+def _unavailable_server(case: Case, message: LogMessage) -> ObjectRef | None:
     """Return the workload without a ready pod that a refused connection meant, where no configuration names it.
 
     The line names its Service ("http://search:9200/..."), or only one Service of the namespace has that port.
@@ -224,14 +226,14 @@ def _unavailable_server(case: Case, message: LogMessage) -> Subject | None:
     if len(services) != 1 or ready_behind(case.evidence, services[0]):
         return None
     server = next((w for w in servers_of(case.evidence, services[0]) if w is not case.obj), None)
-    return None if server is None else subject_of(server)
+    return None if server is None else ObjectRef.of(server)
 
 
-def _namesake(case: Case, message: LogMessage) -> Subject | None:
+def _namesake(case: Case, message: LogMessage) -> ObjectRef | None:
     """Return the workload without a ready pod that is called as the host, in a text without Services."""
     name = message.named("host").partition(".")[0]
     if not name or not case.evidence.text or case.evidence.list("services"):
         return None
     own = re.compile(rf"{re.escape(name)}-(?:\d+|[a-z0-9]{{7,10}}-[a-z0-9]{{5}})")
     pods = [p for p in case.evidence.list("pods", case.namespace) if own.fullmatch(p["metadata"]["name"])]
-    return subject_of(workload_of(case.evidence, pods[0])) if pods and not any(map(is_ready, pods)) else None
+    return ObjectRef.of(workload_of(case.evidence, pods[0])) if pods and not any(map(is_ready, pods)) else None

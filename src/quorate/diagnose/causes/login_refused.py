@@ -6,13 +6,12 @@ from dataclasses import replace
 
 from quorate.diagnose.called_server import called_server, label_of, server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import VALUE, patch_command
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.external_owners import owner_of_object
-from quorate.diagnose.finding import Advice, Assessment, Finding, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.foreign_passwords import foreign_password, take_the_right_one
 from quorate.diagnose.given_passwords import GivenPassword, given_to, misspelt_user, set_at, write_password
 from quorate.diagnose.line_breaks import password_with_line_break, write_without_line_break
@@ -31,10 +30,13 @@ from quorate.diagnose.pods_with_labels import labels_of_pods, services_selecting
 from quorate.diagnose.refusing_servers import LOGINS, refusing_server
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.secret_makers import maker_of
+from quorate.diagnose.steps import list_variables
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import VALUE, describe, get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart
 from quorate.model.operator_status import complaints
 
 ID = "login-refused"
@@ -172,12 +174,12 @@ def detect(case: Case) -> Finding | None:
     shares = key in own
     advice = _advice(case, key, user or "its user", who, shares, users, maker)
     if given is not None:
-        advice = Advice(
+        advice = Fix(
             f"Put the password that {who} has for {user or 'its user'} into {given.place}, then restart {case.label}"
         )
         if at_server is not None:
-            advice = replace(advice, summary=f"{advice.summary}. {KEPT.format(who=who, what=at_server.place)}")
-    suspect = subject_of(maker) if maker is not None and complaints(maker) else None
+            advice = replace(advice, title=f"{advice.title}. {KEPT.format(who=who, what=at_server.place)}")
+    suspect = ObjectRef.of(maker) if maker is not None and complaints(maker) else None
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=suspect)
 
 
@@ -201,7 +203,7 @@ def _key_refused(case: Case, problem: LoggedProblem) -> Finding | None:
     sentence = (
         f"{state_of_pods(problem)}: a provider refuses the key{f' in {place}' if place else ''}: {problem.message.text}"
     )
-    advice = Advice(
+    advice = Fix(
         f"Make a new key at the provider, put it into {place or 'the setting that holds it'}, then restart all that use it. "
         "What has failed meanwhile may have to be repeated: delete no queue",
         (_write(case, *holder[0]), *_restarts(case, holder[0][0])) if holder else (log_command(case, problem),),
@@ -211,19 +213,19 @@ def _key_refused(case: Case, problem: LoggedProblem) -> Finding | None:
     return assessment.finding(ID, "A provider refuses its key", sentence, objects=objects, advice=advice)
 
 
-def _write(case: Case, secret: str, key: str) -> str:
+def _write(case: Case, secret: str, key: str) -> Step:
     """Return the command that writes a key of a Secret, or lists its keys if it is not known which one it is."""
     if not key:
-        return f"kubectl describe secret {secret} -n {case.namespace}"
-    return patch_command(f"secret/{secret}", case.namespace, {"stringData": {key: VALUE}})
+        return describe("secret", secret, n=case.namespace)
+    return Patch(case.ref_to("Secret", secret), {"stringData": {key: VALUE}})
 
 
-def _restarts(case: Case, secret: str) -> Iterator[str]:
+def _restarts(case: Case, secret: str) -> Iterator[Patch]:
     """Yield the commands that restart the workloads that take variables from a Secret, as these stay as they are until then."""
     for workload in workloads(case.evidence, case.namespace):
         restarts = workload["kind"] in ROLLED_OUT
         if restarts and any(name == secret for name, _ in _credentials(pod_spec(workload).get("containers") or [])):
-            yield f"kubectl rollout restart {workload['kind'].lower()}/{workload['metadata']['name']} -n {case.namespace}"
+            yield restart(ObjectRef.of(workload))
 
 
 def _unseen_password(
@@ -241,7 +243,7 @@ def _unseen_password(
             f"after an upgrade or a new installation of a chart that makes passwords: put the old password back, or give {user or 'the user'} the "
             f"new one in {software} itself"
         )
-        command = f"kubectl get secrets,pvc -n {case.namespace} --sort-by=.metadata.creationTimestamp"
+        command = get("secrets,pvc", n=case.namespace, sort_by=".metadata.creationTimestamp")
         risk = "a new volume would lose the data: do not delete the claim for this"
     return assessment.finding(
         ID,
@@ -284,26 +286,23 @@ def _served_with(case: Case, key: tuple[str, str], server: Obj | None) -> list[s
 
 def _advice(
     case: Case, key: tuple[str, str] | None, user: str, who: str, shares: bool, users: list[str], maker: Obj | None
-) -> Advice:
+) -> Fix:
     """Advise where to look. Nothing that was read tells which of two passwords is right, so none is overwritten."""
     if key is None:
-        return Advice(f"Correct the user and password that {case.label} is given")
-    restart = (f"kubectl rollout restart {case.resource} -n {case.namespace}",) if case.kind != "Pod" else ()
+        return Fix(f"Correct the user and password that {case.label} is given")
+    restarts = (restart(case.ref),) if case.kind != "Pod" else ()
     if users:
         return advice_with_rollback(
             case,
             f"Leave Secret {key[0]} as it is: {users[0]} has no trouble with it. Compare how {case.label} is given its user, password and address",
-            f"kubectl set env {case.resource} -n {case.namespace} --list",
+            list_variables(case),
         )
     if maker is not None:
         group = str(maker["apiVersion"]).rpartition("/")[0]
-        return Advice(
+        return Fix(
             f"See whether {label_of(maker)} has brought the present password of {user} into Secret {key[0]}, and correct it there. Then restart "
             f"{case.label}",
-            (
-                f"kubectl describe {maker['kind'].lower()}.{group}/{maker['metadata']['name']} -n {case.namespace}",
-                *restart,
-            ),
+            (describe(f"{maker['kind'].lower()}.{group}/{maker['metadata']['name']}", n=case.namespace), *restarts),
             "its operator would overwrite a Secret that is changed by hand",
         )
     summary = (
@@ -316,11 +315,11 @@ def _advice(
             f"old password back, or give {user} the new one in {who}"
         )
     changes = r'{range .metadata.managedFields[*]}{.time} {.manager}{"\n"}{end}'
-    commands = (f"kubectl get secret {key[0]} -n {case.namespace} -o jsonpath='{changes}'", *restart)
+    commands = (get("secret", key[0], n=case.namespace, o=f"jsonpath={changes}"), *restarts)
     secret = case.evidence.get("secrets", case.namespace, key[0])
     owner = owner_of_object(secret, case.evidence) if secret is not None else None
     risk = f"{owner.name} writes the Secret: change it there" if owner is not None else "others may use the same Secret"
-    return Advice(summary, commands, risk)
+    return Fix(summary, commands, risk)
 
 
 def _credential(problem: LoggedProblem, prefix: tuple[str, ...]) -> tuple[str, str] | None:

@@ -6,9 +6,10 @@ from typing import Any
 
 from quorate.diagnose.capacity import format_quantity
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.model.fix import Fix, Remedy, set_resources
 from quorate.model.pod_state import PodState
 
 ID = "memory-limit-too-low"
@@ -68,15 +69,13 @@ def detect(case: Case) -> Finding | None:
             more = f"{limit.removesuffix('m')}Mi"
         # A request in the same wrong unit would leave the scheduler blind.
         request = ((_named(pod, container).get("resources") or {}).get("requests") or {}).get("memory")
-        requests = f" --requests=memory={more}" if limit and request == limit else ""
+        requests = {"memory": more} if limit and request == limit else {}
         to_set = (f"memory={more}", *([f"requests.memory={more}"] if requests else []))
-        advice = Advice(
+        advice = Fix(
             "Raise the memory limit to what the application needs. The unit may be wrong: Mi instead of Gi, m (thousandths), or none",
-            (
-                f"kubectl set resources {case.resource} -n {case.namespace} -c {container} --limits=memory={more}{requests}",
-            ),
+            (set_resources(case.obj, container, limits={"memory": more}, requests=requests),),
             "the change restarts all pods",
-            (RemedyRef("resources", case.label, (("resource", "memory"), ("container", container)), to_set),),
+            (Remedy("resources", case.label, (("resource", "memory"), ("container", container)), to_set),),
         )
         return assessment.finding(ID, TITLE, sentence, objects=[case.label, pod.label], advice=advice)
     return None

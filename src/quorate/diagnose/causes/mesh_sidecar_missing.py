@@ -3,11 +3,13 @@
 import re
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, patch_template, restart
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say
 from quorate.model.pod_state import PodState
@@ -106,17 +108,16 @@ def _strict(case: Case) -> str:
     return ""
 
 
-def _advice(case: Case, switched_off: bool) -> Advice:
+def _advice(case: Case, switched_off: bool) -> Fix:
     risk = "do not set mTLS to PERMISSIVE for all only because of one client"
     if switched_off:
         summary = f"Let it have a sidecar: remove {SWITCH} from its template"
         field = "annotations"
-        patch = f'{{"spec":{{"template":{{"metadata":{{"{field}":{{"{SWITCH}":null}}}}}}}}}}'
-        command = f"kubectl patch {case.resource} -n {case.namespace} -p '{patch}'"
+        command = patch_template(case.ref, {"metadata": {field: {SWITCH: None}}})
         return advice_with_rollback(case, summary, *((command,) if case.kind in ROLLED_OUT else ()), risk=risk)
     summary = (
         "Let it have a sidecar: its namespace needs the label istio-injection=enabled (or istio.io/rev), and its pods have to be "
         "created after that"
     )
-    restart = (f"kubectl rollout restart {case.resource} -n {case.namespace}",) if case.kind in ROLLED_OUT else ()
-    return Advice(summary, (f"kubectl get namespace {case.namespace} --show-labels", *restart), risk)
+    restarts = (restart(case.ref),) if case.kind in ROLLED_OUT else ()
+    return Fix(summary, (get("namespace", case.namespace, show_labels=True), *restarts), risk)

@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding, Subject
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import (
     advice_of,
     assess,
@@ -15,6 +15,8 @@ from quorate.diagnose.logged_problems import (
 )
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import logs
+from quorate.model.fix import ObjectRef
 
 ID = "migration-pending"
 TITLE = "The schema of its database is not up to date"
@@ -48,13 +50,13 @@ def detect(case: Case) -> Finding | None:
     objects = [*problem.labels, case.label]
     suspect = None
     if job is not None:
-        suspect = Subject("Job", case.namespace, job["metadata"]["name"])  # It may be suspended, or crash.
+        suspect = ObjectRef("Job", case.namespace, job["metadata"]["name"])  # It may be suspended, or crash.
         name = job["metadata"]["name"]
         assessment.supports(0.5, f"Job/{name} has not completed", f"Job/{name} status")
         sentence, objects = f"{sentence}; Job/{name} has not completed", [*objects, f"Job/{name}"]
         summary, command = (
             f"See why Job/{name} does not complete, and correct that",
-            f"kubectl logs job/{name} -n {case.namespace} --all-containers --tail=50",
+            logs(f"job/{name}", case.namespace, all_containers=True),
         )
     else:
         summary = "Run the migrations of this version, as its documentation says, before its pods start"
@@ -65,6 +67,6 @@ def detect(case: Case) -> Finding | None:
         title_of(problem, TITLE),
         sentence,
         objects=objects,
-        advice=advice_with_rollback(case, exact.summary if job is None else summary, command, risk=exact.risk),
+        advice=advice_with_rollback(case, exact.title if job is None else summary, command, risk=exact.risk),
         suspect=suspect,
     )

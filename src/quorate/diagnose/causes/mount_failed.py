@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.components import pod_down_on, words_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_driver
 from quorate.diagnose.mounts import (
@@ -16,6 +16,8 @@ from quorate.diagnose.mounts import (
     unregistered_driver,
 )
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, get, grep
+from quorate.model.fix import Fix
 from quorate.model.pod_state import PodState
 
 ID = "mount-failed"
@@ -71,7 +73,7 @@ def detect(case: Case) -> Finding | None:
             if missing is not None
             else start_driver(node, driver)
             if driver
-            else Advice(
+            else Fix(
                 meaning.advice
                 if meaning is not None and meaning.is_exact and meaning.advice
                 else "Check the permissions of the export or directory, and securityContext.fsGroup"
@@ -82,8 +84,8 @@ def detect(case: Case) -> Finding | None:
                 if meaning is not None and meaning.advice
                 else "Fix what the message reports: the file system, the driver on the node, or the network to the storage",
                 (
-                    f"kubectl describe pod {waiting_pod.pod.name} -n {case.namespace}",
-                    f"kubectl get pods -A -o wide --field-selector spec.nodeName={node} | grep -i csi",
+                    describe("pod", waiting_pod.pod.name, n=case.namespace),
+                    get("pods", A=True, o="wide", field_selector=f"spec.nodeName={node}") | grep("csi", i=True),
                 ),
                 meaning.risk if meaning is not None and meaning.is_exact else "",
             )
@@ -115,9 +117,9 @@ def _claim_twice(case: Case, pod: PodState, assessment: Assessment) -> Finding |
     claim = claims[same[0]]
     text = f"its volumes {' and '.join(n for n in same if claims[n] == claim)} name the same claim {claim}"
     assessment.supports(0.4, text, f"{pod.label} spec.volumes")
-    advice = Advice(
+    advice = Fix(
         f"Let only {same[0]} name the claim, and use that volume in all its volumeMounts, each with its own subPath",
-        (f"kubectl get {case.resource} -n {case.namespace} -o yaml",),
+        (get(case.resource, n=case.namespace, o="yaml"),),
     )
     sentence = f"{pod.name} cannot start: {text}, and the kubelet mounts a claim only once for a pod"
     return assessment.finding(

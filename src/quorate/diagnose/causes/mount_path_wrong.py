@@ -4,8 +4,10 @@ import re
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.crashes import Crash, assess, largest_crash
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "mount-path-wrong"
 TITLE = "A volume does not fit the path where it is mounted"
@@ -30,9 +32,9 @@ def detect(case: Case) -> Finding | None:
     assessment = assess(case, crash, 0.9)
     assessment.supports(0.7, match[0][:300], crash.first.status_path)
     sentence = f"{names(crash.pods)} cannot start: {name} is mounted at {path}, and one of the two is a file, the other a directory"
-    advice = Advice(
+    advice = Fix(
         f"To put a single file at {path}, name its key in subPath of the volumeMount. Otherwise mount the volume at a directory",
-        (f"kubectl get {case.resource} -n {case.namespace} -o yaml",),
+        (get(case.resource, n=case.namespace, o="yaml"),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in crash.pods], advice=advice)
 

@@ -2,8 +2,10 @@
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "name-too-long"
 TITLE = "The workload's name is too long"
@@ -33,9 +35,9 @@ def detect(case: Case) -> Finding | None:
         f"the name of {case.label} has {len(case.name)} characters, and {failure.subject} cannot be created: {value}, which is made "
         f"from it, has {len(value)}, and {max_} are allowed"
     )
-    advice = Advice(
+    advice = Fix(
         f"Create the {case.kind} again with a name of at most {longest} characters: a name cannot be changed",
-        (f"kubectl get {case.resource} -n {case.namespace} -o yaml",),
+        (get(case.resource, n=case.namespace, o="yaml"),),
         "claims are named after their StatefulSet: keep those that have data until it is moved",
     )
     return assess(failure).finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)
@@ -47,9 +49,9 @@ def _with_dot(case: Case) -> Finding | None:
     if failure is None or not failure.match[1].startswith(case.name):
         return None
     sentence = f"the name of {case.label} has a dot, and {failure.subject} cannot be created: its host name {failure.match[1]} must have none"
-    advice = Advice(
+    advice = Fix(
         f"Create the {case.kind} again with a name without dots, such as {case.name.replace('.', '-')}: a name cannot be changed",
-        (f"kubectl get {case.resource} -n {case.namespace} -o yaml",),
+        (get(case.resource, n=case.namespace, o="yaml"),),
     )
     title = "The workload's name is no host name"
     return assess(failure).finding(ID, title, sentence, objects=missing_pods(case), advice=advice)

@@ -1,12 +1,9 @@
 """A name has no address for a pod: its DNS settings lead elsewhere than to the cluster's DNS, or there is no such name."""
 
-import json
-import shlex
 from dataclasses import dataclass, field, replace
 from itertools import chain
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import VALUE, patch_command, recreate_command
 from quorate.diagnose.connections.addresses import ADDRESS_WORDS, words_of
 from quorate.diagnose.connections.calls import calls_of, service_named, workloads_that_call
 from quorate.diagnose.connections.cluster_dns import DOMAIN, fault_of_dns, silent_upstream
@@ -25,7 +22,7 @@ from quorate.diagnose.connections.missing import fitting_service
 from quorate.diagnose.connections.name_clues import NO_ANSWER, Clue, clue_of, full_name_known
 from quorate.diagnose.connections.settings import Setting, pod_spec, secret_settings, settings_of
 from quorate.diagnose.connections.wrong_names import WrongName, only_wrong_name, wrong_name
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -38,11 +35,14 @@ from quorate.diagnose.logged_problems import (
 )
 from quorate.diagnose.pod_network import one_node_only
 from quorate.diagnose.service_addresses import dead_address
+from quorate.diagnose.steps import expose
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import VALUE, get, kubectl, placeholder
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart
 from quorate.model.logs.messages import log_of
 from quorate.model.unseen import is_from_text
 
@@ -76,8 +76,8 @@ class Reason:
     where: str
     summary: str
     change: Obj = field(default_factory=dict)
-    blamed: Subject | None = None
-    commands: tuple[str, ...] = ()
+    blamed: ObjectRef | None = None
+    commands: tuple[Step, ...] = ()
     title: str = TITLE
 
 
@@ -101,19 +101,20 @@ def detect(case: Case) -> Finding | None:
             reason.weight if neighbour is None else reason.weight / 2, reason.text, f"{pod.label} {reason.where}"
         )
     if reason.change and case.kind in WORKLOADS:
-        patch = shlex.quote(json.dumps({"spec": {"template": {"spec": reason.change}}}))
-        command = f"kubectl patch {case.resource} -n {case.namespace} -p {patch}"
+        command: Step = patch_pod_spec(case.ref, **reason.change)
     elif reason.where == "services":
-        command = f"kubectl get services -n {case.namespace}"
+        command = get("services", n=case.namespace)
     else:
-        command = f"kubectl debug {pod.name} -n {case.namespace} -it --image=busybox -- nslookup {host or '<name>'}"
+        command = kubectl("debug", pod.name, n=case.namespace, it=True, image="busybox").running(
+            "nslookup", host or placeholder("name")
+        )
     what = f"{host} is not resolved" if host else "a name is not resolved"
     if neighbour is not None:
         what = f"a name is not resolved, probably {host}, as for {neighbour[0]}"
     sentence = f"{state_of_pods(problem)}: {what}: {reason.text}"
-    advice, title = Advice(reason.summary, reason.commands or (command,)), reason.title
+    advice, title = Fix(reason.summary, reason.commands or (command,)), reason.title
     if not reason.weight and problem.message.phrase.advice:
-        advice, title = advice_of(problem, "", *advice.commands), title_of(problem, title)
+        advice, title = advice_of(problem, "", *advice.steps), title_of(problem, title)
     objects = [*([reason.blamed.label] if reason.blamed is not None else []), *problem.labels, case.label]
     place = service_named(case.evidence, host, case.namespace) if host else None
     if place is not None and reason.where == "services" and reason.blamed is None:
@@ -139,8 +140,7 @@ def _of_callers(case: Case) -> Finding | None:
     )
     assessment.supports(0.8, fault.text, f"{case.label} {fault.where}")
     pods = problem.labels if problem is not None else [p.label for p in case.unhealthy_pods]
-    patch = shlex.quote(json.dumps({"spec": {"template": {"spec": fault.change}}}))
-    advice = Advice(fault.summary, (f"kubectl patch {case.resource} -n {case.namespace} -p {patch}",))
+    advice = Fix(fault.summary, (patch_pod_spec(case.ref, **fault.change),))
     sentence = f"{case.label} does not resolve {host}: {fault.text}"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, *pods], advice=advice)
 
@@ -151,11 +151,11 @@ def _neighbour(case: Case) -> tuple[str, str] | None:
     for workload in workloads(case.evidence, case.namespace) if case.namespace else ():
         problem = logged(Case(case.evidence, workload), "unresolved") if workload is not case.obj else None
         if problem is not None and (host := problem.named("host")):
-            found.setdefault(host, subject_of(workload).label)
+            found.setdefault(host, ObjectRef.of(workload).label)
     return next(((label, host) for host, label in found.items()), None) if len(found) == 1 else None
 
 
-def _caller(case: Case, host: str) -> Subject | None:
+def _caller(case: Case, host: str) -> ObjectRef | None:
     """Return the workload that passes the error on: the name is in its configuration, and not in that of this one."""
     place = service_named(case.evidence, host, case.namespace) if host else None
     callers = workloads_that_call(case.evidence, *place) if place is not None else []
@@ -164,12 +164,12 @@ def _caller(case: Case, host: str) -> Subject | None:
     if not has_fault(case.evidence, case.obj):
         misled = next((c for c in callers if c in called and has_fault(case.evidence, c)), None)
         if misled is not None:
-            return subject_of(misled)
+            return ObjectRef.of(misled)
     if not callers or case.obj in callers or case.evidence.get("services", *place) is not None:  # type: ignore[misc]
         return None
     # Of several the one that this workload calls.
     caller = next((c for c in callers if c in called), callers[0])
-    return subject_of(caller)
+    return ObjectRef.of(caller)
 
 
 def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
@@ -188,7 +188,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
     if mounted is not None and not (mounted[1] and mounted[1] in problem.message.text):
         text = f"volume {mounted[0]} is mounted over /etc/resolv.conf, in which the kubelet names the cluster's DNS"
         summary = "Take this mount out, and put what it is to add into dnsConfig"
-        return Reason(text, 0.7, "spec.containers", summary, blamed=subject_of(case.obj))
+        return Reason(text, 0.7, "spec.containers", summary, blamed=ObjectRef.of(case.obj))
     if (slip := wrong_name(case, host)) is not None and (written := _written(case, host, slip)) is not None:
         return written
     if (complete := full_name_known(evidence, host)) is not None:
@@ -214,7 +214,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
             f"See whether pod {member[1]} runs, and whether Service {member[2]} exists. If it had only not started yet, what failed succeeds when "
             "it is run again, as a Job does by itself"
         )
-        return Reason(text, 0, "", summary, commands=(f"kubectl get pods,services -n {case.namespace} -o wide",))
+        return Reason(text, 0, "", summary, commands=(get("pods,services", n=case.namespace, o="wide"),))
     if place is None:
         setting = next((s for s in settings_of(evidence, case.obj) if host and host in s.value), None)
         at = f" ({setting.place} of {setting.holder})" if setting is not None else ""
@@ -239,7 +239,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
         text = f"it is a name of namespace {namespace}, and its pods run in {case.namespace}"
         right = host.replace(f".{namespace}.svc", f".{case.namespace}.svc")
         summary = f"If that server is in {case.namespace} as well, correct the name where it is configured: {right}. Else see whether it exists in {namespace}"
-        return Reason(text, 0.5, "services", summary, commands=(f"kubectl get services -n {case.namespace}",))
+        return Reason(text, 0.5, "services", summary, commands=(get("services", n=case.namespace),))
     if not evidence.was_read("services", namespace) or service is not None:
         log = "\n".join(line.text for line in log_of(evidence, problem.first.pod, problem.container))
         clue = clue_of(evidence, host, place, problem.message.text, log, problem.first.name)
@@ -252,7 +252,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
                 "",
                 f"See how the Service is called that is meant, and in which namespace it is: many charts put the name of the release before {name}. "
                 "Then correct the address where it is configured, from another namespace as NAME.NAMESPACE",
-                commands=("kubectl get services -A",),
+                commands=(get("services", A=True),),
             )
         if service is not None and is_from_text(problem.first.pod):
             fields = "{.spec.dnsPolicy} {.spec.hostNetwork} {.spec.dnsConfig}"
@@ -262,7 +262,7 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
                 "",
                 "Look at what kubectl describe omits: only dnsPolicy ClusterFirst, or ClusterFirstWithHostNet with hostNetwork, knows Services. "
                 "If that is so, see the log of CoreDNS",
-                commands=(f"kubectl get pod {problem.first.name} -n {case.namespace} -o jsonpath='{fields}'",),
+                commands=(get("pod", problem.first.name, n=case.namespace, o=f"jsonpath={fields}"),),
             )
         return Reason(
             "the cluster's DNS should know it", 0, "", "Ask the DNS for it from a pod, and see the log of CoreDNS"
@@ -282,15 +282,14 @@ def _reason(case: Case, host: str, problem: LoggedProblem) -> Reason:
         return _correct(case, host, place, fitting, right, Reason(text, 0.7, "services", summary))
     holder, key = secret.holder.replace("/", " "), f", key {secret.place}" if secret.place else ""
     given = f" ({secret.key})" if secret.key else ""
-    blamed = Subject("Secret", case.namespace, secret.holder.partition("/")[2])
+    blamed = ObjectRef("Secret", case.namespace, secret.holder.partition("/")[2])
     text += f". The name is probably written in {holder}{key}{given}, as nothing else that was read has it"
     summary = f"Correct {host} in {holder}{key}{f': {right} is right' if right else ''}, then restart {case.label}"
-    commands: tuple[str, ...] = ()
+    commands: tuple[Step, ...] = ()
     if secret.place:
-        patch = f"""'{{"stringData":{{"{secret.place}":"'<value>'"}}}}'"""
-        commands = (f"kubectl patch secret {blamed.name} -n {case.namespace} -p {patch}",)
+        commands = (Patch(blamed, {"stringData": {secret.place: VALUE}}, "strategic"),)
         if case.kind in ROLLED_OUT:
-            commands += (f"kubectl rollout restart {case.resource} -n {case.namespace}",)
+            commands += (restart(case.ref),)
     return Reason(text, 0.7, "services", summary, blamed=blamed, commands=commands)
 
 
@@ -300,8 +299,8 @@ def _written(case: Case, host: str, slip: WrongName) -> Reason | None:
     if setting is None:
         return None
     advice, (kind, _, name) = correct_setting(case, setting, host, slip.right), setting.holder.partition("/")
-    blamed = Subject(kind, case.namespace, name)
-    return Reason(slip.text, 0.7, setting.place, advice.summary, blamed=blamed, commands=advice.commands)
+    blamed = ObjectRef(kind, case.namespace, name)
+    return Reason(slip.text, 0.7, setting.place, advice.title, blamed=blamed, commands=advice.steps)
 
 
 def _as_reason(clue: Clue) -> Reason:
@@ -313,17 +312,15 @@ def _correct(case: Case, host: str, place: tuple[str, str], fitting: Obj | None,
     setting = next((s for s in settings_of(case.evidence, case.obj) if host in s.value), None)
     if setting is not None and (right or case.evidence.was_read("services", place[0])):
         advice = correct_setting(case, setting, host, right)
-        return replace(reason, summary=advice.summary, commands=advice.commands)
+        return replace(reason, summary=advice.title, commands=advice.steps)
     server = next(iter(servers_of(case.evidence, fitting)), None) if fitting is not None else None
     if setting is not None or fitting is None or server is None or fitting["metadata"]["namespace"] != place[0]:
         return reason
     ports = fitting["spec"].get("ports") or [{}]
-    target = f" --target-port={t}" if (t := ports[0].get("targetPort")) not in (None, ports[0].get("port")) else ""
-    resource = f"{server['kind'].lower()}/{server['metadata']['name']}"
     return replace(
         reason,
-        summary=f"Create a Service {place[1]} for {subject_of(server).label} beside {right}: no setting has the name, so it is probably in the image",
-        commands=(f"kubectl expose {resource} -n {place[0]} --name={place[1]} --port={ports[0].get('port')}{target}",),
+        summary=f"Create a Service {place[1]} for {ObjectRef.of(server).label} beside {right}: no setting has the name, so it is probably in the image",
+        commands=(expose(server, place[1], ports[0].get("port") or 80, ports[0].get("targetPort")),),
     )
 
 
@@ -339,14 +336,14 @@ def _under_another_name(case: Case, host: str, service: Obj) -> Reason | None:
         or owner["spec"].get("serviceName") in (None, "", name)
     ):
         return None
-    governing, subject = str(owner["spec"].get("serviceName") or ""), subject_of(owner)
+    governing, subject = str(owner["spec"].get("serviceName") or ""), ObjectRef.of(owner)
     text = f"{subject.label} has serviceName {governing}, so its pods have no names under {name}"
     if case.evidence.get("services", namespace, governing) is not None:
         right = ".".join([host.split(".")[0], governing, *host.split(".")[2:]])
         setting = next((s for s in settings_of(case.evidence, case.obj) if host in s.value), None)
         advice = correct_setting(case, setting, host, right) if setting is not None else None
-        summary = advice.summary if advice is not None else f"Correct {host} where it is configured: {right} is right"
-        return Reason(text, 0.8, "spec.serviceName", summary, commands=advice.commands if advice is not None else ())
+        summary = advice.title if advice is not None else f"Correct {host} where it is configured: {right} is right"
+        return Reason(text, 0.8, "spec.serviceName", summary, commands=advice.steps if advice is not None else ())
     server = Case(case.evidence, owner)
     return Reason(
         text,
@@ -355,10 +352,7 @@ def _under_another_name(case: Case, host: str, service: Obj) -> Reason | None:
         f"Create {subject.label} again with serviceName {name}, which cannot be changed, without deleting its pods. Then restart them, one after the "
         "other: each gets its name when it starts",
         blamed=subject,
-        commands=(
-            recreate_command(server, f"serviceName: {governing}$", f"serviceName: {name}"),
-            f"kubectl rollout restart {server.resource} -n {namespace}",
-        ),
+        commands=(Patch(server.ref, {"spec": {"serviceName": name}}, recreate="orphan"), restart(server.ref)),
     )
 
 
@@ -378,16 +372,16 @@ def _alias(case: Case, service: Obj) -> Reason:
     text = f"Service {meta['name']} is an alias of {target}"
     if place is not None and case.evidence.was_read("services", place[0]) and not case.evidence.get("services", *place):
         text += ", a Service that does not exist"
-    subject, resource = Subject("Service", meta["namespace"], meta["name"]), f"service/{meta['name']}"
+    subject = ObjectRef.of(service)
     meant = fitting_service(case.evidence, place[0], place[1], None) if place is not None else None
     if meant is not None and meant is not service:
         right = f"{meant['metadata']['name']}.{meant['metadata']['namespace']}.svc.{DOMAIN}"
         summary = f"Correct externalName: {right} exists"
         spec: Obj = {"externalName": right}
     elif service["spec"].get("ports") and (server := next(iter(servers_of(case.evidence, service)), None)) is not None:
-        summary = f"Let the Service select the pods of {subject_of(server).label}, as its selector says, instead of being an alias"
+        summary = f"Let the Service select the pods of {ObjectRef.of(server).label}, as its selector says, instead of being an alias"
         spec = {"type": "ClusterIP", "externalName": None}
     else:
         summary, spec = "Correct externalName, or let the Service select pods", {"externalName": VALUE}
-    command = patch_command(resource, meta["namespace"], {"spec": spec})
+    command = Patch(subject, {"spec": spec})
     return Reason(text, 0.7, "spec.externalName", summary, blamed=subject, commands=(command,))

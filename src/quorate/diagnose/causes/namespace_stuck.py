@@ -5,12 +5,14 @@ from typing import Any
 from quorate.diagnose.api_services import API_SERVICES, api_service
 from quorate.diagnose.case import Case, plural
 from quorate.diagnose.finalizers import advice_for, keeper_of, remaining_resources
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition, grace_period
+from quorate.model.command import describe, get, grep
 from quorate.model.events import Event, instant
+from quorate.model.fix import Fix, ObjectRef
 
 Obj = dict[str, Any]
 
@@ -41,12 +43,9 @@ def _listed(case: Case) -> Finding | None:
     """Judge a namespace of which only a table tells that it is being deleted: who pastes it has waited."""
     assessment = Assessment().supports(0.6, "its status is Terminating", f"{case.label} status.phase")
     assessment.missing("its conditions were not read: they say what keeps it")
-    advice = Advice(
+    advice = Fix(
         "Its conditions name what is left in it, or an API group that does not answer. Correct that, and the namespace goes by itself",
-        (
-            f"kubectl get namespace {case.name} -o jsonpath='{{.status.conditions}}'",
-            "kubectl get apiservices | grep False",
-        ),
+        (get("namespace", case.name, o="jsonpath={.status.conditions}"), get("apiservices") | grep("False")),
         RISK,
     )
     return assessment.finding(
@@ -72,9 +71,7 @@ def _ending(case: Case) -> Finding | None:
     assessment = Assessment().supports(
         0.85, f"{latest} has {left} left of its grace period of {period}", f"Pod/{latest} metadata.deletionTimestamp"
     )
-    advice = Advice(
-        "Wait", (f"kubectl get pods -n {case.name}",), "a forced deletion may damage data that the pod still writes"
-    )
+    advice = Fix("Wait", (get("pods", n=case.name),), "a forced deletion may damage data that the pod still writes")
     sentence = f"{case.label} is on its way: {latest} ends within its grace period, at most {left} from now"
     return assessment.finding(
         ID, "A namespace is being deleted", sentence, objects=[case.label], severity="progress", advice=advice
@@ -95,13 +92,13 @@ def _discovery(case: Case, since: int | None) -> Finding | None:
         0.93, message, f"{case.label} condition NamespaceDeletionDiscoveryFailure", since
     )
     what = f"APIService {names[0]} is not available" if names else "an API group cannot be discovered"
-    advice = Advice(
+    advice = Fix(
         "Bring the server of this API group back, or delete its APIService if it is gone for good: the namespace then goes by itself",
-        (f"kubectl describe apiservice {names[0]}" if names else "kubectl get apiservices",),
+        (describe("apiservice", names[0]) if names else get("apiservices"),),
         RISK,
     )
     sentence = f"{case.label} is not deleted: {what}, so what is left in the namespace cannot be listed"
-    by = Subject("APIService", "", names[0]) if names else None
+    by = ObjectRef("APIService", "", names[0]) if names else None
     return assessment.finding(
         ID, TITLE, sentence, objects=[case.label, *(f"APIService/{n}" for n in names)], advice=advice, suspect=by
     )
@@ -118,9 +115,9 @@ def _content(case: Case) -> Finding | None:
         if not failure:
             return None
         assessment = Assessment().supports(0.85, failure, f"{case.label} condition NamespaceDeletionContentFailure")
-        advice = Advice(
+        advice = Fix(
             "Remove the reason for the failure, such as a webhook whose server is gone",
-            (f"kubectl get namespace {case.name} -o yaml",),
+            (get("namespace", case.name, o="yaml"),),
             RISK,
         )
         hooks = [
@@ -131,7 +128,7 @@ def _content(case: Case) -> Finding | None:
         ]
         if hooks:
             summary = f"Bring the server of {hooks[0]} back. If it was removed for good, its owner deletes that configuration, too"
-            advice = Advice(summary, (f"kubectl get {hooks[0].lower()} -o yaml",), RISK)
+            advice = Fix(summary, (get(hooks[0].lower(), o="yaml"),), RISK)
         return assessment.finding(
             ID,
             TITLE,
@@ -166,9 +163,9 @@ def _content(case: Case) -> Finding | None:
     what = f"{labels[0]}{f' and {len(labels) - 1} more' if len(labels) > 1 else ''}" if labels else "something in it"
     left = _true(case, "NamespaceContentRemaining")
     show = (
-        f"kubectl get {','.join(remaining_resources(case.obj)) or 'all'} -n {case.name}"
+        get(",".join(remaining_resources(case.obj)) or "all", n=case.name)
         if left
-        else f"kubectl get namespace {case.name} -o yaml"
+        else get("namespace", case.name, o="yaml")
     )
     sentence = f"{case.label} is not deleted: finalizer {finalizer} keeps {what}; {state}"
     return assessment.finding(
@@ -176,7 +173,7 @@ def _content(case: Case) -> Finding | None:
         TITLE,
         sentence,
         objects=[case.label, *labels],
-        advice=Advice(summary, (show, *commands), RISK),
+        advice=Fix(summary, (show, *commands), RISK),
         suspect=keeper.down,
     )
 
@@ -205,11 +202,11 @@ def _own(case: Case, since: int) -> Finding | None:
             f"{case.label} status",
             since,
         )
-        advice = Advice(
+        advice = Fix(
             "See whether the controller manager works: it deletes what is in a namespace",
             (
-                "kubectl get lease kube-controller-manager -n kube-system",
-                "kubectl get pods -n kube-system -l component=kube-controller-manager",
+                get("lease", "kube-controller-manager", n="kube-system"),
+                get("pods", n="kube-system", l="component=kube-controller-manager"),
             ),
             RISK,
         )
@@ -225,7 +222,7 @@ def _own(case: Case, since: int) -> Finding | None:
         assessment.supports(0.4, "all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
     assessment.supports(0.1, keeper.text)
     summary, commands = advice_for(own[0], keeper)
-    advice = Advice(summary, (f"kubectl get namespace {case.name} -o yaml", *commands), RISK)
+    advice = Fix(summary, (get("namespace", case.name, o="yaml"), *commands), RISK)
     sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
     by = keeper.down
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice, suspect=by)

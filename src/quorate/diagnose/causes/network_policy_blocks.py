@@ -1,13 +1,13 @@
 """A NetworkPolicy keeps out connections that workloads need: of members to each other, of callers to a server, or to the cluster's DNS."""
 
-import json
 from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.blocked import Blocked, assess, blocked_connections
 from quorate.diagnose.connections.policies import peer_of
-from quorate.diagnose.finding import Advice, Finding, Subject
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.policy_slips import slip_of
+from quorate.model.fix import Create, Fix, ObjectRef, Patch
 
 Obj = dict[str, Any]
 
@@ -47,18 +47,18 @@ def detect(case: Case) -> Finding | None:
     label = f"NetworkPolicy/{policy['name']}"
     sentence = f"{label} keeps {blocked.text}{f': {blocked.slip.text}' if blocked.slip is not None else ''}"
     objects = [label, f"{blocked.source['kind']}/{blocked.source['metadata']['name']}"]
-    by = None if case.obj is blocked.policy else Subject("NetworkPolicy", policy.get("namespace", ""), policy["name"])
+    by = None if case.obj is blocked.policy else ObjectRef("NetworkPolicy", policy.get("namespace", ""), policy["name"])
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=_advice(case, blocked), caused_by=by)
 
 
-def _advice(case: Case, blocked: Blocked) -> Advice:
+def _advice(case: Case, blocked: Blocked) -> Fix:
     """Admit exactly this connection, in a rule of the policy or, if that closes a whole namespace, in a policy of its own."""
     policy, namespace = blocked.policy, blocked.policy["metadata"].get("namespace", "")
     if blocked.slip is not None and blocked.slip.corrected:
-        change = json.dumps([{"op": "replace", "path": blocked.slip.path, "value": dict(blocked.slip.corrected)}])
-        return Advice(
+        change = [{"op": "replace", "path": blocked.slip.path, "value": dict(blocked.slip.corrected)}]
+        return Fix(
             "Correct the label in the policy",
-            (f"kubectl patch networkpolicy {policy['metadata']['name']} -n {namespace} --type=json -p '{change}'",),
+            (Patch(ObjectRef("NetworkPolicy", namespace, policy["metadata"]["name"]), change, "json"),),
         )
     target: Obj = {"namespaceSelector": {}, "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}}}
     if blocked.outside:
@@ -80,8 +80,16 @@ def _advice(case: Case, blocked: Blocked) -> Advice:
     summary = "Let the policy admit this connection; it may be closed on purpose: ask its owner"
     name = policy["metadata"]["name"]
     if policy["spec"].get(direction) and policy["spec"].get("podSelector"):
-        patch = json.dumps([{"op": "add", "path": f"/spec/{direction}/-", "value": rule}])
-        return Advice(summary, (f"kubectl patch networkpolicy {name} -n {namespace} --type=json -p '{patch}'",))
+        return Fix(
+            summary,
+            (
+                Patch(
+                    ObjectRef("NetworkPolicy", namespace, name),
+                    [{"op": "add", "path": f"/spec/{direction}/-", "value": rule}],
+                    "json",
+                ),
+            ),
+        )
     assert own is not None
     selected = {"matchLabels": dict(_labels(own) or peer_of(case.evidence, own)["metadata"].get("labels") or {})}
     manifest = {
@@ -90,7 +98,7 @@ def _advice(case: Case, blocked: Blocked) -> Advice:
         "metadata": {"name": f"{own['metadata']['name']}-{direction}", "namespace": namespace},
         "spec": {"podSelector": selected, "policyTypes": [direction.capitalize()], direction: [rule]},
     }
-    return Advice(summary, (f"kubectl apply -f - <<'EOF'\n{json.dumps(manifest)}\nEOF",))
+    return Fix(summary, (Create.of(manifest),))
 
 
 def _labels(workload: Obj) -> dict[str, str]:

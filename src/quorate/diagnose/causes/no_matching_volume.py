@@ -13,7 +13,7 @@ from quorate.diagnose.claims import (
     pending_claims,
     waits_for_node,
 )
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.claims import (
     access_modes_match,
     capacity,
@@ -26,6 +26,8 @@ from quorate.kube.claims import (
 )
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import selector, text
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix, ObjectRef, Patch
 
 Obj = dict[str, Any]
 NO_VOLUME = "didn't find available persistent volumes"
@@ -78,10 +80,10 @@ def _named(case: Case) -> Finding | None:
         assessment.supports(0.85, message, f"PersistentVolume/{name}")
         if event is not None:
             assessment.supports(0.5, event.message, f"event on {claim.label}", event.first)
-        advice = Advice(
+        advice = Fix(
             f"Create the volume {name}, or free it for this claim. To use another volume, create the claim again: "
             "volumeName is immutable",
-            (f"kubectl get pv {name} -o yaml", f"kubectl describe pvc {claim.name} -n {case.namespace}"),
+            (get("pv", name, o="yaml"), describe("pvc", claim.name, n=case.namespace)),
             "a Released volume still holds the data of its previous claim",
         )
         if former:
@@ -122,11 +124,13 @@ def _released(case: Case) -> Finding | None:
     return None
 
 
-def _bind_again(claim: PendingClaim, volume: str) -> Advice:
-    patch = '[{"op":"remove","path":"/spec/claimRef/uid"}]'
-    return Advice(
+def _bind_again(claim: PendingClaim, volume: str) -> Fix:
+    return Fix(
         f"If the data of the earlier claim is wanted here, take its uid out of the volume: then {claim.name} is bound to it",
-        (f"kubectl get pv {volume} -o yaml", f"kubectl patch pv {volume} --type=json -p '{patch}'"),
+        (
+            get("pv", volume, o="yaml"),
+            Patch(ObjectRef("PersistentVolume", "", volume), [{"op": "remove", "path": "/spec/claimRef/uid"}], "json"),
+        ),
         "the volume still holds the data of the earlier claim",
     )
 
@@ -166,10 +170,10 @@ def _free(case: Case) -> Finding | None:
         f"{requested_storage(claim.obj)}, {'/'.join(claim.obj['spec'].get('accessModes') or ())}, class "
         f"{claim.class_name or 'none'}"
     )
-    advice = Advice(
+    advice = Fix(
         f"Create a volume that fits the claim ({requirements})"
         + (f", or change what the claim asks for: {_closest(mismatches)[1]}" if mismatches else ""),
-        ("kubectl get pv", f"kubectl describe pvc {claim.name} -n {case.namespace}"),
+        (get("pv"), describe("pvc", claim.name, n=case.namespace)),
     )
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, claims), advice=advice)
 
@@ -185,10 +189,10 @@ def _unseen(case: Case, claims: list[PendingClaim]) -> Finding | None:
         assessment.supports(0.5, text, f"StorageClass/{claim.class_name}")
     assessment.missing("the volumes were not read, so the mismatch is not known")
     sentence = f"claim {list_names(claims)} cannot be bound: no volume fits it, and its class has no provisioner"
-    advice = Advice(
+    advice = Fix(
         "Create a volume for each claim that fits it in size, access mode, class and selector (for disks of the nodes the local static provisioner "
         "does that), or use a class with a provisioner in new claims",
-        ("kubectl get pv", "kubectl get storageclass"),
+        (get("pv"), get("storageclass")),
     )
     return assessment.finding(ID, TITLE, sentence, objects=concerned_objects(case, claims), advice=advice)
 
@@ -203,10 +207,10 @@ def _told_alone(case: Case) -> Finding | None:
     sentence = (
         f"{names(pods)} cannot be scheduled: on no node is a volume that fits the claim, and its class makes none"
     )
-    advice = Advice(
+    advice = Fix(
         "Compare the free volumes (Available) with the claim: class, size, access mode, selector, and for local disks the node. Create one that fits, or "
         "use a class with a provisioner",
-        ("kubectl get pv", f"kubectl describe pvc -n {case.namespace}", "kubectl get storageclass"),
+        (get("pv"), describe("pvc", n=case.namespace), get("storageclass")),
         "a Released volume still holds the data of its previous claim",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], advice=advice)

@@ -5,6 +5,7 @@ from quorate.diagnose.finding import Finding
 from quorate.diagnose.placement import affinity_text, matches_affinity, required_affinity
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable
+from quorate.model.command import get
 
 ID = "node-affinity-unmatched"
 TITLE = "No node matches the node affinity"
@@ -35,6 +36,6 @@ def detect(case: Case) -> Finding | None:
         f"required affinity ({affinity})"
     )
     advice = advice_with_rollback(
-        case, "Add or label nodes that match, or correct the affinity", "kubectl get nodes --show-labels"
+        case, "Add or label nodes that match, or correct the affinity", get("nodes", show_labels=True)
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)

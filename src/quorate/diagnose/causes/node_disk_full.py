@@ -1,11 +1,13 @@
 """The disk of a node is full, so that no image can be unpacked there."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.images import assess, failing_pulls, pull_error
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.model.command import describe, get
 from quorate.model.events import instant
+from quorate.model.fix import Fix
 
 ID = "node-disk-full"
 TITLE = "The disk of the node is full"
@@ -56,10 +58,10 @@ def _at_creation(case: Case) -> Finding | None:
     return None
 
 
-def _advice(node: str) -> Advice:
-    return Advice(
+def _advice(node: str) -> Fix:
+    return Fix(
         f"Free the disk of {node or 'its node'}: unused images (crictl rmi --prune on the node) and old logs, or give it a larger one",
-        (f"kubectl describe node {node}", f"kubectl get --raw /api/v1/nodes/{node}/proxy/stats/summary"),
+        (describe("node", node), get(raw=f"/api/v1/nodes/{node}/proxy/stats/summary")),
     )
 
 
@@ -71,9 +73,9 @@ def _of_node(case: Case) -> Finding | None:
     assessment = Assessment().supports(
         0.9, "DiskPressure is True", f"{case.label} status.conditions", instant(pressure.get("lastTransitionTime"))
     )
-    advice = Advice(
+    advice = Fix(
         f"Free the disk of node {case.name}: unused images (crictl rmi --prune on the node) and old logs, or give it a larger one",
-        (f"kubectl describe node {case.name}", f"kubectl get --raw /api/v1/nodes/{case.name}/proxy/stats/summary"),
+        (describe("node", case.name), get(raw=f"/api/v1/nodes/{case.name}/proxy/stats/summary")),
     )
     sentence = f"the disk of node {case.name} is nearly full: its kubelet evicts pods and takes no new ones"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

@@ -3,10 +3,12 @@
 import re
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, cordon
 
 ID = "node-faulty"
 TITLE = "A node reports a fault"
@@ -55,9 +57,9 @@ def detect(case: Case) -> Finding | None:
     if healthy:
         assessment.supports(0.6, f"its pods on {', '.join(healthy[:3])} are well", f"{case.label} pods")
     sentence = f"{names(failing)} {verb(failing, 'is')} not well on {name}, which reports: {text}"
-    advice = Advice(
+    advice = Fix(
         f"Let whoever runs {name} correct this. Until then, cordon it, and let its pods start elsewhere",
-        (f"kubectl describe node {name}", f"kubectl cordon {name}"),
+        (describe("node", name), cordon(name)),
         "the other nodes need room for its pods",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[f"Node/{name}", *(p.label for p in failing)], advice=advice)

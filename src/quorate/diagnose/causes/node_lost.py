@@ -5,14 +5,16 @@ import re
 from quorate.diagnose.capacity import could_hold
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import NETWORK_PLUGINS, pod_down_on
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.diagnose.node_states import certificate_end, is_same_machine, reported_since, successor
 from quorate.kube.ages import human_duration
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.model.command import describe, get
 from quorate.model.events import instant
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch
 from quorate.model.pod_state import PodState, marked_by_node_controller
 
 ID = "node-lost"
@@ -101,10 +103,10 @@ def detect(case: Case) -> Finding | None:
     gone = [n for n in nodes if case.evidence.get("nodes", "", n) is None] if case.evidence.was_read("nodes") else []
     if gone == nodes:
         sentence = sentence.replace("do not answer", "no longer exist").replace("does not answer", "no longer exists")
-        advice = Advice(
+        advice = Fix(
             "Nothing, if the node was removed on purpose: the controller manager deletes its pods within a minute or two, and others take their "
             "place. If it should be there, see why its machine or its kubelet did not register",
-            ("kubectl get nodes", f"kubectl get pods -A -o wide --field-selector spec.nodeName={nodes[0]}"),
+            (get("nodes"), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={nodes[0]}")),
         )
         if (case.template.get("spec") or {}).get("nodeName") in gone:
             return _bound_by_template(case, assessment, nodes[0])
@@ -122,10 +124,9 @@ def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Finding
     """Say that all its pods are bound to a node that does not exist: no scheduler is asked, and new ones fare alike."""
     field = "spec.template.spec.nodeName"
     assessment.supports(0.6, f"{field} is {node}", f"{case.label} {field}")
-    patch = '[{"op":"remove","path":"/spec/template/spec/nodeName"}]'
-    advice = Advice(
+    advice = Fix(
         f"Remove nodeName from the template of {case.label}: the scheduler then finds a node. To prefer a node, use nodeSelector or affinity",
-        (f"kubectl patch {case.resource} -n {case.namespace} --type=json -p '{patch}'",),
+        (Patch(case.ref, [{"op": "remove", "path": "/spec/template/spec/nodeName"}], "json"),),
         "its pods are replaced",
     )
     sentence = (
@@ -136,21 +137,21 @@ def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Finding
     )
 
 
-def _bring_back(case: Case, node: str) -> Advice:
-    commands = (f"kubectl describe node {node}", f"kubectl get pods -A -o wide --field-selector spec.nodeName={node}")
+def _bring_back(case: Case, node: str) -> Fix:
+    commands = (describe("node", node), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={node}"))
     if new := successor(case.evidence, node):
         # An address alone proves nothing: a machine that is only disconnected may have lost it to another one.
         is_same = is_same_machine(case.evidence, node, new)
-        return Advice(
+        return Fix(
             f"Delete the object of the old node: its machine was set up again as {new}. Its pods and volumes are then freed, and the "
             "network plugin gives the address to the new node"
             if is_same
             else f"{new} has its address. Let whoever runs the machines see that the old one is gone or powered off. Only then delete the "
             "object of the old node: its pods and volumes are then freed, and the network plugin gives the address to the new node",
-            (f"kubectl delete node {node}",) if is_same else (f"kubectl describe node {node} {new}",),
+            (Delete(ObjectRef("Node", "", node)),) if is_same else (describe("node", node, new),),
             f"{node} must not run any more: pods that it still runs would get a second instance, which writes to the same volumes",
         )
-    return Advice(
+    return Fix(
         "Bring the node back: its pods then continue or are removed. Only if whoever runs the machines has seen that it is powered "
         "off, give it the taint node.kubernetes.io/out-of-service=nodeshutdown:NoExecute: Kubernetes then deletes its pods and "
         "detaches their volumes",
@@ -175,9 +176,9 @@ def _not_ready(
     plugin = pod_down_on(case.evidence, nodes[0], NETWORK_PLUGINS) if is_network else None
     missing = missing_plugin(case.evidence, nodes[0], NETWORK_PLUGINS) if is_network else None
     what = "its network plugin" if is_network else "what the kubelet names"
-    advice = Advice(
+    advice = Fix(
         f"Bring {what} back on {nodes[0]}: the node then becomes ready by itself",
-        (f"kubectl describe node {nodes[0]}", f"kubectl get pods -A -o wide --field-selector spec.nodeName={nodes[0]}"),
+        (describe("node", nodes[0]), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={nodes[0]}")),
     )
     pods = f": {names(affected)} {'is' if len(affected) == 1 else 'are'} there" if affected else ""
     sentence = f"node {', '.join(nodes)} is not ready, as its kubelet reports{pods}: {message}"
@@ -238,11 +239,8 @@ def _of_node(case: Case) -> Finding | None:
         f"{case.label} condition Ready",
         instant(ready.get("lastTransitionTime")),
     )
-    commands = (
-        f"kubectl describe node {case.name}",
-        f"kubectl get pods -A -o wide --field-selector spec.nodeName={case.name}",
-    )
-    advice = Advice(
+    commands = (describe("node", case.name), get("pods", A=True, o="wide", field_selector=f"spec.nodeName={case.name}"))
+    advice = Fix(
         meaning.advice
         if meaning is not None and meaning.advice
         else "Look whether the machine runs, and what its kubelet logs: journalctl -u kubelet",
@@ -259,15 +257,15 @@ def _of_node(case: Case) -> Finding | None:
         elif ended := certificate_end(case.obj):
             sentence = f"node {case.name} does not answer: {ended}. Its certificate has probably expired"
             assessment.supports(0.3, ended, f"Node/{case.name} status.conditions")
-            advice = Advice(
+            advice = Fix(
                 "Look at the log of its kubelet, and renew its certificate: k3s and RKE2 do so when their service is restarted on that node; with kubeadm "
                 "the kubelet renews it itself (rotateCertificates), or the node joins again",
-                (f"kubectl describe node {case.name}",),
+                (describe("node", case.name),),
             )
         elif beside := reported_since(case.obj):
             sentence = f"the kubelet of node {case.name} no longer reports, while {beside} on the same machine does: the machine runs, its kubelet hangs or has stopped"
             assessment.supports(0.3, f"{beside} was reported later than Ready", f"Node/{case.name} status.conditions")
-            advice = Advice(
+            advice = Fix(
                 "On the node see what the kubelet and the container runtime log (journalctl -u kubelet -u containerd), then restart the one that hangs: systemctl restart kubelet. "
                 "Running containers go on meanwhile",
                 commands,

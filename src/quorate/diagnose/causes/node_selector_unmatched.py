@@ -1,11 +1,9 @@
 """No node has the labels that the pod's nodeSelector requires."""
 
-import json
 import re
-import shlex
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.placement import matches_selector, selector_text
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import UnschedulablePods, assess, find_unschedulable
@@ -13,6 +11,8 @@ from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
+from quorate.model.command import get, placeholder
+from quorate.model.fix import Fix, ObjectRef, Step, patch_pod_spec, set_labels
 from quorate.model.unseen import is_from_text
 
 ID = "node-selector-unmatched"
@@ -71,9 +71,9 @@ def detect(case: Case) -> Finding | None:
     else:
         summary, command = (
             f"Label a node with {labels}, or correct the nodeSelector",
-            f"kubectl label node <node> {key}={value}",
+            set_labels(ObjectRef("Node", "", placeholder("node")), {key: value}),
         )
-    advice = advice_with_rollback(case, summary, "kubectl get nodes --show-labels", command)
+    advice = advice_with_rollback(case, summary, get("nodes", show_labels=True), command)
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
 
 
@@ -91,18 +91,21 @@ def _unread(case: Case, blocked_pods: UnschedulablePods) -> Finding | None:
     unread = "kubectl describe prints no affinity" if is_described else "the spec of the pod was not read"
     assessment.missing(f"{unread}, so the labels that it asks for are not known")
     summary = "Compare the labels that it asks for (nodeSelector, or a required node affinity) with those of the nodes. Label a node, or correct the pod template"
-    commands = (
-        f"kubectl get pod {pod.name} -n {case.namespace} -o jsonpath='{{.spec.nodeSelector}}{{.spec.affinity}}'",
-        "kubectl get nodes --show-labels",
+    commands: tuple[Step, ...] = (
+        get("pod", pod.name, n=case.namespace, o="jsonpath={.spec.nodeSelector}{.spec.affinity}"),
+        get("nodes", show_labels=True),
     )
     if _KIND_INGRESS.search(case.evidence.text):
         summary = "The manifest of ingress-nginx for kind asks for a node with ingress-ready=true: create the cluster with that label, or label a node"
-        commands = ("kubectl get nodes --show-labels", "kubectl label node <node> ingress-ready=true")
+        commands = (
+            get("nodes", show_labels=True),
+            set_labels(ObjectRef("Node", "", placeholder("node")), {"ingress-ready": "true"}),
+        )
     share = "no node has" if blocked_pods.share >= 1 else "of the nodes with room none has"
     field = "node affinity" if is_described else "nodeSelector or node affinity"
     sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {share} the labels that its {field} asks for"
     objects = [p.label for p in blocked_pods.pods]
-    return assessment.finding(ID, TITLE, sentence, objects=objects, advice=Advice(summary, commands))
+    return assessment.finding(ID, TITLE, sentence, objects=objects, advice=Fix(summary, commands))
 
 
 def _nodes_for_pods(blocked_pods: UnschedulablePods) -> int:
@@ -111,9 +114,8 @@ def _nodes_for_pods(blocked_pods: UnschedulablePods) -> int:
     return max(failure.total - failure.count("taint", "were unschedulable"), failure.total // 2 + 1)
 
 
-def _select(case: Case, key: str, value: str | None) -> str:
+def _select(case: Case, key: str, value: str | None) -> Step:
     """Return the command that gives the nodeSelector another value, or takes it out; pods without a template cannot be changed so."""
     if case.kind not in ROLLED_OUT:
-        return f"kubectl get {case.resource} -n {case.namespace} -o yaml"
-    patch = json.dumps({"spec": {"template": {"spec": {"nodeSelector": {key: value}}}}})
-    return f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(patch)}"
+        return get(case.resource, n=case.namespace, o="yaml")
+    return patch_pod_spec(case.ref, nodeSelector={key: value})

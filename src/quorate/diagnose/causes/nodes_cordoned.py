@@ -1,9 +1,10 @@
 """Nodes are cordoned, and the pod fits on no other node."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
 from quorate.kube.pod import condition
+from quorate.model.fix import Fix, Remedy, cordon
 
 ID = "nodes-cordoned"
 TITLE = "Nodes are cordoned"
@@ -50,12 +51,12 @@ def detect(case: Case) -> Finding | None:
         "and no other node fits"
     )
     usable = [n for n in cordoned if (condition(n, "Ready") or {}).get("status") in (None, "True")]
-    advice = Advice(
+    advice = Fix(
         "Uncordon a node when its maintenance is over, or add one"
         + ("" if usable or not cordoned else f": {node_text} cannot run pods now, as the kubelet is not ready"),
-        tuple(f"kubectl uncordon {n['metadata']['name']}" for n in usable[:3]),
+        tuple(cordon(n["metadata"]["name"], False) for n in usable[:3]),
         "it may have been cordoned because it is broken",
-        tuple(RemedyRef("uncordon", f"Node/{n['metadata']['name']}") for n in usable[:3]),
+        tuple(Remedy("uncordon", f"Node/{n['metadata']['name']}") for n in usable[:3]),
     )
     return assessment.finding(
         ID,
@@ -70,9 +71,9 @@ def _of_node(case: Case) -> Finding | None:
     """Assess a node of which no pods were seen."""
     if not case.spec.get("unschedulable"):
         return None
-    advice = Advice(
+    advice = Fix(
         "Uncordon it if its maintenance is over: a drain or an upgrade that was interrupted leaves it so",
-        (f"kubectl uncordon {case.name}",),
+        (cordon(case.name, False),),
         "it may have been cordoned because it is broken",
     )
     sentence = f"{case.name} is cordoned, so no new pod is placed there"

@@ -6,15 +6,17 @@ from dataclasses import dataclass
 from quorate.diagnose.capacity import format_quantity, requested
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import component_down
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.scheduling import scheduling_failure
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.model.command import describe, get
 from quorate.model.events import Event
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 
@@ -148,10 +150,10 @@ def _no_nodes(case: Case, waiting: list[PodState]) -> Finding | None:
     assessment = Assessment().supports(
         0.93, messages[-1].message if messages else "there is no node", "Nodes", pod.since
     )
-    advice = Advice(
+    advice = Fix(
         "See why no machine joins: whether the node group has any, and what their kubelets log. On EKS the cluster has to know the role of the nodes "
         "(aws-auth, or access entries). Where only Fargate runs pods, a profile has to name this namespace and the labels of the pods",
-        ("kubectl get nodes -o wide", "kubectl get csr"),
+        (get("nodes", o="wide"), get("csr")),
     )
     sentence = f"{names(waiting)} cannot be scheduled: the cluster has no nodes"
     return assessment.finding(ID, "The cluster has no nodes", sentence, objects=[pod.label], advice=advice)
@@ -169,7 +171,7 @@ def _explained(case: Case, waiting: list[PodState], event: Event) -> Finding | N
     assessment.supports(0.3, f"{names(waiting)} {verb(waiting, 'waits')} for a node", f"{waiting[0].label} condition")
     texts = dict.fromkeys([best.text, *(m.text for m in known)])
     sentence = f"{names(waiting)} cannot be scheduled, and {who} adds no node: {'; '.join(texts)}"
-    advice = Advice(best.advice, best.commands, best.risk)
+    advice = Fix(best.advice, best.commands, best.risk)
     return assessment.finding(ID, best.title(TITLE), sentence, objects=[p.label for p in waiting], advice=advice)
 
 
@@ -236,14 +238,14 @@ def _finding(
         0.3, f"{names(waiting)} {verb(waiting, 'waits')} for a node", f"{waiting[0].label} condition PodScheduled"
     )
     commands = [
-        "kubectl get events -A --field-selector reason=NotTriggerScaleUp",
-        "kubectl get configmap cluster-autoscaler-status -n kube-system -o yaml",
+        get("events", A=True, field_selector="reason=NotTriggerScaleUp"),
+        get("configmap", "cluster-autoscaler-status", n="kube-system", o="yaml"),
     ]
     if pool is not None:
         group = pool["apiVersion"].rpartition("/")[0]
-        commands = [f"kubectl describe {pool['kind'].lower()}.{group}/{pool['metadata']['name']}"]
+        commands = [describe(f"{pool['kind'].lower()}.{group}/{pool['metadata']['name']}")]
     sentence = f"{names(waiting)} cannot be scheduled, and no node is added: {who} {text}"
-    advice = Advice(summary, tuple(commands), "" if summary is not _LIMIT else "further nodes cost money")
+    advice = Fix(summary, tuple(commands), "" if summary is not _LIMIT else "further nodes cost money")
     down = component_down(case.evidence, "cluster-autoscaler", "karpenter")
     objects = [*([who] if "/" in who else []), *(p.label for p in waiting)]
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=down)

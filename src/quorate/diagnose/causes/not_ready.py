@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.group_probes import group_probe
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.probing import TOO_SLOW
@@ -13,6 +13,8 @@ from quorate.diagnose.unready_servers import waiting
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, logs
+from quorate.model.fix import Fix
 from quorate.model.logs.messages import is_probed, log_of
 from quorate.model.unseen import is_from_text
 
@@ -143,11 +145,11 @@ def detect(case: Case) -> Finding | None:
     advice = advice_with_rollback(
         case,
         meaning.advice if meaning is not None and meaning.advice else summary,
-        f"kubectl logs {pod.name} -n {case.namespace} -c {pod.container} --tail=50",
-        f"kubectl describe pod {pod.name} -n {case.namespace}",
+        logs(pod.name, case.namespace, pod.container),
+        describe("pod", pod.name, n=case.namespace),
     )
     if server is not None:
-        command = server.command.format(pod=pod.name, namespace=case.namespace)
+        command = server.command.filled({"pod": pod.name, "namespace": case.namespace})
         advice = advice_with_rollback(case, server.advice, command)
         return assessment.finding(
             ID, server.title, f"{sentence}: {server.text}", objects=[p.label for p in pods], advice=advice
@@ -177,10 +179,10 @@ def _now_and_then(case: Case) -> Finding | None:
             f"{pod.name} is ready, and its readiness probe fails now and then: mostly a single answer takes longer than "
             "timeoutSeconds of the probe (1 second if it is not set)"
         )
-        advice = Advice(
+        advice = Fix(
             "Raise timeoutSeconds of the readiness probe, say to 5, where the pod is defined: for pods of an operator in its custom resource. If the "
             "answers became slower, look at the CPU limit. Keep the probe",
-            (f"kubectl describe pod {pod.name} -n {case.namespace}",),
+            (describe("pod", pod.name, n=case.namespace),),
         )
         return assessment.finding(
             ID, "The readiness probe fails now and then", sentence, objects=[pod.label], advice=advice

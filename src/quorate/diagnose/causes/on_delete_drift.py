@@ -2,12 +2,14 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.external_owners import owner_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.fixing.disruption import deletion_blocker
 from quorate.diagnose.owner_settings import change_above, field_above
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.model.command import get
+from quorate.model.fix import Delete, Fix, Remedy
 
 ID = "on-delete-drift"
 TITLE = "OnDelete: pods are updated only when they are deleted"
@@ -46,13 +48,13 @@ def detect(case: Case) -> Finding | None:
     # A pod that is not ready serves nobody, so it goes first. Another one goes only if the rest keeps the majority.
     first = next((p for p in reversed(case.outdated) if not p.is_healthy), case.outdated[-1])
     blocker = deletion_blocker(case, first)
-    watch = f"kubectl get pods -n {case.namespace}"
-    advice = Advice(
+    watch = get("pods", n=case.namespace)
+    advice = Fix(
         "Delete the pods one at a time, and wait each time until the new pod is ready. Or set the strategy to RollingUpdate"
         + (f". Not now: {blocker}" if blocker else ""),
-        (watch,) if blocker else (f"kubectl delete pod {first.name} -n {case.namespace}", watch),
+        (watch,) if blocker else (Delete(case.ref_to("Pod", first.name)), watch),
         "a deletion ignores disruption budgets: check first that the other pods are ready and in sync",
-        () if blocker else (RemedyRef("delete-pod", first.label, (("uid", first.pod["metadata"].get("uid")),)),),
+        () if blocker else (Remedy("delete-pod", first.label, (("uid", first.pod["metadata"].get("uid")),)),),
     )
     objects = [case.label, *(p.label for p in case.outdated)]
     owner = owner_of(case)
@@ -60,15 +62,15 @@ def detect(case: Case) -> Finding | None:
     if owner is not None and field:
         assessment.supports(0.5, f"{owner.label} asks for OnDelete", f"{owner.label} {field}", since)
         sentence += f", and {field} of {owner.label} asks for that"
-        advice = Advice(
+        advice = Fix(
             f"Set {field} of {owner.label} to RollingUpdate, or delete the pods one at a time, and wait each time until the new pod is ready",
-            (change_above(case.evidence, case.obj, ID, owner.resource, "RollingUpdate"), watch),
+            (change_above(case.evidence, case.obj, ID, owner.ref or case.ref, "RollingUpdate"), watch),
             "the pods are replaced, one after the other",
         )
         objects = [owner.label, *objects]
     elif owner is not None and owner.label:
         # Operators choose OnDelete to replace the pods themselves, one by one, in an order that is safe for the data.
-        advice = Advice(f"Leave the deletions to {owner.name}. If it does not go on, see its log", (watch,))
+        advice = Fix(f"Leave the deletions to {owner.name}. If it does not go on, see its log", (watch,))
         is_slow = age is not None and age >= 120 * MINUTE
         return assessment.finding(
             ID,

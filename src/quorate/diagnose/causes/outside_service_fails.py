@@ -2,8 +2,9 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import is_outside
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, log_command, logged_problems
+from quorate.model.fix import Fix
 
 ID = "outside-service-fails"
 TITLE = "A service outside of the cluster fails"
@@ -47,5 +48,5 @@ def detect(case: Case) -> Finding | None:
         TITLE,
         f"{hosts[0]}, outside of the cluster, {what}, and {case.label} needs it",
         objects=[case.label, *problem.labels],
-        advice=Advice(f"{summary}. {case.name} itself needs no change", (log_command(case, problem),)),
+        advice=Fix(f"{summary}. {case.name} itself needs no change", (log_command(case, problem),)),
     )

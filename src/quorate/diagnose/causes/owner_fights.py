@@ -2,10 +2,12 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import is_person, owner_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "owner-fights"
 TITLE = "Its owner reverts direct changes"
@@ -47,9 +49,9 @@ def detect(case: Case) -> Finding | None:
     if is_person(other):
         assessment.supports(0.2, f"people use {other.manager}", f"{case.label} metadata.managedFields", other.at)
     sentence = f"{owner.name} reverts what {other.manager} changes in {case.label}"
-    advice = Advice(
+    advice = Fix(
         f"Make the change in the source of {owner.name} (the repository or the custom resource), or suspend it first",
-        (f"kubectl get {case.resource} -n {case.namespace} -o yaml --show-managed-fields",),
+        (get(case.resource, n=case.namespace, o="yaml", show_managed_fields=True),),
         "direct changes do not last",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

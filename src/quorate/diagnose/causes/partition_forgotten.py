@@ -1,12 +1,14 @@
 """A partition has kept the lower ordinals on an older revision for some time."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.fixing.revisions import last_healthy
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
+from quorate.model.command import describe
 from quorate.model.events import instant
+from quorate.model.fix import Fix, Patch, Remedy
 
 ID = "partition-forgotten"
 TITLE = "A partition holds the update back"
@@ -53,22 +55,21 @@ def detect(case: Case) -> Finding | None:
     sentence = f"the partition of {case.partition} keeps {names(held_back)} on an older revision" + (
         f", for {human_duration(age)}" if age is not None else ""
     )
-    zero = '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":0}}}}'
     old = last_healthy(case)
     back = f", or go back to revision {old.number} ({old.name})" if old is not None else ""
     broken = [p for p in updated if not p.is_healthy]
     if broken:
-        advice = Advice(
+        advice = Fix(
             f"Leave the partition as it is: {names(broken)} with the newest revision cannot serve, and it keeps the other pods "
             f"from that revision. Correct the revision first{back}",
-            (f"kubectl describe pod {broken[0].name} -n {case.namespace}",),
+            (describe("pod", broken[0].name, n=case.namespace),),
         )
     else:
-        advice = Advice(
+        advice = Fix(
             f"Lower the partition to 0 to finish the rollout, step by step if you like{back}",
-            (f"kubectl patch {case.resource} -n {case.namespace} --type=merge -p '{zero}'",),
+            (Patch(case.ref, {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}}),),
             "lowering it updates the remaining pods, highest ordinal first; budgets do not slow a rollout down",
-            (RemedyRef("partition", case.label, (("to", 0),)),),
+            (Remedy("partition", case.label, (("to", 0),)),),
         )
     return assessment.finding(
         ID, TITLE, sentence, objects=[case.label, *(p.label for p in held_back)], since=since, advice=advice

@@ -5,8 +5,10 @@ from typing import Any
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 Obj = dict[str, Any]
 
@@ -40,12 +42,9 @@ def detect(case: Case) -> Finding | None:
             0.3, f"namespace {case.namespace} enforces {level}", f"Namespace/{case.namespace} metadata.labels"
         )
     sentence = f"Pod Security ({level}) refuses {failure.subject if failure else 'its pods'}: {message}"
-    advice = Advice(
+    advice = Fix(
         f"Give the pods the security context that {level} requires, or label the namespace with a level that allows them",
-        (
-            f"kubectl get {case.resource} -n {case.namespace} -o yaml",
-            f"kubectl get namespace {case.namespace} --show-labels",
-        ),
+        (get(case.resource, n=case.namespace, o="yaml"), get("namespace", case.namespace, show_labels=True)),
         "a weaker level applies to every pod of the namespace: whoever answers for its security decides",
     )
     return assessment.finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)

@@ -4,8 +4,10 @@ import re
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "policy-refused"
 TITLE = "An admission policy refuses the pods"
@@ -20,8 +22,8 @@ def detect(case: Case) -> Finding | None:
     if failure is None:
         return None
     sentence = f"policy {failure.match[1]} refuses {failure.subject}: {failure.match[3].strip()}"
-    advice = Advice(
+    advice = Fix(
         "Change the template as the policy requires, or change the policy's binding",
-        (f"kubectl get validatingadmissionpolicy {failure.match[1]} -o yaml",),
+        (get("validatingadmissionpolicy", failure.match[1], o="yaml"),),
     )
     return assess(failure).finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)

@@ -1,14 +1,12 @@
 """A container wants a port that another one has taken: the containers of a pod share their ports, and so do pods on the node's network."""
 
-import json
 import re
-import shlex
 from itertools import count
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.connections.listening import ASIDE, declared_ports
 from quorate.diagnose.connections.settings import containers_at_work, settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -22,7 +20,9 @@ from quorate.diagnose.logged_problems import (
 )
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Delete, Fix, Patch, Step, set_env
 
 ID = "port-taken"
 TITLE = "Two processes want the same port"
@@ -67,10 +67,10 @@ def detect(case: Case) -> Finding | None:
     advice, title = _advice(case, problem, port, argument), TITLE
     if not holder and not argument:
         sentence, title = sentence_of(problem, sentence), title_of(problem, TITLE)
-        advice = advice_of(problem, advice.summary, *advice.commands, risk=advice.risk)
+        advice = advice_of(problem, advice.title, *advice.steps, risk=advice.risk)
     if source and any(str(p.get("containerPort")) == port for p in problem.spec.get("ports") or ()):
         # It is the port that the container declares, so the other one is the intruder.
-        advice = Advice(f"Let {other} listen on another port, in {source}: {port} is the port of {problem.container}")
+        advice = Fix(f"Let {other} listen on another port, in {source}: {port} is the port of {problem.container}")
     return assessment.finding(ID, title, sentence, objects=[*problem.labels, case.label], advice=advice)
 
 
@@ -93,10 +93,7 @@ def _declared_twice(case: Case) -> Finding | None:
                 .missing("no log says that the port is taken")
             )
             sentence = f"{names(pods)} cannot run {own.container}: {text}, and containers of a pod share their ports"
-            advice = Advice(
-                "Let one of them listen on another port",
-                (f"kubectl logs {pods[0].name} -n {case.namespace} -c {own.container} --tail=50",),
-            )
+            advice = Fix("Let one of them listen on another port", (logs(pods[0].name, case.namespace, own.container),))
             return assessment.finding(
                 ID, TITLE, sentence, objects=[*(p.label for p in pods), case.label], advice=advice
             )
@@ -107,12 +104,12 @@ def _socket_left(case: Case, problem: LoggedProblem, path: str) -> Finding | Non
     """A socket is a file: on a volume it outlives the process that was killed before it could remove it."""
     mount, pod = problem.volume_at(path), problem.first
     summary = f"If no other container listens there, remove {path} before the program starts, as in its command or an init container"
-    commands = [log_command(case, problem)]
+    commands: list[Step] = [log_command(case, problem)]
     if mount is not None and "emptyDir" in mount[1] and case.kind != "Pod":
         summary += f". It is in emptyDir {mount[1]['name']}, so a new pod starts again"
-        commands.append(f"kubectl delete pod {pod.name} -n {case.namespace}")
+        commands.append(Delete(case.ref_to("Pod", pod.name)))
     sentence = f"{state_of_pods(problem)}: the socket {path} exists already, mostly of an earlier run that was killed: {problem.message.text}"
-    advice = Advice(
+    advice = Fix(
         summary,
         tuple(commands),
         "a new pod has nothing of what is in the emptyDirs of this one" if commands[1:] else "",
@@ -172,13 +169,13 @@ def _on_node(case: Case, problem: LoggedProblem, port: str) -> str:
     return ""
 
 
-def _advice(case: Case, problem: LoggedProblem, port: str, argument: str) -> Advice:
+def _advice(case: Case, problem: LoggedProblem, port: str, argument: str) -> Fix:
     """Advise another port: the one that the container declares, or else the next one that is free in the pod."""
     spec = problem.spec
     own = [str(p["containerPort"]) for p in spec.get("ports") or () if str(p.get("containerPort")) != port]
     summary = f"Let {problem.container} listen on {f'{own[0]}, as its declared port says' if own else 'a free port'}"
     if not argument or case.kind not in WORKLOADS:
-        return Advice(summary)
+        return Fix(summary)
     taken = {p.number for p in declared_ports(problem.first.pod["spec"])}
     right = re.sub(
         rf"{port}$", own[0] if own else str(next(n for n in count(int(port) + 1) if n not in taken)), argument
@@ -187,8 +184,6 @@ def _advice(case: Case, problem: LoggedProblem, port: str, argument: str) -> Adv
         if argument in (spec.get(field) or ()):
             words = [right if w == argument else w for w in spec[field]]
             change: Obj = {"spec": {"template": {"spec": {"containers": [{"name": problem.container, field: words}]}}}}
-            patch = shlex.quote(json.dumps(change))
-            return Advice(summary, (f"kubectl patch {case.resource} -n {case.namespace} -p {patch}",))
-    return Advice(
-        summary, (f"kubectl set env {case.resource} -n {case.namespace} -c {problem.container} {shlex.quote(right)}",)
-    )
+            return Fix(summary, (Patch(case.ref, change, "strategic"),))
+    name, _, value = right.partition("=")
+    return Fix(summary, (set_env(case.obj, problem.container, {name: value}),))

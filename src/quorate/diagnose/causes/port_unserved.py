@@ -6,14 +6,13 @@ from dataclasses import replace
 
 from quorate.diagnose.called_server import troubled_clients
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.commands import VALUE, patch_command
 from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import declared_ports, is_headless
 from quorate.diagnose.connections.ports import ServicePort, ports_of
 from quorate.diagnose.connections.settings import pod_spec, settings_of
 from quorate.diagnose.crashes import restarted_by_probe
-from quorate.diagnose.finding import Advice, Assessment, EvidenceItem, Finding
+from quorate.diagnose.finding import Assessment, EvidenceItem, Finding
 from quorate.diagnose.probing import NOT_LISTENING, probe_of, setting_of_port
 from quorate.diagnose.programs import (
     LOOPBACK,
@@ -26,10 +25,13 @@ from quorate.diagnose.programs import (
     repository_of,
 )
 from quorate.diagnose.rollback import undo_command
+from quorate.diagnose.steps import list_variables
 from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import VALUE, logs
 from quorate.model.events import FORWARD_FAILED, Event
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Fix, Patch, patch_container, set_env
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import SERVED, log_of
 from quorate.model.pod_state import PodState
@@ -116,9 +118,9 @@ def _not_forwarded(case: Case, event: Event) -> Finding | None:
     where = case.label if case.kind == "Pod" else f"the pod behind {case.label}"
     message = f"port-forward reached the pod, and its port {port} refused the connection"
     assessment = Assessment().supports(0.9, message, "the output of the command", event.last)
-    advice = Advice(
+    advice = Fix(
         "Forward to the port on which the program listens, as its log or configuration says. If it is this one, the program is not up yet, or has stopped",
-        (f"kubectl logs {case.resource} -n {case.namespace} --tail=50",) if case.kind == "Pod" else (),
+        (logs(case.resource, case.namespace),) if case.kind == "Pod" else (),
     )
     sentence = f"nothing listens on port {port} in {where}"
     return assessment.finding(ID, "Nothing listens on the port", sentence, objects=[case.label], advice=advice)
@@ -181,9 +183,9 @@ def _assess(case: Case, pod: PodState, service: Obj, port: ServicePort) -> Findi
         # The name leads to the number that the container declares.
         at = f"/spec/template/spec/containers/{containers.index(container)}/ports/{[p['containerPort'] for p in container['ports']].index(number)}"
         patch = [{"op": "replace", "path": f"{at}/containerPort", "value": int(listens[1])}]
-        advice = Advice(
+        advice = Fix(
             f"Declare {listens[1]} as the port named {port.target}",
-            (patch_command(case.resource, case.namespace, patch),),
+            (Patch(case.ref, patch, "json"),),
             "its pods are replaced",
         )
     title = ANOTHER if is_stranger else TITLE
@@ -230,13 +232,11 @@ def _unknown(evidence: Evidence, pod: Obj, container: str) -> list[LogLine]:
     return known[key]
 
 
-def _advice(
-    case: Case, container: Obj, mismatch: ProgramMismatch, changed: tuple[int, ProgramMismatch] | None
-) -> Advice:
+def _advice(case: Case, container: Obj, mismatch: ProgramMismatch, changed: tuple[int, ProgramMismatch] | None) -> Fix:
     fields = " and ".join(mismatch.fields)
     if changed is not None and set(changed[1].fields) & set(mismatch.fields):
         to = next(r for r in case.revisions if r.number == changed[0])
-        return Advice(
+        return Fix(
             f"Go back to revision {to.number}, which ran the server, or correct {fields} of container {container['name']}",
             (undo_command(case, to),),
             "its pods are replaced",
@@ -248,20 +248,20 @@ def _advice(
     )
     if mismatch.fields == ("image",):
         image = image_by_name(case, container) or f"{repository_of(container)}:{VALUE}"
-        command = f"kubectl set image {case.resource} -n {case.namespace} {container['name']}={image}"
-        return Advice(what, (command,), "its pods are replaced")
+        command = patch_container(case.obj, container["name"], image=image)
+        return Fix(what, (command,), "its pods are replaced")
     place = f"/spec/template/spec/containers/{pod_spec(case.obj)['containers'].index(container)}"
     given: list[Obj] = [{"op": "remove", "path": f"{place}/{f}"} for f in mismatch.fields if container.get(f)]
     if not given or "env" in mismatch.fields:
-        return Advice(what, (f"kubectl set env {case.resource} -n {case.namespace} --list",))
-    return Advice(
+        return Fix(what, (list_variables(case),))
+    return Fix(
         f"{what}. Without them it runs what its image starts",
-        (patch_command(case.resource, case.namespace, given),),
+        (Patch(case.ref, given, "json"),),
         "its pods are replaced",
     )
 
 
-def _listen_for_all(case: Case, container: Obj, text: str) -> Advice:
+def _listen_for_all(case: Case, container: Obj, text: str) -> Fix:
     """Advise to change the setting that makes a server listen only for its own pod, or to set the one that its framework reads."""
     what, risk = "Let it listen on 0.0.0.0", "its pods are replaced"
     for setting in settings_of(case.evidence, case.obj):
@@ -269,5 +269,5 @@ def _listen_for_all(case: Case, container: Obj, text: str) -> Advice:
             return replace(correct_setting(case, setting, local[0], "0.0.0.0"), risk=risk)
     port = next(iter(re.findall(r"(?:127\.0\.0\.1|localhost):(\d+)", text)), "8080")
     variable = next((v.format(port=port) for log, v in LISTEN_VARIABLES.items() if log in text), "")
-    command = f"kubectl set env {case.resource} -n {case.namespace} "
-    return Advice(what, (command + (f"-c {container['name']} '{variable}'" if variable else "--list"),), risk)
+    name, _, value = variable.partition("=")
+    return Fix(what, (set_env(case.obj, container["name"], {name: value}) if name else list_variables(case),), risk)

@@ -1,14 +1,16 @@
 """The scheduler evicts this workload's pods for pods of higher priority (preemption)."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import workload_of
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.kube.pod_resources import totals
+from quorate.model.command import get
 from quorate.model.events import Event
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 
 ID = "preempted"
 TITLE = "Pods of higher priority preempt it"
@@ -77,13 +79,16 @@ def detect(case: Case) -> Finding | None:
         )
         objects = [label, *objects]
         summary = f"Give {label} a lower PriorityClass or nodes of its own if it matters less than {case.label}, or add nodes for both"
-    advice = Advice(
+    advice = Fix(
         summary,
         (
-            "kubectl get priorityclass",
-            "kubectl get pods -A -o "
-            "custom-columns=NS:.metadata.namespace,NAME:.metadata.name,PRIORITY:.spec.priority "
-            "--sort-by=.spec.priority",
+            get("priorityclass"),
+            get(
+                "pods",
+                A=True,
+                o="custom-columns=NS:.metadata.namespace,NAME:.metadata.name,PRIORITY:.spec.priority",
+                sort_by=".spec.priority",
+            ),
         ),
         f"a higher priority for {case.label} would let it preempt others in turn",
     )

@@ -2,8 +2,10 @@
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import VALUE, get
+from quorate.model.fix import Create, Fix
 
 ID = "priority-class-missing"
 TITLE = "The priority class does not exist"
@@ -30,8 +32,18 @@ def detect(case: Case) -> Finding | None:
             0.85, f"there is no priority class {name}", f"{case.label} spec.template.spec.priorityClassName"
         )
     sentence = f"{failure.subject if failure else 'its pods'} cannot be created: priority class {name} does not exist"
-    advice = Advice(
+    advice = Fix(
         f"Create the priority class {name}, or name one that exists",
-        ("kubectl get priorityclass", f"kubectl create priorityclass {name} --value=<value>"),
+        (
+            get("priorityclass"),
+            Create.of(
+                {
+                    "apiVersion": "scheduling.k8s.io/v1",
+                    "kind": "PriorityClass",
+                    "metadata": {"name": name},
+                    "value": VALUE,
+                }
+            ),
+        ),
     )
     return assessment.finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)

@@ -6,11 +6,13 @@ from quorate.diagnose.called_server import label_of, server_of, troubled_clients
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Finding, Subject, subject_of
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, logged
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import kubectl, logs, placeholder
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef
 from quorate.software.log_phrases import GENERAL
 
 ID = "privilege-missing"
@@ -60,10 +62,10 @@ def detect(case: Case) -> Finding | None:
     if (finding := explained(case, problem, ID, TITLE)) is not None:
         return finding
     server = server_of(case, problem.message)
-    return _assess(case, problem, server, None if server is None else subject_of(server))
+    return _assess(case, problem, server, None if server is None else ObjectRef.of(server))
 
 
-def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: Subject | None) -> Finding | None:
+def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: ObjectRef | None) -> Finding | None:
     software, what = problem.message.phrase.software, problem.named("name")
     user = problem.named("user") or _user(client)
     who = label_of(server) if server is not None else "the server" if software == GENERAL else software
@@ -73,13 +75,15 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: S
     right = f"the rights of user {user}" if user else "the rights of its user"
     sentence = f"{who} lets {client.label} in, but {right}{f' on {what}' if what else ''} do not suffice: {problem.message.text}"
     show, grant = TOOLS.get(software, ("", ""))
-    command = f"kubectl logs {problem.first.name} -n {client.namespace} -c {problem.container} --tail=50"
+    command = logs(problem.first.name, client.namespace, problem.container)
     pods = pods_of(client.evidence, server) if server is not None else []
     if pods and show and (user or "{user}" not in show):
         namespace, pod = pods[0]["metadata"]["namespace"], pods[0]["metadata"]["name"]
-        command = f"kubectl exec {pod} -n {namespace} -- sh -c {_quoted(show.format(user=user))}"
+        # The name comes from a log, and a shell in the pod reads it.
+        script = show.format(user=user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user"))
+        command = kubectl("exec", pod, n=namespace).running("sh", "-c", script)
     how = f" ({grant.format(user=user or 'its user')})" if grant else ""
-    advice = Advice(
+    advice = Fix(
         f"Grant {f'user {user}' if user else 'its user'} the right in {who}{how}. "
         "Which rights it may have is for the owner of the data to decide",
         (command,),
@@ -87,10 +91,6 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: S
     )
     objects = [*([who] if server is not None else []), client.label, *problem.labels]
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=suspect)
-
-
-def _quoted(script: str) -> str:
-    return "'" + script.replace("'", "'\\''") + "'"
 
 
 def _user(client: Case) -> str:

@@ -4,6 +4,7 @@ from quorate.diagnose.case import Case, plural, verb
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.kube.pod import condition
+from quorate.model.command import kubectl
 from quorate.model.events import instant
 
 ID = "progress-deadline"
@@ -36,6 +37,6 @@ def detect(case: Case) -> Finding | None:
     advice = advice_with_rollback(
         case,
         "Find out why its new pods are not available",
-        f"kubectl rollout status {case.resource} -n {case.namespace} --watch=false",
+        kubectl("rollout", "status", case.resource, n=case.namespace, watch="false"),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

@@ -15,11 +15,13 @@ from quorate.diagnose.claims import (
 )
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import find_component, words_of
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import default_class
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get, grep, logs
+from quorate.model.fix import Fix
 
 ID = "provisioner-silent"
 TITLE = "The storage provisioner does nothing"
@@ -79,12 +81,12 @@ def detect(case: Case) -> Finding | None:
         f"claim {list_names(claims)} cannot be bound: {provisioner or 'the provisioner'} "
         f"{'has started but not finished' if started else 'does nothing: it is not installed, or does not run' if claim.events else 'has not created its volume'}"
     )
-    advice = Advice(
+    advice = Fix(
         f"Check that {provisioner or 'the provisioner'} runs, and read its log",
         (
-            f"kubectl get storageclass {claim.class_name} -o jsonpath='{{.provisioner}}'",
-            "kubectl get csidrivers",
-            "kubectl get pods -A | grep -iE 'csi|provisioner'",
+            get("storageclass", claim.class_name, o="jsonpath={.provisioner}"),
+            get("csidrivers"),
+            get("pods", A=True) | grep("csi|provisioner", i=True, E=True),
         ),
     )
     component, objects = find_component(case.evidence, words_of(provisioner)), concerned_objects(case, claims)
@@ -96,8 +98,8 @@ def detect(case: Case) -> Finding | None:
         sentence += f": {at.label} in {at.namespace} says: {error.text}"
         assessment.supports(0.5, error.text, error.where)
         objects = [at.label, *objects]
-        command = f"kubectl logs {at.kind.lower()}/{at.name} -n {at.namespace} --all-containers --tail=50"
-        advice = Advice(f"{error.remedy}: it then creates the volume", (command,))
+        command = logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True)
+        advice = Fix(f"{error.remedy}: it then creates the volume", (command,))
     return assessment.finding(
         ID,
         TITLE,

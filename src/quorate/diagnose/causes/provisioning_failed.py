@@ -11,9 +11,11 @@ from quorate.diagnose.claims import (
     pending_claims,
     repeated_provisioning,
 )
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix
 
 ID = "provisioning-failed"
 TITLE = "The volume cannot be created"
@@ -69,22 +71,19 @@ def detect(case: Case) -> Finding | None:
     meaning = meaning_of(case.evidence, event.message) if event.reason != "Provisioning" else None
     if event.reason != "Provisioning":
         sentence += f": {f'{meaning.text}: ' if meaning is not None else ''}{event.message}"
-    advice = Advice(
+    advice = Fix(
         f"{meaning.advice}. The provisioner retries by itself"
         if meaning is not None and meaning.advice
         else f"Fix the error that {provisioner} reports (storage quota, parameters of the class, credentials): it retries by itself",
-        (
-            f"kubectl describe pvc {claim.name} -n {case.namespace}",
-            f"kubectl get storageclass {claim.class_name} -o yaml",
-        ),
+        (describe("pvc", claim.name, n=case.namespace), get("storageclass", claim.class_name, o="yaml")),
     )
     modes = [m for m in claim.obj["spec"].get("accessModes") or () if m != "ReadWriteOnce"]
     if modes and event.reason != "Provisioning" and _MODES.search(event.message):
         sentence = f"claim {list_names(waiting)} cannot be bound: it asks for {'/'.join(modes)}, which {provisioner} cannot do: {event.message}"
-        advice = Advice(
+        advice = Fix(
             "Create the claim again, where it comes from (a manifest, a chart), with ReadWriteOnce if one node is enough for its pods, or "
             "with a class of shared files (NFS, CephFS, EFS, Azure Files, Filestore): its access modes cannot be changed",
-            (f"kubectl describe pvc {claim.name} -n {case.namespace}", "kubectl get storageclass"),
+            (describe("pvc", claim.name, n=case.namespace), get("storageclass")),
         )
     return assessment.finding(
         ID,

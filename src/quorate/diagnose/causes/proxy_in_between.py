@@ -6,8 +6,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, subject_of
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.diagnose.steps import list_variables
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.lines import lasting_lines
 from quorate.model.logs.messages import log_of
 
@@ -48,13 +50,13 @@ def detect(case: Case) -> Finding | None:
                 text = f"{setting.place} of {setting.holder} names a proxy, and NO_PROXY lacks {host}"
                 assessment = Assessment().supports(0.55, text, setting.holder)
                 assessment.supports(0.5, f"its log says: {lines[-1].text[:300]}", f"log of {pod.label}", lines[-1].at)
-                advice = Advice(
+                advice = Fix(
                     f"Add {host}, .svc and .cluster.local to NO_PROXY and no_proxy, and the short name of each other Service that it calls",
-                    (f"kubectl set env {case.resource} -n {case.namespace} --list",),
+                    (list_variables(case),),
                 )
                 sentence = f"{case.label} calls Service {service['metadata']['name']} through a proxy: {text}"
                 # A server in trouble answers with the same statuses, and not every client reads these variables.
-                server = next(map(subject_of, servers_of(case.evidence, service)), None)
+                server = next(map(ObjectRef.of, servers_of(case.evidence, service)), None)
                 objects = [setting.holder, case.label]
                 return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=server)
     return None

@@ -1,8 +1,9 @@
 """A pod names an imagePullSecret that does not exist."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.images import assess, failing_pulls, login_command, pull_error
+from quorate.model.fix import Fix
 
 ID = "pull-secret-missing"
 TITLE = "An image pull secret is missing"
@@ -45,6 +46,6 @@ def detect(case: Case) -> Finding | None:
             TITLE,
             sentence,
             objects=[*(p.label for p in pull.pods), *(f"Secret/{n}" for n in missing)],
-            advice=Advice(f"Create the secret {missing[0]}, or name one that exists", (command,)),
+            advice=Fix(f"Create the secret {missing[0]}, or name one that exists", (command,)),
         )
     return None

@@ -1,18 +1,19 @@
 """A ResourceQuota refuses the pods or claims that the controller tries to create."""
 
-import json
 import re
 from typing import Any
 
 from quorate.diagnose.admission_failures import retried_soon
 from quorate.diagnose.case import Case, plural, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding, RemedyRef
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.claims import default_class, has_class
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.pod_resources import totals
 from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix, Patch, Remedy, set_resources
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 Obj = dict[str, Any]
@@ -178,12 +179,11 @@ def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missin
     each = ", ".join(f"{k}={v}" for k, v in sorted(need.items()) if k in resources)
     listed = "pvc" if any("persistentvolumeclaims" in n or "storage" in n for n in limits) else "pods"
     columns = ",".join(f"{r.upper()}:.spec.containers[*].resources.requests.{r}" for r in sorted(resources))
-    body = json.dumps({"spec": {"hard": limits}})
     unused = _unused_claims(case) if listed == "pvc" else []
     if unused:
         assessment.supports(0.1, f"no pod uses {', '.join(unused[:4])}, which it counts, too", f"ResourceQuota/{quota}")
         sentence += f". It also counts claims that no pod uses: {', '.join(unused[:4])}"
-    advice = Advice(
+    advice = Fix(
         f"Raise quota {quota}{f' by {missing}' if missing else ''}, or free some of what it counts"
         + (f". One pod requests {each}" if each else "")
         + (
@@ -192,13 +192,12 @@ def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missin
             else ""
         ),
         (
-            f"kubectl describe resourcequota {quota} -n {case.namespace}",
-            f"kubectl get {listed} -n {case.namespace}"
-            + (f" -o 'custom-columns=NAME:.metadata.name,{columns}'" if columns else ""),
-            *((f"kubectl patch resourcequota {quota} -n {case.namespace} --type=merge -p '{body}'",) if limits else ()),
+            describe("resourcequota", quota, n=case.namespace),
+            get(listed, n=case.namespace, o=columns and f"custom-columns=NAME:.metadata.name,{columns}"),
+            *((Patch(case.ref_to("ResourceQuota", quota), {"spec": {"hard": limits}}),) if limits else ()),
         ),
         "the quota may be there to protect other tenants: ask its owner",
-        (RemedyRef("quota", f"ResourceQuota/{quota}", (("namespace", case.namespace), ("missing", missing))),),
+        (Remedy("quota", f"ResourceQuota/{quota}", (("namespace", case.namespace), ("missing", missing))),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice)
 
@@ -227,17 +226,16 @@ def _unspecified(case: Case, assessment: Assessment, sentence: str, quota: str, 
     """The quota has room, but counts only pods that say how much they need."""
     amounts = {"cpu": "100m", "memory": "256Mi"}
     names = [n.strip() for part in text.split(";") for n in part.partition(" for:")[0].split(",")]
-    kinds: dict[str, list[str]] = {"requests": [], "limits": []}
+    kinds: dict[str, dict[str, str]] = {"requests": {}, "limits": {}}
     for name in names:
         kind, _, resource = name.rpartition(".")
         if resource in amounts:
-            kinds[kind or "requests"].append(f"{resource}={amounts[resource]}")
-    flags = " ".join(f"--{kind}={','.join(values)}" for kind, values in kinds.items() if values)
-    advice = Advice(
+            kinds[kind or "requests"][resource] = amounts[resource]
+    advice = Fix(
         f"Let the containers of {case.label} say what they need: {', '.join(names)}. Begin with what they use on average",
         (
-            f"kubectl describe resourcequota {quota} -n {case.namespace}",
-            *((f"kubectl set resources {case.resource} -n {case.namespace} {flags}",) if flags else ()),
+            describe("resourcequota", quota, n=case.namespace),
+            *((set_resources(case.obj, "", **kinds),) if any(kinds.values()) else ()),
         ),
         "a container that uses more memory than its limit is killed",
     )

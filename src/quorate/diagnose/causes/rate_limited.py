@@ -8,10 +8,12 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Advice, Finding, subject_of
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import LogMessage
 
 ID = "rate-limited"
@@ -70,8 +72,8 @@ def _finding(client: Case, server: Case, problem: LoggedProblem, limit: Setting,
     assessment = assess_complaint(problem).supports(0.6, f"{place} is {limit.value}", limit.holder)
     sentence = f"{server.label} refuses requests of {client.label}: {place} allows only {limit.value}: {problem.message.text[:300]}"
     kind, _, name = limit.holder.partition("/")
-    command = f"kubectl get {kind.lower()} {name} -n {server.namespace} -o yaml"
-    advice = Advice(
+    command = get(kind.lower(), name, n=server.namespace, o="yaml")
+    advice = Fix(
         f"Raise {place}, unless it is meant to protect the server: then let its clients ask less often",
         (command,),
         "a server that does not read its files again by itself has to be restarted then",
@@ -82,5 +84,5 @@ def _finding(client: Case, server: Case, problem: LoggedProblem, limit: Setting,
         sentence,
         objects=[limit.holder, server.label, client.label, *problem.labels],
         advice=advice,
-        caused_by=subject_of(server.obj) if at_client else None,
+        caused_by=ObjectRef.of(server.obj) if at_client else None,
     )

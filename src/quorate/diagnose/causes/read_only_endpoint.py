@@ -1,12 +1,10 @@
 """Writes fail because the database takes none there: the workload calls the Service of its copies, or the database is set to read-only."""
 
-import json
 import re
 from collections.abc import Iterator
 
 from quorate.diagnose.called_server import called_server, possible_servers
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import edit_command, patch_command
 from quorate.diagnose.connections.addresses import words_of
 from quorate.diagnose.connections.calls import Call, calls_of, service_named
 from quorate.diagnose.connections.complaints import Complaint, complaints_of
@@ -14,13 +12,15 @@ from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.hints import repeated_error
 from quorate.diagnose.connections.listening import ready_behind, servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
+from quorate.model.command import logs
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say
 from quorate.model.pod_state import PodState
@@ -106,7 +106,7 @@ def detect(case: Case) -> Finding | None:
                 sentence = (
                     f"{case.label} writes to {label}, which {place} sets to read-only ({setting.key}={setting.value})"
                 )
-                advice = Advice(
+                advice = Fix(
                     f"Turn {setting.key} off, unless {label} is meant to be a copy",
                     tuple(_turn_off(Case(case.evidence, server), setting)),
                     "its pods have to be restarted to read it",
@@ -143,9 +143,9 @@ def _only_copies(case: Case, call: Call, assessment: Assessment) -> Finding | No
         advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, right, 1))
         return assessment.finding(ID, TITLE, sentence, objects=[call.address.setting.holder, case.label], advice=advice)
     selector = {**{k: None for k in service["spec"]["selector"] if k in OF_CONTROLLERS}, key: writer}
-    advice = Advice(
+    advice = Fix(
         f"If Service {call.name} is meant for writes, let it select the primary, by {key}={writer}. Leave the copies read-only",
-        (patch_command(f"service/{call.name}", call.namespace, {"spec": {"selector": selector}}),),
+        (Patch(ObjectRef("Service", call.namespace, call.name), {"spec": {"selector": selector}}),),
         "all its clients then call the primary",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[f"Service/{call.name}", case.label], advice=advice)
@@ -170,15 +170,18 @@ def _both_selected(
     pods = [(p["metadata"]["name"], p["metadata"]["labels"].get(key)) for p in ready_behind(case.evidence, service)]
     copies = ", ".join(name for name, value in pods if value != writer)
     assessment.supports(0.85, f"{selected} selects {copies} ({key}={copy}), too", f"Service/{call.name} spec.selector")
-    patch = json.dumps({"spec": {"selector": {key: writer}}}, separators=(",", ":"))
     return assessment.finding(
         ID,
         "A Service sends writes to the read-only copies, too",
         f"Service {call.name}, to which {case.label} writes, selects the primary and its read-only copies alike: its selector lacks {key}={writer}",
         objects=[f"Service/{call.name}", case.label],
-        advice=Advice(
+        advice=Fix(
             f"Let Service {call.name} select only the primary, by {key}={writer}. Leave the copies read-only",
-            (f"kubectl patch service {call.name} -n {call.namespace} -p '{patch}'",),
+            (
+                Patch(
+                    ObjectRef("Service", call.namespace, call.name), {"spec": {"selector": {key: writer}}}, "strategic"
+                ),
+            ),
             "what only reads there loses the copies: give it a Service of theirs",
         ),
     )
@@ -196,7 +199,7 @@ def _became_a_copy(case: Case) -> Finding | None:
     problem = logged(case, "read-only")
     for server in possible_servers(case, problem.message) if problem is not None else ():
         if problem is not None and _turned(Case(case.evidence, server)) is not None:
-            by = subject_of(server)
+            by = ObjectRef.of(server)
             return _copied(Case(case.evidence, server), case, problem, by)
     return None
 
@@ -215,7 +218,7 @@ def _turned(server: Case) -> tuple[PodState, LogLine, str] | None:
     return None
 
 
-def _copied(server: Case, client: Case, problem: LoggedProblem, by: Subject | None) -> Finding | None:
+def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | None) -> Finding | None:
     turned = _turned(server)
     assert turned is not None
     pod, line, of = turned
@@ -224,15 +227,15 @@ def _copied(server: Case, client: Case, problem: LoggedProblem, by: Subject | No
     call = called_server(client, problem.message)
     where = f"{call.where} of {client.name}" if call is not None else f"the address in {client.name}"
     summary = f"Decide which of the two takes the writes. If it is {of or 'the other one'}, let {where} name that one"
-    commands: tuple[str, ...] = (f"kubectl logs {pod.name} -n {server.namespace} --tail=50",)
+    commands: tuple[Step, ...] = (logs(pod.name, server.namespace),)
     if call is not None and of and service_named(server.evidence, of, server.namespace):
-        commands = correct_setting(client, call.address.setting, call.host, of).commands
+        commands = correct_setting(client, call.address.setting, call.host, of).steps
     return assessment.finding(
         ID,
         "A server has become a read-only copy of another one",
         f"{server.label} has become a read-only copy{f' of {of}' if of else ''} and takes no more writes, with which {client.label} fails",
         objects=[server.label, pod.label, client.label],
-        advice=Advice(
+        advice=Fix(
             summary, commands, "if both take writes, their data part; a restart empties a server without a volume"
         ),
         caused_by=by,
@@ -257,21 +260,21 @@ def _writer(case: Case, call: Call) -> str:
 OFF = {"1": "0", "on": "off", "true": "false", "yes": "no"}
 
 
-def _turn_off(server: Case, setting: Setting) -> Iterator[str]:
+def _turn_off(server: Case, setting: Setting) -> Iterator[Patch]:
     """Yield the commands that turn a setting off where it is written as one text; none if it is written otherwise."""
     off, (kind, _, name) = OFF[setting.value.lower()], setting.holder.partition("/")
     if setting.container:
-        yield f"kubectl set env {server.resource} -n {server.namespace} -c {setting.container} {setting.key}={off}"
+        yield set_env(server.obj, setting.container, {setting.key: off})
         return
     holder = server.evidence.get("configmaps", server.namespace, name) if kind == "ConfigMap" else server.template
     key = setting.key.rpartition(".")[2]  # without the section of the file
     written = re.compile(rf"(?<![\w-]){re.escape(key)}\s*[=:]\s*{re.escape(setting.value)}(?!\w)")
     found = next((m[0] for text in strings_in(holder) if (m := written.search(text))), "")
     if found:
-        resource = f"configmap/{name}" if kind == "ConfigMap" else server.resource
-        yield edit_command(resource, server.namespace, found, f"{found.removesuffix(setting.value)}{off}")
+        ref = server.ref_to(kind, name) if kind == "ConfigMap" else server.ref
+        yield Patch(ref, (found, f"{found.removesuffix(setting.value)}{off}"), "text")
         if kind == "ConfigMap" and server.kind in ROLLED_OUT:
-            yield f"kubectl rollout restart {server.resource} -n {server.namespace}"
+            yield restart(server.ref)
 
 
 def _is_on(setting: Setting) -> bool:

@@ -1,17 +1,17 @@
 """The application writes to its own file system, and readOnlyRootFilesystem forbids that; or to a volume that it mounts with readOnly."""
 
-import json
 import re
 from posixpath import dirname
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.hidden_files import mount_at, source_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Patch, Step
 from quorate.model.unseen import is_from_text
 
 ID = "read-only-root"
@@ -63,14 +63,13 @@ def detect(case: Case) -> Finding | None:
         f"{names(crash.pods)} {verb(crash.pods, 'crashes')}: container {pod.container} writes to {path or 'its own file system'}, and "
         "readOnlyRootFilesystem forbids that"
     )
-    commands = [log_command(case, pod)]
+    commands: list[Step] = [log_command(case, pod)]
     if folder and case.kind in ROLLED_OUT:
         volume = re.sub(r"[^a-z0-9]+", "-", folder.lower()).strip("-")[:50]
         mount = {"name": pod.container, "volumeMounts": [{"name": volume, "mountPath": folder}]}
         body = {"spec": {"template": {"spec": {"volumes": [{"name": volume, "emptyDir": {}}], "containers": [mount]}}}}
-        text = json.dumps(body, separators=(",", ":"))
-        commands.insert(0, f"kubectl patch {case.resource} -n {case.namespace} -p '{text}'")
-    advice = Advice(
+        commands.insert(0, Patch(case.ref, body, "strategic"))
+    advice = Fix(
         f"Mount an emptyDir at {folder or 'the directory that it writes to'}; further directories may follow",
         tuple(commands),
         "an emptyDir hides what the image has there, and is lost with the pod",

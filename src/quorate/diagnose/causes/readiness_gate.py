@@ -1,8 +1,10 @@
 """The containers are ready, but a readiness gate is not met: its controller has not set the condition."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.pod import condition
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "readiness-gate"
 TITLE = "A readiness gate is not met"
@@ -23,9 +25,9 @@ def detect(case: Case) -> Finding | None:
         pod.since,
     )
     sentence = f"{names(pods)} {verb(pods, 'is')} not ready: the containers are, but readiness gate {', '.join(gates)} is not met"
-    advice = Advice(
+    advice = Fix(
         f"Check that the controller that sets {gates[0]} (of a load balancer or service mesh) runs and knows the pod",
-        (f"kubectl get pod {pod.name} -n {case.namespace} -o jsonpath='{{.status.conditions}}'",),
+        (get("pod", pod.name, n=case.namespace, o="jsonpath={.status.conditions}"),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], advice=advice)
 

@@ -5,6 +5,7 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.probing import find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
 from quorate.kube.clock import SECOND
+from quorate.model.command import describe
 
 ID = "readiness-probe-wrong"
 TITLE = "The readiness probe is misconfigured"
@@ -40,9 +41,7 @@ def detect(case: Case) -> Finding | None:
         sentence = f"{names(pods)} {verb(pods, 'runs')}, but the readiness probe ({probe.target}) {flaw.text}"
         commands = repair_command(case, pod, "readiness", flaw)
         advice = advice_with_rollback(
-            case,
-            repair_summary("readiness", flaw),
-            *(commands or (f"kubectl describe pod {pod.name} -n {case.namespace}",)),
+            case, repair_summary("readiness", flaw), *(commands or (describe("pod", pod.name, n=case.namespace),))
         )
         return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], advice=advice)
     return None

@@ -2,9 +2,11 @@
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.cloud_registries import cloud_login
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.images import assess, failing_pulls, login_command, pods_running_image, pull_error
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import kubectl
+from quorate.model.fix import Fix, Manual, patch_pod_spec
 
 ID = "registry-refused"
 TITLE = "The registry refuses the pull"
@@ -42,17 +44,19 @@ def detect(case: Case) -> Finding | None:
             sentence = f"{names(pull.pods)} cannot start: the registry refuses the pull of {pull.image}"
             return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pull.pods], advice=role)
         secret = str(secrets[0]) if secrets else "registry-login"
-        body = f'{{"spec":{{"template":{{"spec":{{"imagePullSecrets":[{{"name":"{secret}"}}]}}}}}}}}'
         # Of an existing Secret the login is replaced, and the kubelet tries again by itself.
         commands = (
-            f"{login_command(pull, secret, case.namespace)} --dry-run=client -o yaml | kubectl apply -f -",
+            Manual(
+                login_command(pull, secret, case.namespace).followed_by("--dry-run=client", "-o", "yaml")
+                | kubectl("apply", f="-")
+            ),
             *(
-                (f"kubectl patch {case.resource} -n {case.namespace} -p '{body}'",)
+                (patch_pod_spec(case.ref, imagePullSecrets=[{"name": secret}]),)
                 if not secrets and case.kind in WORKLOADS
                 else ()
             ),
         )
         sentence = f"{names(pull.pods)} cannot start: the registry refuses the pull of {pull.image}{doubt}"
         objects = [p.label for p in pull.pods]
-        return assessment.finding(ID, TITLE, sentence, objects=objects, advice=Advice(summary, commands))
+        return assessment.finding(ID, TITLE, sentence, objects=objects, advice=Fix(summary, commands))
     return None

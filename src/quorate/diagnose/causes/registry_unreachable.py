@@ -3,12 +3,14 @@
 from collections.abc import Mapping
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding, Subject
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.images import assess, failing_pulls, pods_running_image, pull_error
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.kube.images import registry, registry_host
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import kubectl, placeholder
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, ObjectRef
 
 ID = "registry-unreachable"
 TITLE = "The registry cannot be reached"
@@ -71,9 +73,13 @@ def detect(case: Case) -> Finding | None:
             )
             sentence = f"{names(pull.pods)} cannot start: the proxy {proxy}, through which images are pulled, {problem} {', '.join(nodes) or 'its node'}"
         checks = kind in ("unresolved", "unreachable")
-        advice = Advice(
+        advice = Fix(
             summary,
-            (f"kubectl debug node/{nodes[0] if nodes else '<node>'} -it --image={tools} -- nslookup {host}",)
+            (
+                kubectl("debug", f"node/{nodes[0] if nodes else placeholder('node')}", it=True, image=tools).running(
+                    "nslookup", host
+                ),
+            )
             if checks
             else (),
         )
@@ -89,10 +95,10 @@ def detect(case: Case) -> Finding | None:
     return None
 
 
-def _certificate_for(evidence: Evidence, host: str) -> Subject | None:
+def _certificate_for(evidence: Evidence, host: str) -> ObjectRef | None:
     """Return the Certificate of cert-manager for a host, if the registry runs in this cluster."""
     for resource in kinds_of_custom_resources(evidence).get("certificate", ()):
         for found in evidence.list(resource):
             if host in (found["spec"].get("dnsNames") or ()):
-                return Subject("Certificate", found["metadata"].get("namespace", ""), found["metadata"]["name"])
+                return ObjectRef("Certificate", found["metadata"].get("namespace", ""), found["metadata"]["name"])
     return None

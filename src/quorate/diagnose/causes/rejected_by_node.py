@@ -1,7 +1,9 @@
 """The kubelet rejects the pods: they name their node, and it cannot take them."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.command import describe
+from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState
 
 ID = "rejected-by-node"
@@ -45,11 +47,10 @@ def detect(case: Case) -> Finding | None:
     if pinned:
         assessment.supports(0.5, f"the template names {node} itself, so no scheduler checks the node", case.label)
     sentence = f"{node} rejects each pod of {case.label}: {message}"
-    commands = [f"kubectl describe node {node}"]
+    commands: list[Step] = [describe("node", node)]
     if pinned and case.kind != "Pod":
         summary = "Take nodeName out of the pod template, so that the scheduler chooses a node with room"
-        body = '[{"op":"remove","path":"/spec/template/spec/nodeName"}]'
-        commands.insert(0, f"kubectl patch {case.resource} -n {case.namespace} --type=json -p '{body}'")
+        commands.insert(0, Patch(case.ref, [{"op": "remove", "path": "/spec/template/spec/nodeName"}], "json"))
     else:
         summary = next(
             (text for reason, text in SUMMARIES.items() if last.reason.startswith(reason)), "Find why on the node"
@@ -59,5 +60,5 @@ def detect(case: Case) -> Finding | None:
         TITLE,
         sentence,
         objects=[case.label, *(p.label for p in rejected[:3])],
-        advice=Advice(summary, tuple(commands)),
+        advice=Fix(summary, tuple(commands)),
     )

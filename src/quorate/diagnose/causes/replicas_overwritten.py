@@ -6,9 +6,11 @@ from collections import Counter
 from quorate.diagnose.autoscaling import target_object
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import owner_of_object
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.managed_fields import spec_writes
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "replicas-overwritten"
 TITLE = "Somebody else sets the number of pods that an autoscaler decides"
@@ -61,11 +63,16 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(0.3, f"{owner.name} owns it", owner.where)
     if applied is not None:
         assessment.supports(0.4, f"its manifest has replicas: {applied}", f"{label} metadata.annotations")
-    advice = Advice(
+    advice = Fix(
         f"Leave out `replicas` in the manifest of {label} that {writer} applies: then the autoscaler alone decides it. Of a GitOps tool also "
         "ignore differences in this field",
         (
-            f"kubectl get {target['kind'].lower()}/{target['metadata']['name']} -n {case.namespace} -o yaml --show-managed-fields",
+            get(
+                f"{target['kind'].lower()}/{target['metadata']['name']}",
+                n=case.namespace,
+                o="yaml",
+                show_managed_fields=True,
+            ),
         ),
         "apply a manifest without the field only when the autoscaler has written it, or the number falls to 1 for a moment",
     )

@@ -3,9 +3,10 @@
 from collections.abc import Mapping
 
 from quorate.diagnose.case import Case, plural
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Evidence
+from quorate.model.fix import Fix, set_annotations
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say
 
@@ -57,11 +58,9 @@ def detect(case: Case) -> Finding | None:
             f"the ingress controller refuses {what} of {', '.join(sorted(hosts))} that are too large{largest}: {given}"
         )
         size = f"{-(-max(sizes) * 2 // DEFAULT)}m" if sizes else usual
-        advice = Advice(
+        advice = Fix(
             f"Raise {annotation} of {case.label} to what the application itself allows",
-            (
-                f"kubectl annotate ingress {case.name} -n {case.namespace} --overwrite nginx.ingress.kubernetes.io/{annotation}={size}",
-            ),
+            (set_annotations(case.ref, {f"nginx.ingress.kubernetes.io/{annotation}": size}),),
         )
         return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
     return None

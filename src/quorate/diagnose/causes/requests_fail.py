@@ -7,12 +7,14 @@ from functools import lru_cache
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import all_callers_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import kubectl, logs
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Fix
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, phrases_for
 from quorate.software.log_phrases import built_in_files
@@ -122,11 +124,11 @@ def _assess(case: Case, pod: str, container: str, error: LogLine, times: int, sh
         named = any(re.search(rf"(?<![\w-]){re.escape(s['metadata']['name'])}(?![\w-])", text) for s in case.services)
         name = caller["metadata"]["name"]
         assessment.supports(0.7 if named else 0.3, f"{name} is answered with errors: {text[:200]}", f"log of {name}")
-    advice = Advice(
+    advice = Fix(
         f"This is for the developers of {case.name}. If it began with a new version or setting, go back to the one before",
         (
-            f"kubectl logs {pod} -n {case.namespace} -c {container} --tail=100",
-            f"kubectl rollout history {case.resource} -n {case.namespace}",
+            logs(pod, case.namespace, container, tail=100),
+            kubectl("rollout", "history", case.resource, n=case.namespace),
         ),
     )
     return assessment.finding(

@@ -1,14 +1,15 @@
 """A running pod was to get other resources in place, and its node cannot give them now, or never."""
 
-import json
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
+from quorate.model.command import describe
 from quorate.model.events import instant
+from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
 
@@ -71,12 +72,10 @@ def _finding(case: Case, pod: PodState, reason: str, message: str, since: Instan
     for event in case.events_of(pod.pod, "ResizeDeferred", "ResizeInfeasible", "ResizeError")[-1:]:
         assessment.supports(0.3, event.message.partition(": {")[0], f"event on {pod.label}", event.first)
     back = {"spec": {"containers": [{"name": n, "resources": c["actual"]} for n, c in changes.items()]}}
-    commands = [f"kubectl describe node {pod.node}"]
+    commands: list[Step] = [describe("node", pod.node)]
     if changes:
-        commands.append(
-            f"kubectl patch pod {pod.name} -n {case.namespace} --subresource resize -p '{json.dumps(back, separators=(',', ':'))}'"
-        )
-    advice = Advice(
+        commands.append(Patch(case.ref_to("Pod", pod.name), back, "strategic", "resize"))
+    advice = Fix(
         f"{remedy}. The pod runs on as it was: nothing is urgent",
         tuple(commands),
         "the patch takes the resize back; to delete the pod interrupts what it serves" if changes else "",

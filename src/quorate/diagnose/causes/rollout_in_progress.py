@@ -2,10 +2,12 @@
 
 from quorate.diagnose.case import Case, names, plural, verb
 from quorate.diagnose.churn import find_churn
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.pace import last_progress, time_per_pod
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
+from quorate.model.command import get, kubectl, logs
+from quorate.model.fix import Fix
 
 ID = "rollout-in-progress"
 TITLE = "Nothing is wrong: a change is in progress"
@@ -74,15 +76,15 @@ def detect(case: Case) -> Finding | None:
     done = case.desired - min(left, case.desired)
     time_left = f"; about {human_duration(pod_time * left)} left" if pod_time else ""
     # kubectl knows no rollout status for OnDelete.
-    command = "rollout status" if case.has_generation and case.strategy != "OnDelete" else "get"
-    flag = " --watch=false" if command.startswith("rollout") else ""
-    advice = Advice("Wait", (f"kubectl {command} {case.resource} -n {case.namespace}{flag}",))
+    status = kubectl("rollout", "status", case.resource, n=case.namespace, watch="false")
+    has_status = case.has_generation and case.strategy != "OnDelete"
+    advice = Fix("Wait", (status if has_status else get(case.resource, n=case.namespace),))
     if jobs:
         name = jobs[0]["metadata"]["name"]
         time_left = f": its new pods wait for Job/{name}, which runs"
-        advice = Advice(
+        advice = Fix(
             f"Wait until Job/{name} is done. Do not go back to an earlier revision, or delete the Job, while it changes the data",
-            (f"kubectl logs job/{name} -n {case.namespace} --all-containers --tail=50",),
+            (logs(f"job/{name}", case.namespace, all_containers=True),),
         )
     sentence = (
         f"{case.label} is changing: {done} of {case.desired} pods are done"
@@ -96,6 +98,6 @@ def _next_start(case: Case) -> Finding | None:
     pods = case.unhealthy_pods
     assessment = Assessment().supports(0.8, f"{case.server_fixed} since the last crash", pods[0].status_path)
     sentence = f"{names(pods)} crashed for want of a server, and {case.server_fixed} since: the next start will tell whether that has helped"
-    advice = Advice("Wait: the kubelet starts a container again within five minutes. Then diagnose it again")
+    advice = Fix("Wait: the kubelet starts a container again within five minutes. Then diagnose it again")
     title = "It waits for its next start"
     return assessment.finding(ID, title, sentence, objects=[case.label], severity="progress", advice=advice)

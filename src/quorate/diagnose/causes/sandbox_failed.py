@@ -5,11 +5,13 @@ import re
 from quorate.diagnose.case import Case, names, plural
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import NETWORK_PLUGINS, pod_down_on, pod_on
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_plugin
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_finished
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix
 
 ID = "sandbox-failed"
 TITLE = "The node cannot create the pod's network or sandbox"
@@ -85,12 +87,12 @@ def detect(case: Case) -> Finding | None:
         advice = (
             missing.advice
             if missing is not None
-            else Advice(
+            else Fix(
                 summary,
                 (meaning.commands if meaning is not None and summary == meaning.advice else ())
                 or (
-                    f"kubectl get pods -n kube-system -o wide --field-selector spec.nodeName={pod.node}",
-                    f"kubectl describe node {pod.node}",
+                    get("pods", n="kube-system", o="wide", field_selector=f"spec.nodeName={pod.node}"),
+                    describe("node", pod.node),
                 ),
                 "an address whose pod still runs must stay reserved, or two pods get it" if unused else "",
             )

@@ -1,9 +1,11 @@
 """The node stops healthy containers and re-creates the sandboxes of their pods, again and again."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.clock import HOUR
+from quorate.model.command import describe
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 from quorate.model.unseen import UNSEEN_EXIT_CODE
 
 ID = "sandbox-recreated"
@@ -32,10 +34,10 @@ def detect(case: Case) -> Finding | None:
         f"{names(pods)} {verb(pods, 'does')} not crash: {node or 'the node'} stops the containers and re-creates the pods, as when the kubelet and "
         "the container runtime use different cgroup drivers"
     )
-    advice = Advice(
+    advice = Fix(
         "Let both use the same cgroup driver: with cgroupDriver: systemd of the kubelet, SystemdCgroup = true in /etc/containerd/config.toml of the node. Then "
         "restart containerd and the kubelet",
-        (f"kubectl describe node {node}",) if node else (),
+        (describe("node", node),) if node else (),
         "all pods of the node restart once; delete no data of etcd",
     )
     objects = [*([f"Node/{node}"] if node else []), *(p.label for p in pods)]

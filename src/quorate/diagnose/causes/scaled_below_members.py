@@ -4,7 +4,9 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.command import get
+from quorate.model.fix import Fix, scale
 from quorate.model.logs.messages import messages_of
 from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unseen import AT_LEAST
@@ -77,20 +79,18 @@ def detect(case: Case) -> Finding | None:
     )
     if gone:
         # Empty members can be a majority: they would agree on having no data.
-        advice = Advice(
+        advice = Fix(
             f"Do not scale it back: the claims of the missing members are gone ({', '.join(gone[:3])}), so they would start empty, and "
             "could found a group without the data. Save the data of the members that are left first. Then restore the group from "
             "these, or from a backup, as its software describes",
-            (f"kubectl get pvc -n {case.namespace}",),
+            (get("pvc", n=case.namespace),),
             "delete no claim of a member",
         )
     else:
         data = "" if not claims else ", which still have their data" if were_read else ", if their claims still exist"
-        advice = Advice(
+        advice = Fix(
             f"Scale it back to {members}, so that the missing members return{data}. {smaller}",
-            (f"kubectl scale {case.resource} -n {case.namespace} --replicas={members}",)
-            if were_read or not claims
-            else (f"kubectl get pvc -n {case.namespace}",),
+            (scale(case.ref, members),) if were_read or not claims else (get("pvc", n=case.namespace),),
             "delete no claim of a member",
         )
     return assessment.finding(

@@ -3,11 +3,13 @@
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.components import component_down, matches
 from quorate.diagnose.controllers import SCHEDULER, leader_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.scheduling import scheduling_failure
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import condition
+from quorate.model.command import get, grep, logs
+from quorate.model.fix import Fix
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
 from quorate.model.unseen import is_from_text
@@ -82,14 +84,14 @@ def detect(case: Case) -> Finding | None:
     )
     if is_from_text(pod.pod):
         sentence = f"{names(pods)} {verb(pods, 'is')} not scheduled: the scheduler does not work, or schedulerName names one that does not run"
-    advice = Advice(
+    advice = Fix(
         f"Check that the scheduler {scheduler} runs" + (f", or use {DEFAULT}" if scheduler != DEFAULT else ""),
         (
-            "kubectl get lease -n kube-system kube-scheduler -o yaml",
-            "kubectl get pods -n kube-system -l component=kube-scheduler -o wide",
+            get("lease", "kube-scheduler", n="kube-system", o="yaml"),
+            get("pods", n="kube-system", l="component=kube-scheduler", o="wide"),
         )
         if scheduler == DEFAULT
-        else (f"kubectl get pods -A -o wide | grep {scheduler}",),
+        else (get("pods", A=True, o="wide") | grep(scheduler),),
     )
     by = component_down(case.evidence, SCHEDULER if scheduler == DEFAULT else scheduler)
     objects = [p.label for p in pods]
@@ -97,10 +99,7 @@ def detect(case: Case) -> Finding | None:
         name, line = error
         assessment.supports(0.4, f"{name} says: {line[:300]}", f"log of Pod/{name}")
         sentence, objects = f"{sentence}: {name} runs, but says: {line[:300]}", [f"Pod/{name}", *objects]
-        advice = Advice(
-            f"Correct what {name} complains about",
-            (f"kubectl logs {name} -n kube-system --tail=50", *advice.commands[:1]),
-        )
+        advice = Fix(f"Correct what {name} complains about", (logs(name, "kube-system"), *advice.steps[:1]))
     return assessment.finding(ID, TITLE, sentence, objects=objects, advice=advice, suspect=by)
 
 

@@ -1,8 +1,10 @@
 """The pod has scheduling gates: a controller has to remove them before the pod is scheduled."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "scheduling-gated"
 TITLE = "Scheduling gates hold the pod back"
@@ -28,9 +30,9 @@ def detect(case: Case) -> Finding | None:
     sentence = (
         f"{names(pods)} {verb(pods, 'is')} ignored by the scheduler: it still has the gate(s) {', '.join(gates)}{age}"
     )
-    advice = Advice(
+    advice = Fix(
         f"The controller that sets {', '.join(gates)} has to remove it: check that it runs. If it no longer exists, remove the "
         "gate from the template",
-        (f"kubectl get {case.resource} -n {case.namespace} -o jsonpath='{{.spec.template.spec.schedulingGates}}'",),
+        (get(case.resource, n=case.namespace, o="jsonpath={.spec.template.spec.schedulingGates}"),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], advice=advice)

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from quorate.diagnose.called_server import possible_servers, runs
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Finding, subject_of
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.revisions import newest
 from quorate.diagnose.logged_problems import MANY, STILL, LoggedProblem, assess_complaint, logged
 from quorate.diagnose.rollback import undo_command
@@ -23,7 +23,9 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.images import repository
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get, grep
 from quorate.model.events import instant
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container
 from quorate.model.logs.messages import log_of, messages_of
 
 ID = "server-changed"
@@ -100,7 +102,7 @@ class Change:
     since: Instant
     what: str
     where: str
-    undo: str
+    undo: Patch | None
     is_image: bool
 
 
@@ -165,7 +167,7 @@ def _change(server: Case, kind: str) -> Change | None:
         made, image = instant(pod.pod["metadata"].get("creationTimestamp")), pod.pod["spec"]["containers"][0]["image"]
         if made is not None and made > since + 10 * MINUTE and FLOATING.search(image):
             what = f"its new pod {pod.name} took what image {image} is now, as the image has no fixed tag"
-            return Change(made, what, pod.label, "", True)
+            return Change(made, what, pod.label, None, True)
     return None
 
 
@@ -205,9 +207,9 @@ def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_se
     command = change.undo or _earlier_image(server)
     follow = FOLLOW[kind].format(client=name, server=server.name)
     if may_go_back:
-        advice = Advice(f"{follow}. Until then, {back}", (command,), risk)
+        advice = Fix(f"{follow}. Until then, {back}", (command,), risk)
     else:
-        advice = Advice(
+        advice = Fix(
             f"{follow}. Go back to the image before only with a backup from before the change",
             risk=f"the newer version may have changed the data of {server.name} so that the older one cannot read it",
         )
@@ -220,11 +222,11 @@ def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_se
         objects=[*labels, *([name] if client is not None else [])],
         since=change.since,
         advice=advice,
-        caused_by=None if is_server else subject_of(server.obj),
+        caused_by=None if is_server else ObjectRef.of(server.obj),
     )
 
 
-def _earlier_image(server: Case) -> str:
+def _earlier_image(server: Case) -> Step:
     """Return the command that gives a server the image that its tag had before: the other one that its nodes still have."""
     container = pod_spec(server.obj)["containers"][0]
     name = repository(container["image"])
@@ -233,8 +235,8 @@ def _earlier_image(server: Case) -> str:
     stored = {str(n) for i in images for n in i.get("names") or () if str(n).startswith(f"{name}@")}
     old = [image for image in stored if not any(p.endswith(image.partition("@")[2]) for p in present)]
     if len(old) == 1:
-        return f"kubectl set image {server.resource} -n {server.namespace} {container['name']}={old[0]}"
-    return "kubectl get nodes -o jsonpath='{range .items[*].status.images[*]}{.names}{\"\\n\"}{end}' | grep " + name
+        return patch_container(server.obj, container["name"], image=old[0])
+    return get("nodes", o='jsonpath={range .items[*].status.images[*]}{.names}{"\\n"}{end}') | grep(name)
 
 
 def _began_then(client: Case | None, problem: LoggedProblem, since: Instant) -> bool:

@@ -5,11 +5,11 @@ from dataclasses import replace
 
 from quorate.diagnose.called_server import runs, server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import expansion
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.settings import Setting, pod_spec, settings_of
-from quorate.diagnose.finding import Assessment, Finding, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, advice_of, assess, log_command, logged, title_of
+from quorate.diagnose.steps import expansion
 from quorate.diagnose.stopped_consumers import stopped_consumer
 from quorate.diagnose.target import workloads
 from quorate.kube.claims import storage_class_name
@@ -17,6 +17,8 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import add, parse
+from quorate.model.command import kubectl, logs
+from quorate.model.fix import ObjectRef, Step, set_resources
 
 ID = "server-full"
 TITLE = "A server is full and takes no further data"
@@ -51,7 +53,7 @@ def detect(case: Case) -> Finding | None:
         server = server_of(case, problem.message)
         if server is None:
             return None
-        subject = subject_of(server)
+        subject = ObjectRef.of(server)
         sentence = f"{case.label} cannot write to {subject.label}, which is full: {problem.message.text}"
         return assess(case, problem).finding(
             ID, TITLE, sentence, objects=[case.label, subject.label], caused_by=subject
@@ -74,11 +76,7 @@ def detect(case: Case) -> Finding | None:
     if limit is not None:
         assessment.supports(0.4, f"{limit.place} of {limit.holder} sets {limit.key} to {limit.value}", limit.holder)
         objects, size = [case.label, limit.holder], f" ({limit.key} is {limit.value})"
-    looks = (
-        log_command(case, problem)
-        if problem is not None
-        else f"kubectl logs {case.resource} -n {case.namespace} --tail=50"
-    )
+    looks = log_command(case, problem) if problem is not None else logs(case.resource, case.namespace)
     advice = advice_of(
         problem or complaints[0][1],
         "Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire, messages that "
@@ -94,7 +92,7 @@ def detect(case: Case) -> Finding | None:
         f"{case.label} is full{size} and refuses writes: {text}",
         objects=objects,
         advice=advice,
-        suspect=subject_of(consumer) if consumer is not None else None,
+        suspect=ObjectRef.of(consumer) if consumer is not None else None,
     )
 
 
@@ -103,26 +101,25 @@ def _limit(case: Case) -> Setting | None:
     return next((s for s in map(_with_key, settings_of(case.evidence, case.obj)) if LIMIT.search(s.key)), None)
 
 
-def _enlarge(case: Case, text: str) -> list[str]:
+def _enlarge(case: Case, text: str) -> list[Step]:
     """Return the commands that double its volume, or its own limit and that of its container."""
     limit, container = _limit(case), (pod_spec(case.obj).get("containers") or [{}])[0]
     if DISK.search(text):
         names = dict.fromkeys(n for p in case.pods for n in claim_names(p.pod))
         claims = [c for n in names if (c := case.evidence.get("persistentvolumeclaims", case.namespace, n)) is not None]
         classes = [case.evidence.get("storageclasses.storage.k8s.io", "", storage_class_name(c)) for c in claims]
-        commands = [c for claim, of in zip(claims, classes, strict=True) for c in expansion(claim, of)]
-        return commands or [f"kubectl exec {case.resource} -n {case.namespace} -- df -h"]
+        commands: list[Step] = [c for claim, of in zip(claims, classes, strict=True) for c in expansion(claim, of)]
+        return commands or [kubectl("exec", case.resource, n=case.namespace).running("df", "-h")]
     commands, new, size = [], 0, SIZE.fullmatch(limit.value) if limit is not None else None
     if limit is not None and size is not None:
         value = next(s for s in settings_of(case.evidence, case.obj) if _with_key(s) == limit)
-        commands += correct_setting(case, value, limit.value, f"{2 * int(size[1])}{size[2]}").commands
+        commands += correct_setting(case, value, limit.value, f"{2 * int(size[1])}{size[2]}").steps
         new = 2 * int(size[1]) << 10 * " kmgt".index(size[2][:1].lower() or " ")
     memory = ((container.get("resources") or {}).get("limits") or {}).get("memory")
     # A server needs more than its data does.
     if memory and (not new or parse(memory) < 1.5 * new):
-        at = f"{case.resource} -n {case.namespace} -c {container['name']}"
-        commands.insert(0, f"kubectl set resources {at} --limits=memory={add(memory, memory)}")
-    return commands or [f"kubectl top pod -n {case.namespace} --containers"]
+        commands.insert(0, set_resources(case.obj, container["name"], limits={"memory": add(memory, memory)}))
+    return commands or [kubectl("top", "pod", n=case.namespace, containers=True)]
 
 
 def _with_key(setting: Setting) -> Setting:

@@ -6,9 +6,10 @@ from quorate.diagnose.connections.complaints import complaint_about
 from quorate.diagnose.connections.hints import hint_about
 from quorate.diagnose.connections.host_network import pod_serving, servers_called, uses_host_network
 from quorate.diagnose.connections.listening import ready_behind, servers_of
-from quorate.diagnose.finding import Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import assess, logged_problems
 from quorate.kube.pod import is_ready
+from quorate.model.fix import ObjectRef
 
 ID = "server-unavailable"
 TITLE = "A server that it calls is not available"
@@ -59,7 +60,7 @@ def _assess(case: Case, call: Call) -> Finding | None:
     if is_down and is_awaited_:
         assessment.supports(0.6, "an init container waits for it", case.label)
     server, service = (
-        Subject(o["kind"], call.namespace, o["metadata"]["name"])
+        ObjectRef(o["kind"], call.namespace, o["metadata"]["name"])
         for o in (*servers[:1], call.service, call.service)[:2]
     )
     # The Service comes first: a wrong port there explains why ready pods are not reached. Else they may fail themselves.
@@ -77,7 +78,7 @@ def _by_its_service(case: Case, call: Call) -> Finding | None:
     """Suspect the Service, where the log does not say in known words why the pods fail: it holds only if that leads nowhere."""
     if logged_problems(case):
         return None
-    service = Subject("Service", call.namespace, call.name)
+    service = ObjectRef("Service", call.namespace, call.name)
     assessment = Assessment().supports(0.6, f"{call.where} says {call.text}", call.address.setting.holder)
     sentence = f"{case.label} does not reach {call.text}"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, service.label], caused_by=service)
@@ -97,7 +98,7 @@ def _on_node(case: Case) -> Finding | None:
         name = server["metadata"]["name"]
         assessment = assess(case, problem) if problem is not None else Assessment()
         assessment.supports(0.7, f"{name}, which listens on port {port} of the node, is not ready", f"Pod/{name}")
-        subject = Subject("Pod", server["metadata"].get("namespace", ""), name)
+        subject = ObjectRef("Pod", server["metadata"].get("namespace", ""), name)
         sentence = f"{pod.name} does not reach {name} on port {port}"
         return assessment.finding(ID, TITLE, sentence, objects=[pod.label, subject.label], caused_by=subject)
     return None

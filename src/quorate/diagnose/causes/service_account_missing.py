@@ -2,9 +2,10 @@
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods, retried_soon
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
+from quorate.model.fix import Create, Fix
 
 ID = "service-account-missing"
 TITLE = "The service account does not exist"
@@ -40,10 +41,14 @@ def detect(case: Case) -> Finding | None:
         name, (s["metadata"]["name"] for s in case.evidence.list("serviceaccounts", case.namespace)), 1
     )
     sentence = f"{failure.subject if failure else 'its pods'} cannot be created: service account {name} does not exist"
-    advice = Advice(
+    advice = Fix(
         f"Create the service account {name}"
         + (f", or name {suggestions[0]}" if suggestions else ", or name one that exists"),
-        (f"kubectl create serviceaccount {name} -n {case.namespace}",),
+        (
+            Create.of(
+                {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": case.namespace}}
+            ),
+        ),
     )
     return assessment.finding(
         ID, TITLE, sentence, objects=[*missing_pods(case), f"ServiceAccount/{name}"], advice=advice

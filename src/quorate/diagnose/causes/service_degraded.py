@@ -1,9 +1,11 @@
 """Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.troubled import DEGRADED, signs_about, troubled_callers, troubled_server
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.model.command import kubectl, logs
+from quorate.model.fix import Fix
 
 ID = "service-degraded"
 TITLE = "It is slow, fails or loses packets"
@@ -25,10 +27,12 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(
             0.5, f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has"
         )
-    logs = f"kubectl logs {case.resource} -n {case.namespace} --all-containers --since=1h --tail=100"
-    advice = Advice(
+    recent = logs(case.resource, case.namespace, all_containers=True, since="1h", tail=100)
+    advice = Fix(
         "Compare its log with the time at which it began",
-        (logs, f"kubectl rollout history {case.resource} -n {case.namespace}") if case.kind in ROLLED_OUT else (logs,),
+        (recent, kubectl("rollout", "history", case.resource, n=case.namespace))
+        if case.kind in ROLLED_OUT
+        else (recent,),
     )
     return assessment.finding(
         ID, TITLE, f"{case.label}: {signs[0].text}", objects=[case.label], advice=advice, suspect=server

@@ -5,8 +5,10 @@ from quorate.diagnose.connections.calls import callers_of
 from quorate.diagnose.connections.complaints import logs_were_read
 from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.external_owners import HELM_RELEASE, owner_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.diagnose.logged_problems import logged, misses_no_name
+from quorate.model.command import get
+from quorate.model.fix import Fix, ObjectRef, Patch
 
 ID = "service-not-headless"
 TITLE = "The governing Service is not headless"
@@ -44,7 +46,7 @@ def detect(case: Case) -> Finding | None:
         f"Service {name} is not headless (clusterIP {ip}): {case.name}-0.{name}.{case.namespace}.svc has no "
         "address of its own"
     )
-    addresses = " ".join(f"-e '/^  - {a}$/d'" for a in service["spec"].get("clusterIPs") or (ip,))
+
     kind = service["spec"].get("type") or "ClusterIP"
     if kind != "ClusterIP" or callers_of(case.evidence, service):
         # The API refuses a headless one of another type: after the deletion it could not be created again.
@@ -53,20 +55,17 @@ def detect(case: Case) -> Finding | None:
             if kind != "ClusterIP"
             else "Clients use it"
         )
-        advice = Advice(
+        advice = Fix(
             f"{reason}: create another Service with clusterIP: None, and "
             f"create {case.label} again with its name as serviceName, without deleting the pods",
-            (f"kubectl get service {name} -n {case.namespace} -o yaml",),
+            (get("service", str(name), n=case.namespace, o="yaml"),),
             f"do not delete Service {name}: its address may not come back",
         )
     else:
-        advice = Advice(
+        advice = Fix(
             f"Make it headless: clusterIP is immutable, so Service {name} is deleted and created again with clusterIP: None; "
             "clients that load-balance need a second Service",
-            (
-                f"kubectl get service {name} -n {case.namespace} -o yaml | sed -e 's/  clusterIP: .*/  clusterIP: None/' -e '/  clusterIPs:/d' "
-                f"{addresses} | kubectl replace --force -f -",
-            ),
+            (Patch(ObjectRef.of(service), {"spec": {"clusterIP": "None", "clusterIPs": None}}, recreate="cascade"),),
             "the Service is gone for a moment: clients of its address lose their connection",
         )
     # Charts do so on purpose for members without data, such as proxies and caches, which nobody calls by name. Members that

@@ -1,12 +1,12 @@
 """A Service forwards UDP to a port on which the pods speak TCP, or the other way round."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.connections.listening import ContainerPort, specs_behind
 from quorate.diagnose.connections.ports import ServicePort, add_complaints, forwarding, set_port
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Patch
 from quorate.model.unseen import is_from_text
 
 ID = "service-protocol-wrong"
@@ -78,9 +78,7 @@ def _half(case: Case, ports: list[ServicePort], declared: list[ContainerPort]) -
         sentence = (
             f"Service {case.name} forwards port {port.number} only over {port.protocol}, and its callers use {protocol}"
         )
-        advice = Advice(
-            f"Add the same port for {protocol}", (patch_command(f"service/{case.name}", case.namespace, patch),)
-        )
+        advice = Fix(f"Add the same port for {protocol}", (Patch(case.ref, patch, "json"),))
         return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
     return None
 

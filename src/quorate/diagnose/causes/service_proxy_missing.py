@@ -4,9 +4,11 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.components import pod_on
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import is_headless, ready_behind
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, logged, state_of_pods
 from quorate.diagnose.missing_daemons import missing_plugin
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "service-proxy-missing"
 TITLE = "kube-proxy does not run on the node"
@@ -36,9 +38,9 @@ def detect(case: Case) -> Finding | None:
         return None
     assessment = assess(case, problem).supports(0.5, missing.text, missing.where)
     sentence = f"{state_of_pods(problem)}: Service {service['metadata']['name']} has ready pods, and is not reached: {missing.text}"
-    advice = Advice(
+    advice = Fix(
         f"Let {missing.label} run on {node} again",
-        ("kubectl get daemonsets,pods -n kube-system -o wide",),
+        (get("daemonsets,pods", n="kube-system", o="wide"),),
         "not if the network plugin does its work, as Calico with eBPF: then it was switched off on purpose",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[missing.label, *problem.labels], advice=advice)

@@ -1,16 +1,15 @@
 """A quota has no room for a Service that workloads call: the API server refused it when it was applied, which leaves no event."""
 
-import json
-
 from quorate.diagnose.case import Case, verb
 from quorate.diagnose.connections.calls import calls_of
 from quorate.diagnose.connections.listening import declared_ports
 from quorate.diagnose.connections.missing import LIMITS, full_quota, is_unserved, unserved_workload
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.target import workloads
 from quorate.kube.quantity import parse
+from quorate.model.fix import Fix, Patch
 
 ID = "service-quota-full"
 TITLE = "A quota refused a Service that others call"
@@ -86,17 +85,16 @@ def _limit(case: Case) -> tuple[str, int, int]:
     return limit, int(parse(str(hard[limit]))), int(parse(str((case.status.get("used") or {}).get(limit) or 0)))
 
 
-def _advice(case: Case, names: list[str]) -> Advice:
+def _advice(case: Case, names: list[str]) -> Fix:
     limit, _, used = _limit(case)
     more = used + len(names)
-    patch = json.dumps({"spec": {"hard": {limit: str(more)}}})
-    return Advice(
+    return Fix(
         f"Raise the quota to {more} {limit}, then apply Service {names[0]} again"
         + (
             ". If it is only called from within the cluster, give it the type ClusterIP instead"
             if limit in TYPES
             else ""
         ),
-        (f"kubectl patch resourcequota {case.name} -n {case.namespace} --type=merge -p '{patch}'",),
+        (Patch(case.ref, {"spec": {"hard": {limit: str(more)}}}),),
         "the quota may be there on purpose: ask its owner",
     )

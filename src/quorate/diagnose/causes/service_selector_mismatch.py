@@ -1,12 +1,10 @@
 """A Service selects none of the pods that it is for: its selector does not match their labels, or matches those of other pods."""
 
-import json
 from collections.abc import Mapping
 from typing import Any
 
 from quorate.diagnose.called_server import label_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.concerned import backend_names, selected_workloads
 from quorate.diagnose.connections.calls import callers_of, calls_of, is_awaited
 from quorate.diagnose.connections.complaints import complaining_callers, complaint_about
@@ -14,7 +12,7 @@ from quorate.diagnose.connections.listening import declared_ports, pods_behind, 
 from quorate.diagnose.connections.missing import is_unserved
 from quorate.diagnose.connections.ports import ports_of
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject, subject_of
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.target import workloads
@@ -23,6 +21,8 @@ from quorate.kube.owners import WORKLOADS
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
+from quorate.model.command import describe, get, logs
+from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.unseen import NO_ENDPOINTS, is_from_text
 
 Obj = dict[str, Any]
@@ -81,13 +81,12 @@ def detect(case: Case) -> Finding | None:
         f"have {key}={labels.get(key, '(nothing)')}"
     )
     right = dict(sorted(((workload["spec"].get("selector") or {}).get("matchLabels") or labels).items()))
-    patch = json.dumps([{"op": "replace", "path": "/spec/selector", "value": right}], separators=(",", ":"))
-    advice = Advice(
+    advice = Fix(
         "Set the selector of the Service to the labels of the pods",
-        (f"kubectl patch service {name} -n {case.namespace} --type=json -p '{patch}'",),
+        (Patch(case.ref_to("Service", name), [{"op": "replace", "path": "/spec/selector", "value": right}], "json"),),
         "clients of the Service then reach these pods",
     )
-    subject = None if case.kind == "Service" else Subject("Service", case.namespace, name)
+    subject = None if case.kind == "Service" else ObjectRef("Service", case.namespace, name)
     return assessment.finding(ID, TITLE, sentence, objects=[f"Service/{name}", label], advice=advice, caused_by=subject)
 
 
@@ -117,14 +116,14 @@ def _without_selector(case: Case) -> Finding | None:
     assessment.supports(0.6, complaints[0][1].text, complaints[0][1].where, complaints[0][1].message.since)
     sentence = f"Service {case.name} leads nowhere: it has no selector, and no endpoints"
     if workload is None:
-        advice = Advice(
+        advice = Fix(
             "Write an EndpointSlice with the addresses of its server, or give it a selector",
-            (f"kubectl describe service {case.name} -n {case.namespace}",),
+            (describe("service", case.name, n=case.namespace),),
         )
     else:
         labels = (workload["spec"].get("selector") or {}).get("matchLabels") or labels_of_pods(workload)
-        command = patch_command(f"service/{case.name}", case.namespace, {"spec": {"selector": labels}})
-        advice = Advice(
+        command = Patch(case.ref, {"spec": {"selector": labels}})
+        advice = Fix(
             f"Let it select the pods of {workload['kind']}/{case.name}, unless an operator writes its endpoints",
             (command,),
         )
@@ -173,19 +172,19 @@ def _nothing_behind(case: Case) -> Finding | None:
     if (group := _without_role(case)) is not None:
         workload, role = group
         sentence = f"no pod is behind Service {case.name}: it selects {role}, and no member of {label_of(workload)} has that role"
-        advice = Advice(
+        advice = Fix(
             "Its members, or their operator, set this label when one of them has the role: read in their logs why none has",
-            (f"kubectl logs {label_of(workload).lower()} -n {case.namespace} --all-containers --tail=50",),
+            (logs(label_of(workload).lower(), case.namespace, all_containers=True),),
             "set neither the label nor another selector by hand: clients would write to a member that does not lead",
         )
         title = "No member has the role that a Service selects"
         return assessment.finding(
-            ID, title, sentence, objects=[label_of(workload), case.label], advice=advice, suspect=subject_of(workload)
+            ID, title, sentence, objects=[label_of(workload), case.label], advice=advice, suspect=ObjectRef.of(workload)
         )
     if ingress is not None:
         assessment.supports(0.3, f"Ingress {ingress} sends requests to it", f"Ingress/{ingress}")
         sentence += f". Ingress {ingress} sends requests to it"
-    advice = Advice(summary, (f"kubectl get deployments,statefulsets,pods -n {case.namespace} --show-labels",))
+    advice = Fix(summary, (get("deployments,statefulsets,pods", n=case.namespace, show_labels=True),))
     objects = [case.label]
     if (full := full_count(evidence, case.namespace, "deployments.apps", "count/statefulsets.apps")) is not None:
         sentence += f", and {full.text}"

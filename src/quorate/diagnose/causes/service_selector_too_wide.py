@@ -1,18 +1,19 @@
 """A Service selects the pods of another application, too, so some of its requests go to the wrong one."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.connections.listening import declared_ports, is_headless, servers_of
 from quorate.diagnose.connections.ports import add_complaints, ports_of
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.server_software import has_data
 from quorate.diagnose.workload import pods_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template
 from quorate.software.configuration import image_name
 
 ID = "service-selector-too-wide"
@@ -51,26 +52,23 @@ def detect(case: Case) -> Finding | None:
     )
     add_complaints(assessment, case, 0.4)
     right = dict(sorted(((own["spec"].get("selector") or {}).get("matchLabels") or {}).items()))
-    resource, commands = f"{own['kind'].lower()}/{name}", []
+    commands: list[Step] = []
     if not right or of_labels(right).matches(labels_of_pods(strangers[0])):
         # No label tells the two apart: the pods get one before the Service selects it.
         right[COMPONENT] = name
-        template = {"metadata": {"labels": {COMPONENT: name}}}
-        commands = [
-            patch_command(resource, case.namespace, {"spec": {"template": template}}),
-            f"kubectl rollout status {resource} -n {case.namespace}",
-        ]
+        ref = ObjectRef.of(own)
+        commands = [patch_template(ref, {"metadata": {"labels": {COMPONENT: name}}}), Wait(ref, "rolled-out")]
     selector = [{"op": "replace", "path": "/spec/selector", "value": right}]
-    advice = Advice(
+    advice = Fix(
         f"Let the Service select a label that only the pods of {name} have",
-        (*commands, patch_command(f"service/{case.name}", case.namespace, selector)),
+        (*commands, Patch(case.ref, selector, "json")),
     )
     if commands and (own["kind"] == "StatefulSet" or any(map(has_data, pod_spec(own).get("containers") or ()))):
         # A new label would restart the database.
         resource = f"{strangers[0]['kind'].lower()}/{other}"
-        advice = Advice(
+        advice = Fix(
             f"Give the pods of {other} other labels than {selected}. If its selector has them, it has to be created again",
-            (f"kubectl get {resource} -n {case.namespace} -o yaml",),
+            (get(resource, n=case.namespace, o="yaml"),),
         )
     sentence = f"Service {case.name} sends a part of its requests to {other}: it selects {selected}, which both have"
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)

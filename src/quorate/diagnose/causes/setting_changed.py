@@ -2,11 +2,10 @@
 
 import json
 import re
-import shlex
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.revisions import newest
 from quorate.diagnose.log_advice import ADVICE
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
@@ -18,6 +17,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
+from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import PEER_KINDS
 
 ID = "setting-changed"
@@ -116,11 +116,10 @@ def _others_with(case: Case, name: str, value: str) -> list[str]:
     ]
 
 
-def _advice(case: Case, problem: LoggedProblem, change: TemplateChange, old: str) -> Advice:
+def _advice(case: Case, problem: LoggedProblem, change: TemplateChange, old: str) -> Fix:
     name, risk = change.what.split()[1], "its pods are replaced"
     if old and not _reference(change.old) and "@" not in old:
-        variable = shlex.quote(f"{name}={old}")
-        command = f"kubectl set env {case.resource} -n {case.namespace} -c {problem.container} {variable}"
-        return Advice(f"Set {name} back to {old}", (command,), risk)
+        command = set_env(case.obj, problem.container, {name: old})
+        return Fix(f"Set {name} back to {old}", (command,), risk)
     summary = f"Take {name} from {old} again" if old else f"Give {name} the value that it had"
-    return Advice(summary, (undo_command(case, case.revisions[-2]),), risk)
+    return Fix(summary, (undo_command(case, case.revisions[-2]),), risk)

@@ -1,12 +1,11 @@
 """An application lacks a setting that it needs, or does not understand one: a variable, a flag, a line of its configuration."""
 
 import re
-import shlex
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import patch_config_map
 from quorate.diagnose.connections.settings import Setting, setting_in, settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.hidden_files import given_file
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
@@ -27,6 +26,7 @@ from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import is_respelt, nearest
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Step, patch_container, set_env
 from quorate.model.logs.lines import SECRET
 from quorate.model.logs.messages import log_of
 
@@ -82,8 +82,8 @@ def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Finding | 
         return assessment.finding(ID, TITLE, sentence, objects=[holder, *objects], advice=advice)
     if problem.message.phrase.advice:
         exact = advice_of(problem, "")
-        more = exact.commands or (log_command(case, problem),)
-        advice = advice_with_rollback(case, exact.summary, *more, risk=exact.risk)
+        more = exact.steps or (log_command(case, problem),)
+        advice = advice_with_rollback(case, exact.title, *more, risk=exact.risk)
         return assessment.finding(
             ID, title_of(problem, TITLE), sentence_of(problem, ""), objects=objects, advice=advice
         )
@@ -110,14 +110,13 @@ def _removed(case: Case, problem: LoggedProblem) -> TemplateChange | None:
     return next((c for c in gone if re.search(rf"(?<!\w){re.escape(c.what.partition(' ')[2])}(?!\w)", log)), None)
 
 
-def _put_back(case: Case, problem: LoggedProblem, name: str, removed: TemplateChange) -> Advice:
+def _put_back(case: Case, problem: LoggedProblem, name: str, removed: TemplateChange) -> Fix:
     summary = f"Give container {problem.container} the variable {name} again"
     if removed.is_secret or "@" in removed.old or case.kind not in WORKLOADS or len(case.revisions) < 2:
         undo = (undo_command(case, case.revisions[-2]),) if len(case.revisions) > 1 else ()
-        return Advice(f"{summary}, or go back to the revision before", undo, "its pods are replaced")
-    variable = shlex.quote(f"{name}={removed.old}")
-    command = f"kubectl set env {case.resource} -n {case.namespace} -c {problem.container} {variable}"
-    return Advice(summary, (command,), "its pods are replaced")
+        return Fix(f"{summary}, or go back to the revision before", undo, "its pods are replaced")
+    command = set_env(case.obj, problem.container, {name: removed.old})
+    return Fix(summary, (command,), "its pods are replaced")
 
 
 def _renamed(case: Case, problem: LoggedProblem, variable: str) -> tuple[str, str, str] | None:
@@ -139,16 +138,16 @@ def _renamed(case: Case, problem: LoggedProblem, variable: str) -> tuple[str, st
     return None
 
 
-def _name_again(case: Case, holder: str, present: str, wanted: str) -> Advice:
+def _name_again(case: Case, holder: str, present: str, wanted: str) -> Fix:
     kind, _, name = holder.partition("/")
     value = str(_data(case.evidence.get("configmaps", case.namespace, name) or {}).get(present, ""))
     summary = (
         f"Give {holder} the key {wanted}{f' with the value of {present}' if present else ''}: the next start reads it"
     )
     if kind != "ConfigMap" or not value or "@" in value or any(w in wanted.lower() for w in SECRET):
-        return Advice(summary)
+        return Fix(summary)
     risk = f"{present} may stay: others may have begun to use it"
-    return Advice(summary, (patch_config_map(case.namespace, name, wanted, value),), risk)
+    return Fix(summary, (patch_config_map(case.namespace, name, wanted, value),), risk)
 
 
 def _invalid(
@@ -163,14 +162,13 @@ def _invalid(
         what = f"{place.place} of {place.holder}{given} is not valid"
         if given:
             assessment.supports(0.4, f"{place.place} is {place.value}", place.holder)
-    commands: list[str] = []
+    commands: list[Step] = []
     change = next((c for c in latest_changes(case) if place is not None and c.what == f"variable {place.key}"), None)
     summary = f"Correct {'the setting that the log names' if place is None else f'{place.place} of {place.holder}'}"
     if change is not None and change.old and not change.is_secret and place is not None and place.container:
         # The value that ran before is known to be valid.
         summary = f"Set {place.key} back to {change.old}"
-        variable = shlex.quote(f"{place.key}={change.old}")
-        commands.append(f"kubectl set env {case.resource} -n {case.namespace} -c {place.container} {variable}")
+        commands.append(set_env(case.obj, place.container, {place.key: change.old}))
     elif place is not None and place.holder.startswith("ConfigMap/"):
         summary += ", and restart its pods"
     objects = [*([place.holder] if place is not None else []), *problem.labels, case.label]
@@ -178,9 +176,9 @@ def _invalid(
         what += f" in {file[0]}, which comes from {file[1]}"
         summary, objects = f"{summary} in {file[1]}, and restart its pods", [file[1], *objects]
     exact = advice_of(problem, summary)
-    if exact.summary != summary and not commands:
-        summary = f"{exact.summary}{f'. It is {place.place} of {place.holder}' if place is not None else ''}"
-        commands += exact.commands or (log_command(case, problem),)
+    if exact.title != summary and not commands:
+        summary = f"{exact.title}{f'. It is {place.place} of {place.holder}' if place is not None else ''}"
+        commands += exact.steps or (log_command(case, problem),)
     advice = advice_with_rollback(case, summary, *commands, risk=exact.risk)
     sentence = sentence_of(problem, f"{state_of_pods(problem)}: {what}: {text}")
     if program := _program_with_usage(case, problem):
@@ -195,25 +193,25 @@ def _program_with_usage(case: Case, problem: LoggedProblem) -> str:
     return next((m[1] for line in below if (m := USAGE.match(line.strip()))), "")
 
 
-def _give(case: Case, problem: LoggedProblem, variable: str, similar: str) -> Advice:
+def _give(case: Case, problem: LoggedProblem, variable: str, similar: str) -> Fix:
     """Advise to set a variable, from the ConfigMap, Secret, similar variable or other workload that has it if there is one."""
     if case.kind not in WORKLOADS or not re.fullmatch(r"[A-Z_][A-Z0-9_]*", variable):
-        return Advice(f"Give container {problem.container} the setting {variable}")
-    set_env = f"kubectl set env {case.resource} -n {case.namespace} -c {problem.container}"
+        return Fix(f"Give container {problem.container} the setting {variable}")
     for resource in ("configmaps", "secrets"):
         for source in case.evidence.list(resource, case.namespace):
             if variable in _data(source):
-                name, kind = source["metadata"]["name"], resource.removesuffix("s")
-                return Advice(
+                name, field = source["metadata"]["name"], "secretKeyRef" if resource == "secrets" else "configMapKeyRef"
+                entry = {"name": variable, "value": None, "valueFrom": {field: {"name": name, "key": variable}}}
+                return Fix(
                     f"{source['kind']} {name} has {variable}: give it to container {problem.container}",
-                    (f"{set_env} --from={kind}/{name} --keys={variable}",),
+                    (patch_container(case.obj, problem.container, env=[entry]),),
                 )
     summary = f"Give container {problem.container} the variable {variable}"
     value, holder = _value_elsewhere(case, problem, variable, similar)
     if not value:
-        return Advice(f"{summary}; if it is a password or key, from a Secret")
-    command = f"{set_env} {shlex.quote(f'{variable}={value}')}"
-    return Advice(f"{summary}: {holder} has this value", (command,), "its pods are replaced")
+        return Fix(f"{summary}; if it is a password or key, from a Secret")
+    command = set_env(case.obj, problem.container, {variable: value})
+    return Fix(f"{summary}: {holder} has this value", (command,), "its pods are replaced")
 
 
 def _value_elsewhere(case: Case, problem: LoggedProblem, variable: str, similar: str) -> tuple[str, str]:

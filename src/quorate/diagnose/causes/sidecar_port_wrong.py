@@ -2,19 +2,19 @@
 
 import json
 import re
-import shlex
 from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import ASIDE
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.helper_containers import is_proxy, only_watches
 from quorate.diagnose.probing import LISTENS, OF_SERVER
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, patch_template
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say
 from quorate.model.pod_state import PodState
@@ -92,20 +92,19 @@ def _ports(case: Case, pod: PodState, container: Obj) -> list[int]:
     return logged or [int(p["containerPort"]) for p in declared]
 
 
-def _correct(case: Case, pod: PodState, sidecar: Obj, port: int, right: int) -> tuple[str, Advice]:
+def _correct(case: Case, pod: PodState, sidecar: Obj, port: int, right: int) -> tuple[str, Fix]:
     """Return where the sidecar has the port from, and how to correct it. Injected ones have it from an annotation."""
     annotations = pod.pod["metadata"].get("annotations") or {}
     key = next((k for k, v in annotations.items() if str(v) == str(port) and "port" in k.lower()), "")
     if key:
         summary = f"Set the annotation {key} of the template to {right or 'the port of the application'}"
         if case.kind not in REVISION_RESOURCES or not right:
-            return f", as annotation {key} says", Advice(summary)
-        patch = json.dumps({"spec": {"template": {"metadata": {"annotations": {key: str(right)}}}}})
-        command = f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(patch)}"
-        return f", as annotation {key} says", Advice(summary, (command,), "its pods are replaced")
+            return f", as annotation {key} says", Fix(summary)
+        command = patch_template(case.ref, {"metadata": {"annotations": {key: str(right)}}})
+        return f", as annotation {key} says", Fix(summary, (command,), "its pods are replaced")
     number = re.compile(rf"(?<![\d.]){port}(?!\d)")
     setting = next((s for s in settings_of(case.evidence, case.obj) if number.search(s.value)), None)
     if setting is not None:
         place = f", as {setting.place} of {setting.holder} says"
         return place, correct_setting(case, setting, str(port), str(right or ""))
-    return "", Advice(f"Give {sidecar['name']} the port on which the application listens")
+    return "", Fix(f"Give {sidecar['name']} the port on which the application listens")

@@ -1,10 +1,12 @@
 """The kubelet changes the owner of every file on a large volume (fsGroup) before it starts the pod."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.mounts import TIMED_OUT, pods_waiting_for_volumes
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
+from quorate.model.command import describe, logs
+from quorate.model.fix import Fix
 
 ID = "slow-ownership"
 TITLE = "The owner of every file on a volume is being changed"
@@ -56,9 +58,9 @@ def _by_selinux(case: Case) -> Finding | None:
         sentence = (
             f"{pod.name} waits until CRI-O has given every file on {', '.join(claim_names(pod.pod))} its SELinux label"
         )
-        advice = Advice(
+        advice = Fix(
             "Wait until it is done. For the next time let the volume be mounted with its label (seLinuxChangePolicy: MountOption, if its driver can)",
-            (f"kubectl describe pod {pod.name} -n {case.namespace}",),
+            (describe("pod", pod.name, n=case.namespace),),
             "do not delete the pod meanwhile: the change would begin again",
         )
         return assessment.finding(
@@ -88,9 +90,9 @@ def _by_init_container(case: Case) -> Finding | None:
             pod.running_since,
         )
         sentence = f"{pod.name} waits until init container {pod.container} has gone through every file on {', '.join(claim_names(pod.pod)) or 'its volume'} ({command[0]})"
-        advice = Advice(
+        advice = Fix(
             "Wait until it is done. Then leave that to fsGroup with fsGroupChangePolicy: OnRootMismatch, which only looks at the root of the volume",
-            (f"kubectl logs {pod.name} -n {case.namespace} -c {pod.container} --tail=50",),
+            (logs(pod.name, case.namespace, pod.container),),
             "do not delete the pod meanwhile: the change would begin again",
         )
         return assessment.finding(ID, TITLE, sentence, objects=[pod.label], advice=advice)
@@ -127,10 +129,10 @@ def _untold(case: Case) -> Finding | None:
     return None
 
 
-def _advice(case: Case, pod: str) -> Advice:
-    return Advice(
+def _advice(case: Case, pod: str) -> Fix:
+    return Fix(
         "Wait until it is done. Then set fsGroupChangePolicy: OnRootMismatch, so that the next start only looks at the root of "
         "the volume",
-        (f"kubectl describe pod {pod} -n {case.namespace}",),
+        (describe("pod", pod, n=case.namespace),),
         "do not delete the pod meanwhile: the change would begin again",
     )

@@ -1,11 +1,8 @@
 """The application needs longer to start than its probes allow, so it is killed before it has started."""
 
-import json
-import shlex
-
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import ERROR_LINE, assess, largest_crash, log_command, run_before_kill
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.probe_output import refused_login
 from quorate.diagnose.probing import Probe, find_flaw, probe_of
 from quorate.diagnose.rollback import advice_with_rollback
@@ -16,6 +13,7 @@ from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
+from quorate.model.fix import Fix, Step, patch_pod_spec
 from quorate.model.logs.messages import log_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState
@@ -50,15 +48,14 @@ def _last_step(case: Case, pod: PodState) -> str:
     return lines[-1].text if lines and not up and not failed else ""
 
 
-def _add_startup_probe(case: Case, pod: PodState, probe: Probe) -> tuple[str, ...]:
+def _add_startup_probe(case: Case, pod: PodState, probe: Probe) -> tuple[Step, ...]:
     """Return the command that adds a startup probe, which asks the same and waits five times as long."""
     if case.kind not in ROLLED_OUT or pod.init or pod.container_spec().get("startupProbe"):
         return ()
     handler = {k: v for k, v in probe.spec.items() if k in ("httpGet", "tcpSocket", "grpc", "exec")}
     tries = max(30, 5 * probe.time_to_failure // (10 * SECOND))
     changed = {"name": pod.container, "startupProbe": {**handler, "periodSeconds": 10, "failureThreshold": tries}}
-    body = json.dumps({"spec": {"template": {"spec": {"containers": [changed]}}}}, separators=(",", ":"))
-    return (f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(body)}",)
+    return (patch_pod_spec(case.ref, containers=[changed]),)
 
 
 def detect(case: Case) -> Finding | None:
@@ -135,7 +132,7 @@ def _amid_its_work(case: Case) -> Finding | None:
         assessment = Assessment().supports(0.8, event.message, f"event on {pod.label}", event.first)
         assessment.supports(0.6, f"its log ends amid the start: {work[:200]}", f"log of {pod.label}")
         probe = probe_of(case, pod, "startup" if killing[1] == "startup" else "liveness")
-        advice = Advice(
+        advice = Fix(
             "Add a startupProbe whose periodSeconds x failureThreshold is longer than the slowest start, for a database many minutes. Or raise "
             f"initialDelaySeconds and failureThreshold of the {killing[1]} probe",
             (*(_add_startup_probe(case, pod, probe) if probe is not None else ()), log_command(case, pod)),

@@ -2,11 +2,13 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import is_person
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.managed_fields import SYSTEM_MANAGERS, ManagedFieldsEntry
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.model.command import get
 from quorate.model.events import instant
+from quorate.model.fix import Fix
 
 ID = "spec-rewritten"
 TITLE = "Its spec is rewritten again and again"
@@ -72,9 +74,9 @@ def detect(case: Case) -> Finding | None:
         f"{client or 'a client'} rewrites the spec of {case.label} again and again: generation "
         f"{case.generation}, {count} new revisions recently"
     )
-    advice = Advice(
+    advice = Fix(
         f"Stop {client or 'the writer'}, or the client that it competes with: only one client should own a field",
-        (f"kubectl get {case.resource} -n {case.namespace} -o yaml --show-managed-fields",),
+        (get(case.resource, n=case.namespace, o="yaml", show_managed_fields=True),),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label], advice=advice)
 

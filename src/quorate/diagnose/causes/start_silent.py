@@ -1,9 +1,11 @@
 """A pod is assigned to a node, but the node has not started it and reports no reason."""
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix
 
 ID = "start-silent"
 TITLE = "The node does not start the pod"
@@ -47,12 +49,12 @@ def detect(case: Case) -> Finding | None:
     if other_pods and not any((p.get("status") or {}).get("containerStatuses") for p in other_pods):
         assessment.supports(0.3, f"no other pod on {pod.node} runs either", f"Node/{pod.node}")
     sentence = f"{names(pods)} {verb(pods, 'was')} assigned to {pod.node or 'a node'} but {verb(pods, 'has')} not started{age}; the node reports no reason"
-    advice = Advice(
+    advice = Fix(
         f"Check the kubelet and the container runtime of {pod.node or 'its node'}",
         (
-            f"kubectl describe pod {pod.name} -n {case.namespace}",
-            f"kubectl describe node {pod.node}",
-            f"kubectl get --raw /api/v1/nodes/{pod.node}/proxy/healthz",
+            describe("pod", pod.name, n=case.namespace),
+            describe("node", pod.node),
+            get(raw=f"/api/v1/nodes/{pod.node}/proxy/healthz"),
         ),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in pods], advice=advice)

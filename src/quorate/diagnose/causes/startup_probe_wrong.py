@@ -2,10 +2,11 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.crashes import Crash, assess, largest_crash, log_command
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.probe_output import refused_login
 from quorate.diagnose.probing import Probe, find_flaw, probe_of, repair_command, repair_summary
 from quorate.diagnose.rollback import advice_with_rollback
+from quorate.model.fix import Fix
 
 ID = "startup-probe-wrong"
 TITLE = "The startup probe kills the container"
@@ -53,5 +54,5 @@ def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Finding | None:
         f"{names(crash.pods)} {verb(crash.pods, 'is')} killed by the startup probe: {meaning.text}: {meaning.line}"
     )
     assessment = assess(case, crash, 0.5).supports(0.7, meaning.line, f"event on {crash.first.label}")
-    advice = Advice(meaning.advice, (log_command(case, crash.first),), "its data is whole: do not delete the claim")
+    advice = Fix(meaning.advice, (log_command(case, crash.first),), "its data is whole: do not delete the claim")
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in crash.pods], advice=advice)

@@ -5,9 +5,11 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.claims import PendingClaim, pending_claims
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import find_component, words_of
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.kube.quantity import parse
+from quorate.model.command import get, grep, logs
+from quorate.model.fix import Fix
 
 ID = "storage-capacity"
 TITLE = "No node has enough free storage"
@@ -25,7 +27,7 @@ def detect(case: Case) -> Finding | None:
     assessment = assess(case, waiting, _REASON)
     claim = next((c for c in pending_claims(case) if c.storage_class is not None), None)
     if claim is None:
-        advice = Advice("Free storage on a node, or claim less", ("kubectl get csistoragecapacities -A",))
+        advice = Fix("Free storage on a node, or claim less", (get("csistoragecapacities", A=True),))
         return assessment.finding(
             ID, TITLE, f"{names(waiting.pods)} cannot be scheduled: no node has enough free storage", advice=advice
         )
@@ -39,7 +41,7 @@ def detect(case: Case) -> Finding | None:
         last_error(case.evidence, component.subject, (claim.class_name, "CSIStorageCapacity")) if component else None
     )
     objects = [p.label for p in waiting.pods]
-    commands = [f"kubectl get csistoragecapacities -A | grep {claim.class_name}"]
+    commands = [get("csistoragecapacities", A=True) | grep(claim.class_name)]
     if known:
         largest = max(parse(str(c.get("capacity") or "0")) for c in known)
         sentence += f"; the most on one is {format_quantity('memory', largest)}"
@@ -51,7 +53,7 @@ def detect(case: Case) -> Finding | None:
             TITLE,
             sentence,
             objects=objects,
-            advice=Advice("Free storage on a node, add some, or claim less", tuple(commands)),
+            advice=Fix("Free storage on a node, add some, or claim less", tuple(commands)),
         )
     summary = f"Let {driver} tell the scheduler how much is free: its controller publishes CSIStorageCapacities"
     if case.evidence.was_read(CAPACITIES):
@@ -59,7 +61,7 @@ def detect(case: Case) -> Finding | None:
         assessment.supports(0.6, f"there is no CSIStorageCapacity for class {claim.class_name}", "CSIStorageCapacities")
     if component is not None:
         at = component.subject
-        commands.append(f"kubectl logs {at.kind.lower()}/{at.name} -n {at.namespace} --all-containers --tail=50")
+        commands.append(logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True))
         objects = [at.label, *objects]
     if error is not None:
         sentence += f": {error.component.label} in {error.component.namespace}, its driver, says: {error.text}"
@@ -70,7 +72,7 @@ def detect(case: Case) -> Finding | None:
         TITLE,
         sentence,
         objects=objects,
-        advice=Advice(summary, tuple(commands)),
+        advice=Fix(summary, tuple(commands)),
         suspect=component.subject if component is not None and component.is_down else None,
     )
 

@@ -5,9 +5,11 @@ from collections import Counter
 from quorate.diagnose.case import Case
 from quorate.diagnose.claim_class import LIST_CLASSES, change_class
 from quorate.diagnose.claims import CLASSES, assess, concerned_objects, has_class_name, list_names, pending_claims
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.claims import default_class, has_class
+from quorate.model.command import get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, ObjectRef, set_annotations
 
 ID = "storage-class-unset"
 TITLE = "The claim has no storage class, so no volume is created"
@@ -43,7 +45,9 @@ def detect(case: Case) -> Finding | None:
     classes = [c["metadata"]["name"] for c in case.evidence.list(CLASSES)]
     used = Counter(c["spec"].get("storageClassName") for c in case.evidence.list("persistentvolumeclaims"))
     likely = max(classes, key=lambda name: used[name], default="")
-    mark = f"kubectl annotate storageclass {likely} storageclass.kubernetes.io/is-default-class=true --overwrite"
+    mark = set_annotations(
+        ObjectRef("StorageClass", "", likely), {"storageclass.kubernetes.io/is-default-class": "true"}
+    )
     existing = {str(v["spec"]["storageClassName"]) for v in case.evidence.list("persistentvolumes") if _is_free(v)}
     hint = f". The volumes that are free are of class {', '.join(sorted(existing))}" if existing else ""
     if has_class(claim.obj):
@@ -56,9 +60,9 @@ def detect(case: Case) -> Finding | None:
             advice = change_class(case, claim, default["metadata"]["name"] if default is not None else likely, by_hand)
         else:
             risk = "the volumes were not read: one of them may have its data, and with a class it gets an empty one"
-            advice = Advice(by_hand, (LIST_CLASSES, "kubectl get pv"), risk)
+            advice = Fix(by_hand, (LIST_CLASSES, get("pv")), risk)
     else:
-        advice = Advice(
+        advice = Fix(
             "Mark a class as the default: claims without a class then get it (Kubernetes 1.28 and later). Or name a class in the claim template"
             + hint,
             (LIST_CLASSES, *([mark] if likely else [])),

@@ -6,12 +6,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import edit_command
 from quorate.diagnose.connections.correction import set_value
 from quorate.diagnose.connections.settings import Setting, settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Fix, Patch, restart
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say
 from quorate.model.pod_state import PodState
@@ -85,13 +86,13 @@ def _assess(case: Case, pod: PodState, container: str, lines: Sequence[LogLine])
     return None
 
 
-def _advice(case: Case, setting: Setting, place: str) -> Advice:
+def _advice(case: Case, setting: Setting, place: str) -> Fix:
     """Advise to switch it on, if that is wanted. In a file only the value is replaced."""
     old = setting.value.lower()
     new = _YES[_NO.index(old)] if old in _NO else _NO[_YES.index(old)]
     summary = f"If that is wanted, set {place} to {new}; otherwise its clients should not ask for it"
     if setting.container or setting.key == setting.place:
-        return replace(set_value(case, setting, new), summary=summary)
+        return replace(set_value(case, setting, new), title=summary)
     name = setting.holder.partition("/")[2]
     text = str(
         ((case.evidence.get("configmaps", case.namespace, name) or {}).get("data") or {}).get(setting.place) or ""
@@ -100,11 +101,11 @@ def _advice(case: Case, setting: Setting, place: str) -> Advice:
         rf"\b{re.escape(setting.key.rpartition('.')[2])}\b[\"']? ?[:=] ?{re.escape(setting.value)}\b", text
     )
     if len(written) != 1:
-        return Advice(summary, (f"kubectl get configmap {name} -n {case.namespace} -o yaml",))
+        return Fix(summary, (get("configmap", name, n=case.namespace, o="yaml"),))
     right = written[0][: -len(setting.value)] + new
-    restart = (f"kubectl rollout restart {case.resource} -n {case.namespace}",) if case.kind in ROLLED_OUT else ()
-    edit = edit_command(f"configmap/{name}", case.namespace, written[0], right)
-    return Advice(summary, (edit, *restart), "its pods are replaced, one after the other")
+    restarts = (restart(case.ref),) if case.kind in ROLLED_OUT else ()
+    edit = Patch(case.ref_to("ConfigMap", name), (written[0], right), "text")
+    return Fix(summary, (edit, *restarts), "its pods are replaced, one after the other")
 
 
 def _stems(text: str) -> frozenset[str]:

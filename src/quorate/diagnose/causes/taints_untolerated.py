@@ -1,11 +1,9 @@
 """The nodes have taints that the pod does not tolerate."""
 
-import json
-import shlex
 from collections.abc import Sequence
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import (
     UnschedulablePods,
@@ -19,7 +17,9 @@ from quorate.diagnose.scheduling import (
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.taints import NODE_STATE_TAINTS
+from quorate.model.command import describe, get, kubectl
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Manual, Step, patch_pod_spec
 from quorate.model.unseen import is_from_text
 
 ID = "taints-untolerated"
@@ -95,12 +95,12 @@ def detect(case: Case) -> Finding | None:
     if slip:
         assessment.supports(0.4, f"the toleration is {slip}, not {first}", f"{pod.label} spec.tolerations")
         sentence += f"; the toleration is {slip}"
-    advice = Advice(
+    advice = Fix(
         f"Correct the toleration {slip}: the taint is {first}"
         if slip
         else f"If these pods may run there, add a toleration for {first} to the template. If not, add nodes without the taint",
         (
-            "kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints",
+            get("nodes", o="custom-columns=NAME:.metadata.name,TAINTS:.spec.taints"),
             *(_tolerate(case, deliberate[0][1]) if deliberate and not slip else ()),
         ),
         "the taint keeps the nodes for others: ask who set it",
@@ -108,22 +108,21 @@ def detect(case: Case) -> Finding | None:
     if deliberate and all(UNTIL_SET_UP.search(str(t.get("key"))) for _, t in deliberate):
         owner = str(deliberate[0][1].get("key")).partition("/")[0]
         sentence += ": they are not set up yet"
-        advice = Advice(
+        advice = Fix(
             f"See why the agent or controller behind {owner} does not set the nodes up: it then takes the taint away",
-            ("kubectl get daemonsets,deployments -n kube-system", advice.commands[0]),
+            (get("daemonsets,deployments", n="kube-system"), advice.steps[0]),
             "do not tolerate this taint or take it away: pods would start without network, volumes or the node's addresses",
         )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)
 
 
-def _tolerate(case: Case, taint: Obj) -> tuple[str, ...]:
+def _tolerate(case: Case, taint: Obj) -> tuple[Step, ...]:
     """Return the command that adds a toleration to those of the template: a patch replaces the whole list."""
     if case.kind not in REVISION_RESOURCES:
         return ()
     toleration = {k: v for k, v in taint.items() if k in ("key", "value", "effect")}
     tolerations = [*((case.template.get("spec") or {}).get("tolerations") or ()), toleration]
-    patch = json.dumps({"spec": {"template": {"spec": {"tolerations": tolerations}}}})
-    return (f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(patch)}",)
+    return (patch_pod_spec(case.ref, tolerations=tolerations),)
 
 
 def _nearly_tolerated(pod: Obj, taint: Obj) -> str:
@@ -144,7 +143,7 @@ def _sent_to_control_planes(
     advice = advice_with_rollback(
         case,
         f"Correct the {field}. Add a toleration only if it has to run on the control plane",
-        "kubectl get nodes --show-labels",
+        get("nodes", show_labels=True),
     )
     objects = [*(p.label for p in blocked.pods), case.label]
     return assessment.finding(
@@ -161,9 +160,9 @@ def _only_control_planes(
         f"{names(blocked.pods)} cannot be scheduled: {which} has the taint {' or '.join(keys)}, which keeps ordinary pods away "
         "from control planes"
     )
-    advice = Advice(
+    advice = Fix(
         "Add a worker node. If this cluster is meant to run everything on its control plane, as one with a single machine does, remove the taint",
-        tuple(f"kubectl taint nodes --all {key}:NoSchedule-" for key in keys),
+        tuple(Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)) for key in keys),
         "pods then share the machine with the API server and etcd, and can take memory from them",
     )
     objects = [*(p.label for p in blocked.pods), *(f"Node/{n['metadata']['name']}" for n in nodes)]
@@ -173,9 +172,9 @@ def _only_control_planes(
 def _in_a_state(blocked: UnschedulablePods, assessment: Assessment, state: str) -> Finding | None:
     """Name the state of the nodes for which Kubernetes has set the taints, where only the scheduler's message was seen."""
     sentence = f"{names(blocked.pods)} cannot be scheduled: all nodes {state}"
-    advice = Advice(
+    advice = Fix(
         "Look why, at the conditions and events of the nodes. Kubernetes takes the taint away by itself when that is over",
-        ("kubectl describe nodes",),
+        (describe("nodes"),),
     )
     objects = [p.label for p in blocked.pods]
     return assessment.finding(ID, "No node takes pods at present", sentence, objects=objects, advice=advice)

@@ -4,9 +4,10 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.ports import add_complaints, ask_port, forwarding, port_names, set_port
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
+from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
 
 ID = "target-port-name-missing"
@@ -56,7 +57,7 @@ def detect(case: Case) -> Finding | None:
             f"Let the Service forward to {value}, or name the container's port {port.target}",
         )
     else:
-        advice = Advice(
+        advice = Fix(
             f"Name a port that the containers have, or name the right one {port.target} in the pod template",
             (ask_port(case, port, "targetPort"),),
         )

@@ -17,9 +17,10 @@ from quorate.diagnose.connections.ports import (
     set_port,
 )
 from quorate.diagnose.connections.settings import settings_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.probing import own_ports
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.fix import Fix
 
 ID = "target-port-unserved"
 TITLE = "A Service forwards to a port on which nothing listens"
@@ -127,7 +128,7 @@ def _assess(case: Case, port: ServicePort, ports: list[ServicePort], declared: l
         if assessment.supporting or port.target != port.number:
             assessment.supports(0.6, f"by its log it listens on {number}", f"log of {pod}")
     if number is None:
-        advice = Advice(
+        advice = Fix(
             "Set the target port to that on which the containers listen; their logs mostly name it",
             (ask_port(case, port, "targetPort"),),
         )

@@ -3,12 +3,14 @@
 import re
 
 from quorate.diagnose.case import Case, names, verb
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.symptoms import overdue
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import grace_period
+from quorate.model.command import describe, get, logs
+from quorate.model.fix import Fix
 
 ID = "terminating-stuck"
 TITLE = "A pod does not terminate"
@@ -49,9 +51,9 @@ def detect(case: Case) -> Finding | None:
             summary = f"Get the network plugin on {pod.node} to work: the kubelet tries again to release the address of the pod"
         meaning = meaning_of(case.evidence, events[-1].message)
         summary = meaning.advice if meaning is not None and meaning.is_exact and meaning.advice else summary
-    advice = Advice(
+    advice = Fix(
         summary,
-        (f"kubectl describe pod {pod.name} -n {case.namespace}", f"kubectl describe node {pod.node}"),
+        (describe("pod", pod.name, n=case.namespace), describe("node", pod.node)),
         "a forced deletion only removes the object: the old processes may keep writing to the volume next to "
         "those of the new pod",
     )
@@ -81,13 +83,10 @@ def _held_by_hook(case: Case) -> Finding | None:
                 pod.since,
             )
             sentence = f"{pod.name} does not terminate for {age}: its preStop hook seems to wait, and may do so for {grace}: {text[:300]}"
-            advice = Advice(
+            advice = Fix(
                 "See in its log what the hook waits for, and give it that: mostly other members that are ready and in sync, or room for its data. "
                 "If it still moves data, let it finish",
-                (
-                    f"kubectl logs {pod.name} -n {case.namespace} -c {container['name']} --tail=50",
-                    f"kubectl get pods -n {case.namespace} -o wide",
-                ),
+                (logs(pod.name, case.namespace, container["name"]), get("pods", n=case.namespace, o="wide")),
                 "the hook protects data that the other members do not have yet: a forced deletion skips it",
             )
             others = [p.label for p in case.unhealthy_pods if p.stage != "terminating"]

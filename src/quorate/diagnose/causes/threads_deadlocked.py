@@ -1,11 +1,12 @@
 """Threads of an application wait for each other's locks, and so for ever."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, log_command, logged, state_of_pods
 from quorate.diagnose.stack_frames import own_frame
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.fix import Fix, restart
 from quorate.model.logs.messages import log_of
 
 ID = "threads-deadlocked"
@@ -41,10 +42,9 @@ def detect(case: Case) -> Finding | None:
     place = own_frame(lines, thread) or own_frame(lines, stacks)
     who = f"threads {' and '.join(threads[:2])}" if threads else "its threads"
     at = f", in {place}" if place else ""
-    restart = f"kubectl rollout restart {case.resource} -n {case.namespace}"
-    advice = Advice(
+    advice = Fix(
         f"Restart it: a deadlock does not end by itself. Its developers should take the locks in the same order everywhere{at}",
-        (restart,) if case.kind in ROLLED_OUT else (log_command(case, problem),),
+        (restart(case.ref),) if case.kind in ROLLED_OUT else (log_command(case, problem),),
         "keep the thread dump in its log before the restart",
     )
     sentence = f"{state_of_pods(problem)}: {who} wait for each other for ever{at}"

@@ -5,6 +5,7 @@ from quorate.diagnose.finding import Finding
 from quorate.diagnose.placement import domains
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable
+from quorate.model.command import get
 
 ID = "topology-spread"
 TITLE = "Topology spread excludes every node"
@@ -49,5 +50,5 @@ def detect(case: Case) -> Finding | None:
     if not case.evidence.list("nodes") and (cordoned := blocked_pods.failure.count("were unschedulable")):
         sentence += f", and {cordoned} {'node is' if cordoned == 1 else 'nodes are'} cordoned"
         summary = f"If a node is being drained, wait until it is uncordoned. Otherwise a{summary[1:]}"
-    advice = advice_with_rollback(case, summary, "kubectl get nodes -L topology.kubernetes.io/zone")
+    advice = advice_with_rollback(case, summary, get("nodes", L="topology.kubernetes.io/zone"))
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)

@@ -1,10 +1,10 @@
 """A Service leads only to pods on the node of its caller (internalTrafficPolicy: Local), and callers run where it has none."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import patch_command
 from quorate.diagnose.connections.complaints import complaining_callers
 from quorate.diagnose.connections.listening import is_headless, ready_behind
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
+from quorate.model.fix import Fix, Patch
 
 ID = "traffic-policy-local"
 TITLE = "A Service leads only to pods on the node of the caller"
@@ -25,9 +25,9 @@ def detect(case: Case) -> Finding | None:
         text = f"{complaint.pod} calls it from {node}, and its pods run on {', '.join(sorted(nodes)[:3])}"
         assessment = Assessment().supports(0.85, text, f"{case.label} spec.internalTrafficPolicy")
         assessment.supports(0.6, complaint.text, complaint.where, complaint.message.since)
-        advice = Advice(
+        advice = Fix(
             "Set internalTrafficPolicy to Cluster. If each node is meant to have a server of its own, see why this one has none",
-            (patch_command(case.resource, case.namespace, {"spec": {"internalTrafficPolicy": "Cluster"}}),),
+            (Patch(case.ref, {"spec": {"internalTrafficPolicy": "Cluster"}}),),
             "callers then reach its pods on all nodes",
         )
         sentence = f"Service {case.name} has internalTrafficPolicy Local, so it leads nowhere on nodes without one of its pods: {text}"

@@ -1,9 +1,11 @@
 """A pasted text tells of a well-known trouble of networks, and shows the setting that it comes from."""
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import workload_of
+from quorate.model.command import Command
 from quorate.model.evidence import Evidence, Obj
+from quorate.model.fix import Fix
 from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.told_troubles import told_trouble
 
@@ -32,7 +34,7 @@ def detect(case: Case) -> Finding | None:
     weight = 0.9 if len(parts) == 1 else 0.75
     for part in parts:
         assessment.supports(weight if part is parts[0] else 0.2, f"the text says: {part[:200]}", "the text")
-    advice = Advice(trouble.advice, (trouble.command,) if trouble.command else (), trouble.risk)
+    advice = Fix(trouble.advice, (Command.from_template(trouble.command),) if trouble.command else (), trouble.risk)
     return assessment.finding(ID, trouble.title or TITLE, trouble.text, objects=[case.label], advice=advice)
 
 

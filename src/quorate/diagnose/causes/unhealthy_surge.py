@@ -3,6 +3,7 @@
 from quorate.diagnose.case import Case, names, plural, verb
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.rollback import advice_with_rollback
+from quorate.model.command import describe
 
 ID = "unhealthy-surge"
 TITLE = "The new pods do not become available, so the old ones stay"
@@ -41,8 +42,6 @@ def detect(case: Case) -> Finding | None:
         f"{plural(len(ready), 'old pod')} still {verb(ready, 'serves')}"
     )
     advice = advice_with_rollback(
-        case,
-        "Find out why the new pods are not available",
-        f"kubectl describe pod {unhealthy[0].name} -n {case.namespace}",
+        case, "Find out why the new pods are not available", describe("pod", unhealthy[0].name, n=case.namespace)
     )
     return assessment.finding(ID, TITLE, sentence, objects=[case.label, *(p.label for p in unhealthy)], advice=advice)

@@ -5,7 +5,7 @@ import re
 from quorate.diagnose.called_server import server_of, troubled_clients
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
-from quorate.diagnose.finding import Advice, Finding, subject_of
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     assess,
@@ -18,6 +18,8 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.unexpanded import Unexpanded, correction, may_refer, unexpanded
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import log_of
 
 ID = "variable-unexpanded"
@@ -115,11 +117,11 @@ def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client:
         sentence,
         objects=[server.label, *(p.label for p in server.pods), client.label, *problem.labels],
         advice=_advice(server, found),
-        caused_by=subject_of(server.obj) if at_client else None,
+        caused_by=ObjectRef.of(server.obj) if at_client else None,
     )
 
 
-def _advice(case: Case, found: Unexpanded) -> Advice:
+def _advice(case: Case, found: Unexpanded) -> Fix:
     holder = found.variable or f"the {found.field} of container {found.container}"
     if found.later:
         summary = f"Set {found.name} above {found.variable} in env of container {found.container}"
@@ -127,5 +129,5 @@ def _advice(case: Case, found: Unexpanded) -> Advice:
         summary = f"Write $({found.meant}) in {holder}"
     else:
         summary = f"Set {found.name} in env of container {found.container}, above what refers to it, or correct its name in {holder}"
-    show = f"kubectl get {case.resource} -n {case.namespace} -o jsonpath='{{.spec.template.spec.containers}}'"
+    show = get(case.resource, n=case.namespace, o="jsonpath={.spec.template.spec.containers}")
     return advice_with_rollback(case, summary, correction(case, found) or show)

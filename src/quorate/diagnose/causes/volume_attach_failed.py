@@ -6,11 +6,13 @@ from quorate.diagnose.attachments import failed_detachment
 from quorate.diagnose.case import Case
 from quorate.diagnose.component_errors import last_error
 from quorate.diagnose.components import find_component, pod_down_on, words_of
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.missing_daemons import missing_driver
 from quorate.diagnose.mounts import MULTI_ATTACH, pods_waiting_for_volumes, start_driver, unregistered_driver
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get, grep, logs
+from quorate.model.fix import Fix
 
 ID = "volume-attach-failed"
 TITLE = "The volume cannot be attached"
@@ -63,12 +65,12 @@ def detect(case: Case) -> Finding | None:
         objects += [missing.label] if missing is not None else []
         advice = missing.advice if missing is not None else _advice(node, event.message, driver)
         if meaning is not None and meaning.advice:
-            advice = Advice(meaning.advice, advice.commands)
+            advice = Fix(meaning.advice, advice.steps)
         attacher = _SLOW.search(event.message)
         controller = find_component(case.evidence, words_of(attacher[1])) if attacher is not None else None
         if attacher is not None and controller is None and _is_not_installed(case, attacher[1]):
             sentence = f"{waiting_pod.pod.name} cannot start: its volume needs the CSI driver {attacher[1]}, which seems not to be installed: {event.message}"
-            advice = Advice(f"Install {attacher[1]}: it then attaches the volume", ("kubectl get csidrivers",))
+            advice = Fix(f"Install {attacher[1]}: it then attaches the volume", (get("csidrivers"),))
         if controller is not None:
             by = controller.subject if controller.is_down else None
             error = last_error(case.evidence, controller.subject)
@@ -77,8 +79,8 @@ def detect(case: Case) -> Finding | None:
                 sentence += f". {at.label} in {at.namespace}, which attaches it, says: {error.text}"
                 assessment.supports(0.5, error.text, error.where)
                 objects = [at.label, *objects]
-                command = f"kubectl logs {at.kind.lower()}/{at.name} -n {at.namespace} --all-containers --tail=50"
-                advice = Advice(f"{error.remedy}: it then attaches the volume", (command,))
+                command = logs(f"{at.kind.lower()}/{at.name}", at.namespace, all_containers=True)
+                advice = Fix(f"{error.remedy}: it then attaches the volume", (command,))
         return assessment.finding(
             ID,
             meaning.title(TITLE) if meaning is not None else TITLE,
@@ -96,24 +98,24 @@ def _is_not_installed(case: Case, driver: str) -> bool:
     return bool(drivers) and driver not in drivers
 
 
-def _advice(node: str, message: str, driver: str) -> Advice:
+def _advice(node: str, message: str, driver: str) -> Fix:
     if driver:
         return start_driver(node, driver)
     if _FULL.search(message):
-        return Advice(
+        return Fix(
             f"Let the pod run on another node, or add one. If this comes back, the driver counts on more room than {node or 'the node'} has: "
             "tell it how many attachments are taken by disks and network interfaces of the machine",
-            (f"kubectl get volumeattachments | grep {node}", f"kubectl get csinode {node} -o yaml"),
+            (get("volumeattachments") | grep(node), get("csinode", node, o="yaml")),
         )
     if _GONE.search(message):
-        return Advice(
+        return Fix(
             "Look for the disk where it should be, in the account and region of the cluster. If it was deleted there, restore it from a snapshot",
-            ("kubectl get pv -o wide", "kubectl get volumeattachments"),
+            (get("pv", o="wide"), get("volumeattachments")),
             "a new claim starts empty",
         )
-    return Advice(
+    return Fix(
         f"Check the CSI driver for {node or 'the node'}: its controller attaches volumes, its node plugin mounts them",
-        ("kubectl get volumeattachments -o yaml", "kubectl get pods -A -o wide | grep -i csi"),
+        (get("volumeattachments", o="yaml"), get("pods", A=True, o="wide") | grep("csi", i=True)),
     )
 
 

@@ -4,8 +4,7 @@ from typing import Any
 
 from quorate.diagnose.called_server import label_of, server_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.commands import doubled_size, expansion
-from quorate.diagnose.finding import Advice, Finding, RemedyRef, subject_of
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -17,9 +16,12 @@ from quorate.diagnose.logged_problems import (
     title_of,
 )
 from quorate.diagnose.server_software import runs_one_of
+from quorate.diagnose.steps import doubled_size, expansion
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.pod import claim_names
 from quorate.kube.quantity import compare
+from quorate.model.command import describe, get
+from quorate.model.fix import Fix, ObjectRef, Remedy
 
 Obj = dict[str, Any]
 
@@ -62,21 +64,21 @@ def detect(case: Case) -> Finding | None:
     # Of a live cluster the class is only read with --fix.
     may_grow = storage_class is None or storage_class.get("allowVolumeExpansion")
     to_set = (f"size={doubled_size(claim)}",) if claim is not None and may_grow else None
-    advice = Advice(
+    advice = Fix(
         f"Free space on it{', or expand the claim' if claim is not None else ''}{_condition(storage_class)}",
         (
             *dict.fromkeys(c for full in _of_all_pods(case, problem, claim) for c in expansion(full, storage_class)),
             log_command(case, problem),
         ),
         "a claim cannot shrink again; the template of the StatefulSet keeps the old size",
-        (RemedyRef("expand", f"PersistentVolumeClaim/{claims[0]}", to_set=to_set),),
+        (Remedy("expand", f"PersistentVolumeClaim/{claims[0]}", to_set=to_set),),
     )
     if claim is not None and (enlarged := _enlarged_since(case, claim, problem)):
         sentence = f"{state_of_pods(problem)}: its volume was full, and {enlarged}: {problem.message.text}"
-        advice = Advice(
+        advice = Fix(
             "Do not enlarge it again yet: see whether the error comes back at the new size. "
             "A container that crashes is started again within five minutes",
-            (f"kubectl describe pvc {claims[0]} -n {case.namespace}", log_command(case, problem)),
+            (describe("pvc", claims[0], n=case.namespace), log_command(case, problem)),
         )
     return assess(case, problem).finding(
         ID, TITLE, sentence, objects=[*problem.labels, f"PersistentVolumeClaim/{claims[0]}"], advice=advice
@@ -113,8 +115,8 @@ def _server_full(case: Case, problem: LoggedProblem) -> Finding | None:
         "The disk of a server that it calls is full",
         f"{state_of_pods(problem)}: the disk of {who} is full: {problem.message.text}",
         objects=[*problem.labels, case.label],
-        advice=Advice("Free space on the volume of the server, or expand its claim", (log_command(case, problem),)),
-        suspect=subject_of(server) if server is not None else None,
+        advice=Fix("Free space on the volume of the server, or expand its claim", (log_command(case, problem),)),
+        suspect=ObjectRef.of(server) if server is not None else None,
     )
 
 
@@ -125,10 +127,10 @@ def _disk_full(case: Case, problem: LoggedProblem, mount: str) -> Finding | None
         where = problem.named("file") or "its disk"
     if not problem.spec.get("image") or problem.message.phrase.servers:
         summary = "Enlarge the claim that is mounted there, or free space with the means of the application. Delete none of its files by hand"
-        advice = advice_of(problem, summary, f"kubectl get pvc -n {case.namespace}", log_command(case, problem))
+        advice = advice_of(problem, summary, get("pvc", n=case.namespace), log_command(case, problem))
     else:
         summary = "Let it write less there, or mount a claim or a larger emptyDir where it writes"
-        advice = Advice(summary, (log_command(case, problem), f"kubectl describe node {problem.first.node}"))
+        advice = Fix(summary, (log_command(case, problem), describe("node", problem.first.node)))
     sentence = sentence_of(problem, f"{state_of_pods(problem)}: {where} is full: {problem.message.text}")
     return assess(case, problem).finding(
         ID, title_of(problem, TITLE), sentence, objects=[*problem.labels, case.label], advice=advice

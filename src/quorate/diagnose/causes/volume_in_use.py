@@ -1,9 +1,10 @@
 """Only one pod may use the claim (ReadWriteOncePod), and another pod uses it."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.scheduling import assess, find_unschedulable
 from quorate.kube.pod import claim_names
+from quorate.model.fix import Fix
 
 ID = "volume-in-use"
 TITLE = "Another pod uses the claim"
@@ -31,5 +32,5 @@ def detect(case: Case) -> Finding | None:
         f"{names(blocked_pods.pods)} cannot be scheduled: only one pod may use its claim, and "
         f"{users[0] if users else 'another pod'} uses it"
     )
-    advice = Advice("Let the other pod end first: for a Deployment that means strategy Recreate", ())
+    advice = Fix("Let the other pod end first: for a Deployment that means strategy Recreate", ())
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)

@@ -1,8 +1,10 @@
 """The nodes already have the maximum number of volumes attached."""
 
 from quorate.diagnose.case import Case, names, plural
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.scheduling import assess, find_unschedulable
+from quorate.model.command import get
+from quorate.model.fix import Fix
 
 ID = "volume-limit"
 TITLE = "The nodes cannot attach more volumes"
@@ -30,8 +32,8 @@ def detect(case: Case) -> Finding | None:
         if len(assessment.supporting) > 2:
             break
     sentence = f"{names(blocked_pods.pods)} cannot be scheduled: the nodes have as many volumes as they can attach"
-    advice = Advice(
+    advice = Fix(
         "Add nodes, or use node types that attach more volumes; only attached volumes count, not unused claims",
-        ("kubectl get volumeattachments", "kubectl get csinodes -o yaml"),
+        (get("volumeattachments"), get("csinodes", o="yaml")),
     )
     return assessment.finding(ID, TITLE, sentence, objects=[p.label for p in blocked_pods.pods], advice=advice)

@@ -1,18 +1,19 @@
 """The volume is still attached to another node, and can be attached to only one."""
 
-import json
 import re
 from dataclasses import replace
 
 from quorate.diagnose.attachments import ATTACHMENTS, failed_detachment
 from quorate.diagnose.called_server import label_of
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.mounts import MULTI_ATTACH, holder_in, pods_waiting_for_volumes
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.kube.taints import OUT_OF_SERVICE
+from quorate.model.command import get, kubectl, logs, placeholder
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.pod_state import PodState, state_of
 
 ID = "volume-multi-attach"
@@ -55,21 +56,21 @@ def detect(case: Case) -> Finding | None:
         lost = node is not None and attachment is not None and attachment[1] in case.unreachable_nodes
         holder_name = attachment[1] if attachment else holder_in(event.message) if event is not None else ""
         problem = f"is still attached to {holder_name or 'another node'}"
-        advice = Advice(
+        advice = Fix(
             "Wait until the old pod has ended and the volume is detached. If the pod is gone and its node is not "
             "ready, Kubernetes forces this after 6 minutes"
             + (". The node does not answer: fix that first" if lost else ""),
-            ("kubectl get volumeattachments", f"kubectl get pods -n {case.namespace} -o wide"),
+            (get("volumeattachments"), get("pods", n=case.namespace, o="wide")),
             "a Deployment with a ReadWriteOnce volume needs strategy Recreate: two pods of a rolling update never "
             "share it",
         )
         if holder_name and not attachment:
-            advice = Advice(
+            advice = Fix(
                 f"See which pod on {holder_name} still uses the volume, and let it end: mostly it is the one that this pod replaces. If there is "
                 "none, the old attachment hangs: the log of the attacher of its CSI driver says why",
                 (
-                    f"kubectl get pods -A -o wide --field-selector spec.nodeName={holder_name}",
-                    "kubectl get volumeattachments",
+                    get("pods", A=True, o="wide", field_selector=f"spec.nodeName={holder_name}"),
+                    get("volumeattachments"),
                 ),
                 advice.risk,
             )
@@ -77,8 +78,11 @@ def detect(case: Case) -> Finding | None:
             # The command names no node: only a person can see that it has no power.
             advice = replace(
                 advice,
-                summary=f"{advice.summary}. If the node is certainly shut down, and stays so, the out-of-service taint frees the volume at once",
-                commands=(*advice.commands, f"kubectl taint nodes <node> {OUT_OF_SERVICE}=nodeshutdown:NoExecute"),
+                title=f"{advice.title}. If the node is certainly shut down, and stays so, the out-of-service taint frees the volume at once",
+                steps=(
+                    *advice.steps,
+                    Manual(kubectl("taint", "nodes", placeholder("node"), f"{OUT_OF_SERVICE}=nodeshutdown:NoExecute")),
+                ),
                 risk=f"the taint is only for a node without power: one that still writes would damage the volume; {advice.risk}",
             )
         old = _old_pod_with(case, claim_names(pod.pod), event.message if event is not None else "")
@@ -89,17 +93,16 @@ def detect(case: Case) -> Finding | None:
                 f"{case.label} spec.strategy",
             )
             problem = f"is in use by {old.name}, which the rolling update keeps until {pod.name} is ready: each waits for the other"
-            change = json.dumps({"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}})
-            advice = Advice(
+            advice = Fix(
                 "Set the strategy to Recreate: the old pod ends before the new one starts",
-                (f"kubectl patch {case.resource} -n {case.namespace} -p '{change}'",),
+                (Patch(case.ref, {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}, "strategic"),),
                 f"{case.name} does not serve while its pod is replaced",
             )
         elif not lost and (user := _user(case, pod, event.message if event is not None else "")) is not None:
             return _in_use(case, pod, user, assessment)
         # That its node is lost explains it, also where the old pod is gone.
         there = [p.label for p in case.pods if lost and attachment and p.node == attachment[1]]
-        holder = Subject("Node", "", attachment[1]) if lost and attachment and not there else None
+        holder = ObjectRef("Node", "", attachment[1]) if lost and attachment and not there else None
         return assessment.finding(
             ID,
             TITLE,
@@ -127,12 +130,12 @@ def _in_use(case: Case, pod: PodState, user: PodState, assessment: Assessment) -
     owner = workload_of(case.evidence, user.pod)
     label, there = label_of(owner), f" on {user.node}" if user.node else ""
     assessment.supports(0.4, f"{user.name} runs with it{there}", user.label)
-    commands = [f"kubectl get pod {user.name} {pod.name} -n {case.namespace} -o wide"]
+    commands = [get("pod", user.name, pod.name, n=case.namespace, o="wide")]
     if owner["metadata"]["uid"] == case.obj["metadata"]["uid"]:
         summary = "Run one replica (a Deployment with strategy Recreate). For several, give each a claim of its own (volumeClaimTemplates), or use storage that is ReadWriteMany"
     elif owner["kind"] == "Job":
         summary = f"See what {label} does: if it works, let it finish; if it hangs, delete it, which frees the volume. Keep later runs on the node of {pod.name} (podAffinity)"
-        commands.append(f"kubectl logs {user.name} -n {case.namespace} --all-containers --tail=50")
+        commands.append(logs(user.name, case.namespace, all_containers=True))
     else:
         summary = (
             f"Let {case.label} run on the node of {user.name}, by a required podAffinity to its labels with topologyKey kubernetes.io/hostname. Or give it "
@@ -140,7 +143,7 @@ def _in_use(case: Case, pod: PodState, user: PodState, assessment: Assessment) -
         )
     of = f" of {label}" if label != user.label else ""
     sentence = f"{pod.name} cannot start on {pod.node or 'its node'}: {user.name}{of} uses its volume{there}, and only one node can have it (ReadWriteOnce)"
-    advice = Advice(summary, tuple(commands), "two servers on one data directory damage the data")
+    advice = Fix(summary, tuple(commands), "two servers on one data directory damage the data")
     return assessment.finding(
         ID, "Another pod uses the volume", sentence, objects=[pod.label, user.label, label], advice=advice
     )

@@ -1,12 +1,10 @@
 """The application cannot use its volume: the directory belongs to another user, or its file system lacks links or locks."""
 
-import json
 import re
-import shlex
 from dataclasses import replace
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import (
     LoggedProblem,
     advice_of,
@@ -20,7 +18,9 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.server_software import runs_one_of
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import get, kubectl, placeholder
 from quorate.model.evidence import Obj
+from quorate.model.fix import Delete, Fix, Manual, patch_pod_spec
 from quorate.model.unseen import is_from_text
 
 ID = "volume-permission"
@@ -74,14 +74,13 @@ def detect(case: Case) -> Finding | None:
             0.2, "no fsGroup is set, so the volume keeps its owner", f"{pod.label} spec.securityContext"
         )
     sentence = f"{state_of_pods(problem)}: container {problem.container} may not use its volume: {problem.message.text}"
-    change = json.dumps({"spec": {"template": {"spec": {"securityContext": {"fsGroup": group}}}}})
     known = f"{group}, the group" if group else "the group"
-    advice = Advice(
+    advice = Fix(
         f"Set securityContext.fsGroup to {known} that the application runs as (or runAsUser to the owner of the data)",
         (
-            f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(change)}"
+            patch_pod_spec(case.ref, securityContext={"fsGroup": group})
             if group and case.kind in WORKLOADS
-            else f"kubectl get {case.resource} -n {case.namespace} -o jsonpath='{{.spec..securityContext}}'",
+            else get(case.resource, n=case.namespace, o="jsonpath={.spec..securityContext}"),
         ),
         "a change of fsGroup on a large volume makes the next start slow, unless fsGroupChangePolicy is OnRootMismatch",
     )
@@ -95,12 +94,12 @@ def detect(case: Case) -> Finding | None:
             f"fsGroup is {security['fsGroup']} already, and does not make it the owner. If the storage ignores fsGroup or refuses root, as NFS and SMB "
             "do, change the owner where the files are kept, or use a block volume. Else let an init container that runs as root change it (chown)"
         )
-        advice = Advice(summary, (log_command(case, problem),))
+        advice = Fix(summary, (log_command(case, problem),))
     if mount is not None and (kind := _without_fs_group(case, mount[1])):
         user = security.get("runAsUser")
         sentence += f". It is {kind}, where fsGroup has no effect"
         summary = f"Give the directory to {f'user {user}' if user is not None else 'the user of the application'} where its files are kept (chown), or by an init container that runs as root"
-        advice = Advice(summary, (log_command(case, problem),), "others may use the same directory")
+        advice = Fix(summary, (log_command(case, problem),), "others may use the same directory")
     if problem.is_running and mount_path and runs_one_of(problem.spec, IN_MEMORY):
         advice = _save_first(case, problem, mount_path, security.get("runAsUser"))
     return assessment.finding(
@@ -127,31 +126,33 @@ def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Findi
     """Everybody may write to an emptyDir: what is in the way was put there in this pod, and outlives a restart of its node."""
     assessment = assess(case, problem).contradicts(0.2, "who wrote the file is not known")
     sentence = f"{state_of_pods(problem)}: emptyDir {volume} has files that it may not replace, of an earlier run or another container: {problem.message.text}"
-    advice = Advice(
+    advice = Fix(
         f"Let {problem.container} remove or overwrite what is there (cp -f), as the user that wrote it. If an earlier run left it, a new pod starts again",
         (
             log_command(case, problem),
-            *(() if case.kind == "Pod" else (f"kubectl delete pod {problem.first.name} -n {case.namespace}",)),
+            *(() if case.kind == "Pod" else (Delete(case.ref_to("Pod", problem.first.name)),)),
         ),
         "a new pod has nothing of what is in the emptyDirs of this one",
     )
     return assessment.finding(ID, TITLE, sentence, objects=[*problem.labels, case.label], advice=advice)
 
 
-def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None) -> Advice:
+def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None) -> Fix:
     """Advise to save before any restart: the newest data is only in the memory of the server, which cannot save it when it stops."""
     pod, container = problem.first.name, problem.container
-    owner = user if user is not None else "<user id of the server>"
+    owner = str(user) if user is not None else placeholder("user id of the server")
     # Without its password Redis saves nothing, and redis-cli ends with 0 all the same.
     has_password = any(v["name"] == "REDIS_PASSWORD" for v in problem.spec.get("env") or ())
-    client = """sh -c 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli {}'""" if has_password else "redis-cli {}"
-    return Advice(
+    client = ("sh", "-c", 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli "$@"', "-") if has_password else ("redis-cli",)
+    in_pod = kubectl("exec", pod, n=case.namespace, c=container)
+    debug = kubectl("debug", pod, n=case.namespace, image="busybox", target=container, profile="sysadmin")
+    return Fix(
         f"Do not restart it yet. Make {path} writable in the running pod, and let it save. Only when that has succeeded, set "
         f"securityContext.fsGroup{f' to {user}' if user is not None else ''} in {case.label}, so that the volume stays writable",
         (
-            f"kubectl debug {pod} -n {case.namespace} --image=busybox --target={container} --profile=sysadmin -- chown -R {owner} /proc/1/root{path}",
-            f"kubectl exec {pod} -n {case.namespace} -c {container} -- {client.format('BGSAVE')}",
-            f"kubectl exec {pod} -n {case.namespace} -c {container} -- {client.format('INFO persistence')}",
+            Manual(debug.running("chown", "-R", owner, f"/proc/1/root{path}")),
+            Manual(in_pod.running(*client, "BGSAVE")),
+            in_pod.running(*client, "INFO", "persistence"),
         ),
         "any restart before a save succeeds loses all that was written since the last one, also that by a change of its template",
     )

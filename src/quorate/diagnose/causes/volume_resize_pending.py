@@ -4,12 +4,14 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.components import find_component, words_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import compare
+from quorate.model.command import describe, get, grep
 from quorate.model.events import instant
+from quorate.model.fix import Fix, ObjectRef, Patch
 
 ID = "volume-resize-pending"
 TITLE = "A claim has not grown to its requested size"
@@ -45,21 +47,21 @@ def detect(case: Case) -> Finding | None:
         storage_class = case.evidence.get("storageclasses.storage.k8s.io", "", class_name)
         driver = str((storage_class or {}).get("provisioner") or "")
         infeasible = str((status.get("allocatedResourceStatuses") or {}).get("storage") or "")
-        describe, component = f"kubectl describe pvc {name} -n {case.namespace}", None
+        shown, component = describe("pvc", name, n=case.namespace), None
         if failed or infeasible.endswith("Infeasible"):
             message = failed[-1].message if failed else infeasible
             assessment.supports(0.85, message, f"PersistentVolumeClaim/{name}", failed[-1].first if failed else None)
             problem = f"the driver fails: {message}"
-            advice = Advice(
+            advice = Fix(
                 "See what the message says, such as a limit of the storage. A size that the storage cannot give can be lowered again, to any "
                 f"that is larger than {capacity}",
-                (describe,),
+                (shown,),
             )
             if _TOO_SOON.search(message):
-                advice = Advice(
+                advice = Fix(
                     "Wait: the cloud changes a volume only once in some hours, and the resizer tries again by itself. If the disk is full before "
                     "that, free space on it",
-                    (describe,),
+                    (shown,),
                 )
         elif "FileSystemResizePending" in conditions:
             assessment.supports(
@@ -68,21 +70,21 @@ def detect(case: Case) -> Finding | None:
                 f"PersistentVolumeClaim/{name} status.conditions",
             )
             problem = "its file system grows when the node mounts it next"
-            advice = Advice(
-                "Restart its pod if this lasts: some drivers grow a file system only when they mount it", (describe,)
+            advice = Fix(
+                "Restart its pod if this lasts: some drivers grow a file system only when they mount it", (shown,)
             )
             if case.pods_read and not case.pods_using(claim):
                 problem += ", and no pod uses it"
                 summary = "A pod has to mount it. If an operator creates that pod only after the resize, each waits for the other: mount the claim once in any pod"
-                advice = Advice(summary, (describe,), "do not delete the claim: it has the data")
+                advice = Fix(summary, (shown,), "do not delete the claim: it has the data")
         elif storage_class is not None and not storage_class.get("allowVolumeExpansion"):
             assessment.supports(
                 0.7, f"class {class_name} does not allow expansion", f"StorageClass/{class_name} allowVolumeExpansion"
             )
             problem = f"its class {class_name} does not allow expansion"
-            advice = Advice(
+            advice = Fix(
                 f"If driver {driver} can expand volumes, allow it in the class. Otherwise the data has to move to a larger volume",
-                (f"kubectl patch storageclass {class_name} -p '{{\"allowVolumeExpansion\":true}}'", describe),
+                (Patch(ObjectRef("StorageClass", "", class_name), {"allowVolumeExpansion": True}, "strategic"), shown),
             )
         else:
             if since is not None and case.now - since < 5 * MINUTE:
@@ -94,9 +96,9 @@ def detect(case: Case) -> Finding | None:
                 0.4 if waiting else 0.2, text, f"event on PersistentVolumeClaim/{name}" if waiting else ""
             )
             problem = f"driver {driver or 'of its class'} has not done it yet"
-            advice = Advice(
+            advice = Fix(
                 f"See whether driver {driver or 'of its class'} runs with a resizer (csi-resizer), and what that logs",
-                (describe, "kubectl get pods -A -o wide | grep -i csi"),
+                (shown, get("pods", A=True, o="wide") | grep("csi", i=True)),
             )
         return assessment.finding(
             ID,

@@ -1,7 +1,7 @@
 """The pod's volume is pinned to a zone or node where the pod cannot run."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.placement import (
     lost_node,
     matches_affinity,
@@ -11,7 +11,9 @@ from quorate.diagnose.placement import (
     volumes_of,
 )
 from quorate.diagnose.scheduling import AFTER_VOLUMES, assess, find_unschedulable, node_names
+from quorate.model.command import describe, get
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix
 
 ID = "volume-zone"
 TITLE = "The volume is in a place where the pod cannot run"
@@ -47,10 +49,10 @@ def detect(case: Case) -> Finding | None:
     if lost:
         where = f"node {lost} does not exist any more"
         assessment.supports(0.7, where, f"Node/{lost}")
-        advice = Advice(
+        advice = Fix(
             f"Bring {lost} back under the same name: its disk has the data. Only if it is lost for good, restore the data from "
             "the peers or a backup into a new claim",
-            (f"kubectl describe pv {volume}", "kubectl get nodes"),
+            (describe("pv", volume), get("nodes")),
             "a new claim starts empty: keep the old one while the disk may come back",
         )
     elif not nodes and (key := _label_of_no_node(case, pinned)):
@@ -62,9 +64,9 @@ def detect(case: Case) -> Finding | None:
             if driver
             else "Find out what set this label before; else "
         )
-        advice = Advice(
+        advice = Fix(
             f"{summary}label the nodes that can reach the volume",
-            (f"kubectl get nodes -L {key}", "kubectl get csinodes"),
+            (get("nodes", L=key), get("csinodes")),
             "a volume cannot move between zones",
         )
     elif not nodes and case.evidence.list("nodes"):
@@ -77,9 +79,9 @@ def detect(case: Case) -> Finding | None:
         where = f"only {node_names(nodes)} {'is' if len(nodes) == 1 else 'are'} there"
         if nodes and not any(matches_selector(pod.pod, n) and matches_affinity(pod.pod, n) for n in nodes):
             where += ", which the pod's own node selector or affinity excludes"
-            advice = Advice(
+            advice = Fix(
                 f"Let its nodeSelector and affinity allow {node_names(nodes)} again: its data is there",
-                (f"kubectl get nodes {nodes[0]['metadata']['name']} --show-labels",),
+                (get("nodes", nodes[0]["metadata"]["name"], show_labels=True),),
                 "elsewhere it would need a new claim, and its data from the peers or a backup",
             )
     sentence = f"{names(blocked_pods.pods)} cannot be scheduled: {detail}, and {where}"
@@ -95,11 +97,11 @@ def _label_of_no_node(case: Case, volume: Obj) -> str:
     return next((str(key) for key in keys if key not in labels), "") if labels else ""
 
 
-_ADVICE = Advice(
+_ADVICE = Fix(
     "Add a node where the volume is. With a new volume elsewhere you have to restore the data from the peers or a backup",
     (
-        "kubectl get pv -o custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,WHERE:.spec.nodeAffinity",
-        "kubectl get nodes -L topology.kubernetes.io/zone",
+        get("pv", o="custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,WHERE:.spec.nodeAffinity"),
+        get("nodes", L="topology.kubernetes.io/zone"),
     ),
     "a volume cannot move between zones; cluster autoscalers do not always add a node in the right one",
 )

@@ -4,8 +4,10 @@ import re
 
 from quorate.diagnose.admission_failures import assess, find_creation_failure, missing_pods
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Advice, Finding
+from quorate.diagnose.finding import Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import get, grep
+from quorate.model.fix import Fix
 
 ID = "webhook-refused"
 TITLE = "An admission webhook refuses the pods"
@@ -21,8 +23,8 @@ def detect(case: Case) -> Finding | None:
         return None
     webhook, message = failure.match[1], failure.match[2].strip()
     sentence = f"webhook {webhook} refuses {failure.subject}: {message or 'it gives no reason'}"
-    advice = Advice(
+    advice = Fix(
         f"Change the template as {webhook} requires, or ask its owner to allow it",
-        (f"kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml | grep -B20 {webhook}",),
+        (get("validatingwebhookconfigurations,mutatingwebhookconfigurations", o="yaml") | grep(webhook, B=20),),
     )
     return assess(failure).finding(ID, TITLE, sentence, objects=missing_pods(case), advice=advice)

@@ -8,10 +8,12 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.listening import declared_ports, ready_behind, servers_of
 from quorate.diagnose.connections.policies import closed_from_outside
 from quorate.diagnose.connections.ports import ports_of
-from quorate.diagnose.finding import Advice, Assessment, Finding, Subject
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import command, get, grep, placeholder
 from quorate.model.events import WEBHOOK_FAILED
 from quorate.model.evidence import Obj
+from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Step
 
 ID = "webhook-unreachable"
 TITLE = "An admission webhook cannot be called"
@@ -66,9 +68,18 @@ _PROBLEMS = (
 )
 """What the API server says, what it means, and what to do."""
 GKE = lazy_regex(r"\bGKE\b|Google Kubernetes Engine")
-ALLOW = (
-    "gcloud compute firewall-rules create allow-webhooks --allow tcp:<port-of-the-pod> --source-ranges <range-of-the-control-plane> "
-    "--target-tags <tag-of-the-nodes> --network <network>"
+ALLOW = Manual(
+    command(
+        "gcloud",
+        "compute",
+        "firewall-rules",
+        "create",
+        "allow-webhooks",
+        allow=f"tcp:{placeholder('port-of-the-pod')}",
+        source_ranges=placeholder("range-of-the-control-plane"),
+        target_tags=placeholder("tag-of-the-nodes"),
+        network=placeholder("network"),
+    )
 )
 CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
 
@@ -105,13 +116,13 @@ def detect(case: Case) -> Finding | None:
         for c in case.evidence.list(f"{resource}.admissionregistration.k8s.io")
         if any(w.get("name") == name for w in c.get("webhooks") or ())
     ]
-    commands = [f"kubectl get {c['kind'].lower()} {c['metadata']['name']} -o yaml" for c in found] or [
-        f"kubectl get {','.join(CONFIGURATIONS)} -o yaml | grep -B20 {match[1] or (service[1] if service else '')}"
+    commands: list[Step] = [get(c["kind"].lower(), c["metadata"]["name"], o="yaml") for c in found] or [
+        get(",".join(CONFIGURATIONS), o="yaml") | grep(match[1] or (service[1] if service else ""), B=20)
     ]
     if problem.startswith("does not answer in time") and GKE.search(case.evidence.text):
-        commands = [ALLOW, "kubectl get nodes -o wide"]
+        commands = [ALLOW, get("nodes", o="wide")]
     if service:
-        commands.insert(0, f"kubectl get endpoints,pods -n {service[2]} | grep {service[1]}")
+        commands.insert(0, get("endpoints,pods", n=service[2]) | grep(service[1]))
     sentence = f"webhook {name} {problem}, so {subject}: {message}"
     objects = [
         *(missing_pods(case) if failure is not None else [case.label]),
@@ -124,7 +135,7 @@ def detect(case: Case) -> Finding | None:
         and (suspect.kind, suspect.namespace, suspect.name) == (case.kind, case.namespace, case.name)
     ):
         return _of_itself(case, name, found, assessment)
-    advice = Advice(
+    advice = Fix(
         summary.format(where=where),
         tuple(commands),
         "whether pods may be created without its check meanwhile (failurePolicy: Ignore) is for its owner to decide",
@@ -140,11 +151,8 @@ def detect(case: Case) -> Finding | None:
         sentence = f"{label} in {namespace} does not let the API server reach webhook {name} on port {port}, so {subject}: {message}"
         advice = replace(
             advice,
-            summary=f"Admit port {port} of its pods from the addresses of the control plane (ipBlock), which no selector of pods means",
-            commands=(
-                f"kubectl get {label.lower()} -n {namespace} -o yaml",
-                "kubectl get endpointslice kubernetes -n default",
-            ),
+            title=f"Admit port {port} of its pods from the addresses of the control plane (ipBlock), which no selector of pods means",
+            steps=(get(label.lower(), n=namespace, o="yaml"), get("endpointslice", "kubernetes", n="default")),
         )
         objects = [label, *objects]
     return assessment.finding(ID, title, sentence, objects=objects, advice=advice, suspect=suspect)
@@ -161,7 +169,7 @@ def _closed_by(case: Case, service: Obj) -> tuple[Obj, int] | None:
     return None
 
 
-def _server(case: Case, namespace: str, name: str) -> Subject | None:
+def _server(case: Case, namespace: str, name: str) -> ObjectRef | None:
     """Return the workload that answers the webhook, or its Service if that selects none; None if neither was read."""
     service = case.evidence.get("services", namespace, name)
     if service is None:
@@ -170,17 +178,14 @@ def _server(case: Case, namespace: str, name: str) -> Subject | None:
     server = (
         service if ready_behind(case.evidence, service) else next(iter(servers_of(case.evidence, service)), service)
     )
-    return Subject(server["kind"], namespace, server["metadata"]["name"])
+    return ObjectRef(server["kind"], namespace, server["metadata"]["name"])
 
 
 def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessment) -> Finding | None:
     """Explain a webhook that keeps its own pods from being created: nobody is left who could admit them."""
     sentence = f"{case.label} answers webhook {webhook}, which also concerns its own pods: as none of them runs, none can be created"
-    commands = [
-        f"kubectl get {c['kind'].lower()} {c['metadata']['name']} -o yaml | sed 's/failurePolicy: Fail/failurePolicy: Ignore/' | kubectl replace -f -"
-        for c in found
-    ]
-    advice = Advice(
+    commands = [Patch(ObjectRef.of(c), ("failurePolicy: Fail", "failurePolicy: Ignore"), "text") for c in found]
+    advice = Fix(
         f"Let the webhook pass what it cannot check (failurePolicy: Ignore) until {case.label} runs, then set it back. To prevent it, exclude "
         f"namespace {case.namespace} in its namespaceSelector",
         tuple(commands),

@@ -2,9 +2,11 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.controllers import MANAGER, OBSERVE_LIMIT, last_controller_event, leader_of, peers, unobserved_for
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.quantity import compare
+from quorate.model.command import describe, get, grep, kubectl
+from quorate.model.fix import Fix
 
 ID = "writes-rejected"
 TITLE = "The controller's own writes are refused"
@@ -73,12 +75,12 @@ def detect(case: Case) -> Finding | None:
 
 def _found(case: Case, assessment: Assessment, message: str) -> Finding | None:
     resource = REVISION_RESOURCES[case.kind].partition(".")[0]
-    advice = Advice(
+    advice = Fix(
         f"Let the controller create {resource} again: raise the quota, or correct the webhook or policy that refuses them",
         (
-            f"kubectl describe resourcequota -n {case.namespace}",
-            "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations,validatingadmissionpolicies",
-            f"kubectl logs -n kube-system -l component=kube-controller-manager --tail=200 | grep {case.name}",
+            describe("resourcequota", n=case.namespace),
+            get("validatingwebhookconfigurations,mutatingwebhookconfigurations,validatingadmissionpolicies"),
+            kubectl("logs", n="kube-system", l="component=kube-controller-manager", tail=200) | grep(case.name),
         ),
     )
     return assessment.finding(

@@ -1,13 +1,12 @@
 """A program of an image does not run on the processor of its node: it is of another architecture, or needs a newer one."""
 
-import json
-import shlex
-
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Advice, Assessment, Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged
 from quorate.kube.clock import SECOND
 from quorate.kube.owners import WORKLOADS
+from quorate.model.command import get
+from quorate.model.fix import Fix, Patch
 from quorate.model.logs.messages import log_of
 
 ID = "wrong-architecture"
@@ -73,15 +72,15 @@ def detect(case: Case) -> Finding | None:
     if file.endswith(".sh") and len(here) < 2:
         summary += f". If {file} is a script, it may also lack its first line, #!/bin/sh"
     return assessment.finding(
-        ID, TITLE, sentence, objects=objects, advice=Advice(summary, ("kubectl get nodes -L kubernetes.io/arch",))
+        ID, TITLE, sentence, objects=objects, advice=Fix(summary, (get("nodes", L="kubernetes.io/arch"),))
     )
 
 
-def _keep_on(case: Case, right: str, wrong: str) -> Advice:
+def _keep_on(case: Case, right: str, wrong: str) -> Fix:
     change = {"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/arch": right}}}}}
-    patch = f"kubectl patch {case.resource} -n {case.namespace} -p {shlex.quote(json.dumps(change))}"
+    patch = Patch(case.ref, change, "strategic")
     summary = f"Build the image for {wrong} too, or keep the pods on nodes with {right}"
-    return Advice(summary, (patch,) if case.kind in WORKLOADS else (), "its pods are replaced")
+    return Fix(summary, (patch,) if case.kind in WORKLOADS else (), "its pods are replaced")
 
 
 def _by_nodes(case: Case) -> Finding | None:
@@ -119,9 +118,9 @@ def _by_nodes(case: Case) -> Finding | None:
 def _old_processor(case: Case, problem: LoggedProblem, image: str) -> Finding | None:
     nodes = sorted({p.node for p in problem.pods if p.node})
     sentence = f"{names(problem.pods)} cannot run: {image} needs a newer processor than {', '.join(nodes) or 'its node'} has: {problem.message.text}"
-    advice = Advice(
+    advice = Fix(
         "Run it on nodes with newer processors (virtual machines may hide what theirs can do), or take a version that needs less",
-        ("kubectl get nodes -L node.kubernetes.io/instance-type",),
+        (get("nodes", L="node.kubernetes.io/instance-type"),),
     )
     objects = [*problem.labels, case.label, *(f"Node/{n}" for n in nodes)]
     return assess(case, problem).finding(ID, TITLE, sentence, objects=objects, advice=advice)

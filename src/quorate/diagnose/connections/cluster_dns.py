@@ -5,12 +5,12 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from quorate.diagnose.commands import edit_command
 from quorate.diagnose.connections.correction import patch_config_map
-from quorate.diagnose.finding import Subject
 from quorate.diagnose.workload import workload_of
 from quorate.kube.lazy_regex import lazy_regex
+from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef, Patch, Step
 
 DOMAIN = "cluster.local"
 """The domain of nearly all clusters."""
@@ -36,18 +36,18 @@ class DnsFault:
 
     text: str
     remedy: str
-    holder: Subject
-    command: str = ""
+    holder: ObjectRef
+    command: Step
 
 
 @dataclass(frozen=True, slots=True)
 class Corefile:
     """The configuration of CoreDNS, without comments, and the ConfigMap that has it."""
 
-    holder: Subject
+    holder: ObjectRef
     text: str
 
-    def with_text(self, old: str, new: str) -> str:
+    def with_text(self, old: str, new: str) -> Patch:
         """Return the command that replaces a part of it."""
         text = self.text.replace(old, new, 1)
         return patch_config_map(self.holder.namespace, self.holder.name, "Corefile", text)
@@ -71,9 +71,7 @@ def fault_of_dns(evidence: Evidence, name: str) -> DnsFault | None:
                 f"CoreDNS answers for the domain {zone}, not for {DOMAIN}",
                 f"Set the zone of its plugin kubernetes to {DOMAIN}",
                 holder,
-                edit_command(
-                    f"configmap/{holder.name}", holder.namespace, f"kubernetes {zone}", f"kubernetes {DOMAIN}"
-                ),
+                Patch(holder, (f"kubernetes {zone}", f"kubernetes {DOMAIN}"), "text"),
             )
         for template in _TEMPLATE.finditer(text):
             refusal, patterns = _REFUSAL.search(template["body"]), re.findall(r"match\s+(\S+)", template["body"])
@@ -112,9 +110,17 @@ def silent_upstream(evidence: Evidence) -> DnsFault | None:
     return DnsFault(
         f"the cluster's DNS forwards names {f'in {zone}' if zone else 'outside of the cluster'} to {server}, which does not answer ({error})",
         f"Bring the DNS server {server} back, or name several that answer {place}",
-        holder or Subject(workload["kind"], workload["metadata"].get("namespace", ""), workload["metadata"]["name"]),
-        f"kubectl run ask-dns -n {workload['metadata'].get('namespace', '')} --rm -it --restart=Never --image=busybox -- "
-        f"nslookup {zone or 'kubernetes.io'} {server}",
+        holder or ObjectRef(workload["kind"], workload["metadata"].get("namespace", ""), workload["metadata"]["name"]),
+        kubectl(
+            "run",
+            "ask-dns",
+            n=workload["metadata"].get("namespace", ""),
+            rm=True,
+            stdin=True,
+            tty=True,
+            restart="Never",
+            image="busybox",
+        ).running("nslookup", zone or "kubernetes.io", server),
     )
 
 
@@ -134,7 +140,7 @@ def _corefiles(evidence: Evidence) -> Iterator[Corefile]:
         for config in evidence.list("configmaps", namespace):
             text = (config.get("data") or {}).get("Corefile")
             if text and "node-local" not in config["metadata"]["name"]:
-                subject = Subject("ConfigMap", namespace, config["metadata"]["name"])
+                subject = ObjectRef("ConfigMap", namespace, config["metadata"]["name"])
                 yield Corefile(subject, re.sub(r"#.*", "", str(text)))
 
 

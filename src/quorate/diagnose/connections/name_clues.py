@@ -5,7 +5,9 @@ from dataclasses import dataclass
 
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
+from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef, Patch, Step
 from quorate.model.unseen import UNNAMED
 
 NO_ANSWER = lazy_regex(
@@ -44,7 +46,7 @@ class Clue:
     title: str
     text: str
     summary: str
-    commands: tuple[str, ...] = ()
+    commands: tuple[Step, ...] = ()
     weight: float = 0
 
 
@@ -58,7 +60,7 @@ def silent_dns(message: str) -> Clue | None:
         f"the DNS server {found['server']} does not answer, so this is not about the name",
         "See whether the pods of the DNS run. If they do, ask them from a pod on their own node: if only pods on other nodes get no answer, the nodes keep "
         "each other's packets out. Let the traffic of the pod network through their firewalls (VXLAN: UDP 8472 with flannel, 4789 with Calico)",
-        ("kubectl get pods -n kube-system -l k8s-app=kube-dns -o wide",),
+        (get("pods", n="kube-system", l="k8s-app=kube-dns", o="wide"),),
         0.5,
     )
 
@@ -72,7 +74,11 @@ def full_name_known(evidence: Evidence, host: str) -> Clue | None:
         "The nslookup of newer busybox images does not complete names",
         f"the DNS knows {found[1]}: it is nslookup that does not try the domains of /etc/resolv.conf, as in busybox since 1.29",
         "Ask for the full name, or use busybox:1.28 or another image for tests. Other programs are not affected",
-        ("kubectl run dns-test --rm -it --restart=Never --image=busybox:1.28 -- nslookup kubernetes.default",),
+        (
+            kubectl("run", "dns-test", rm=True, it=True, restart="Never", image="busybox:1.28").running(
+                "nslookup", "kubernetes.default"
+            ),
+        ),
         0.6,
     )
 
@@ -90,7 +96,7 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
             "A network policy keeps it from the DNS",
             f"the text says that traffic is denied ({found[0].strip()}), and that includes the questions to the DNS",
             "Allow its pods to send to port 53 (UDP and TCP) of the cluster's DNS, and to each other on the ports of their group",
-            (f"kubectl get networkpolicies -n {place[0]}",),
+            (get("networkpolicies", n=place[0]),),
             0.5,
         )
     if host == "kubernetes" and place[0] not in ("default", ""):
@@ -106,7 +112,7 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
             "The cluster has another DNS domain",
             f"the domain of this cluster is {other[1]}, not {domain}",
             f"Give the software the right domain: in most Helm charts clusterDomain={other[1]}",
-            ("kubectl get configmap coredns -n kube-system -o yaml",),
+            (get("configmap", "coredns", n="kube-system", o="yaml"),),
             0.6,
         )
     is_outside = bool(_OUTSIDE.search(evidence.text)) and (pod == UNNAMED or bool(_CLIENT.search(context)))
@@ -116,7 +122,7 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
             "names of Services have an address only for pods, and the client seems to run outside of the cluster",
             f"Run the client in a pod, or forward a port and call localhost instead: kubectl port-forward service/{place[1]} with the port of the Service. "
             "Who is outside for good needs a Service of type LoadBalancer or NodePort",
-            (f"kubectl get service {place[1]} -n {place[0]}",),
+            (get("service", place[1], n=place[0]),),
             0.4,
         )
     if _OTHER_SYSTEM.search(log) or is_outside or (pod == UNNAMED and _CLIENT.search(context)):
@@ -126,7 +132,7 @@ def clue_of(evidence: Evidence, host: str, place: tuple[str, str], message: str,
             "member, whatever address they called first",
             "Let the members advertise an address that the client reaches: for Kafka a listener of its own for clients outside (Strimzi: type nodeport or "
             "loadbalancer; Bitnami's chart: externalAccess.enabled). Or run the client in the cluster. A port-forward to one Service is not enough",
-            (f"kubectl get services -n {place[0]}",),
+            (get("services", n=place[0]),),
             0.4,
         )
     return _member(evidence, host, place, log)
@@ -150,17 +156,17 @@ def _member(evidence: Evidence, host: str, place: tuple[str, str], log: str) -> 
             f"See whether {later[0]} exists, and how many replicas the StatefulSet has. If it waits for this pod, let it start all at once: "
             f"podManagementPolicy: Parallel, for which the StatefulSet is made again (kubectl delete statefulset NAME --cascade=orphan keeps the pods), and "
             f"publishNotReadyAddresses: true in Service {name}",
-            (f"kubectl get statefulsets,pods -n {namespace}",),
+            (get("statefulsets,pods", n=namespace),),
             0.3,
         )
     text = f"the name of the pod {labels[0]} exists only while that is ready, unless Service {name} publishes the others as well"
-    patch = f'kubectl patch service {name} -n {namespace} -p \'{{"spec":{{"publishNotReadyAddresses":true}}}}\''
+    patch = Patch(ObjectRef("Service", namespace, name), {"spec": {"publishNotReadyAddresses": True}}, "strategic")
     return Clue(
         "A pod has no name in the DNS before it is ready",
         text,
         f"See whether {labels[0]} runs, and why it is not ready. If the members have to find each other before they are ready, let Service {name} publish "
         "the addresses of all of them (publishNotReadyAddresses: true)",
-        (f"kubectl get pod {labels[0]} -n {namespace}", patch),
+        (get("pod", labels[0], n=namespace), patch),
     )
 
 

@@ -1,6 +1,5 @@
 """Where the ports of a Service lead, and what shows that they lead nowhere."""
 
-import json
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -8,7 +7,9 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.complaints import complaining_callers
 from quorate.diagnose.connections.listening import ContainerPort, declared_ports, is_headless, specs_behind
-from quorate.diagnose.finding import Advice, Assessment
+from quorate.diagnose.finding import Assessment
+from quorate.model.command import NUMBER
+from quorate.model.fix import Fix, Patch
 
 Obj = dict[str, Any]
 
@@ -76,19 +77,16 @@ def add_complaints(
     return bool(callers)
 
 
-def set_port(case: Case, port: ServicePort, field: str, value: int | str, summary: str) -> Advice:
-    patch = json.dumps([{"op": "replace", "path": f"/spec/ports/{port.index}/{field}", "value": value}])
-    return Advice(
-        summary,
-        (f"kubectl patch service {case.name} -n {case.namespace} --type=json -p '{patch}'",),
-        "its clients are connected again; nothing has to be restarted",
+def set_port(case: Case, port: ServicePort, field: str, value: int | str, summary: str) -> Fix:
+    patch = [{"op": "replace", "path": f"/spec/ports/{port.index}/{field}", "value": value}]
+    return Fix(
+        summary, (Patch(case.ref, patch, "json"),), "its clients are connected again; nothing has to be restarted"
     )
 
 
-def ask_port(case: Case, port: ServicePort, field: str) -> str:
+def ask_port(case: Case, port: ServicePort, field: str) -> Patch:
     """Return the command that sets a port which only a person knows."""
-    patch = f'[{{"op":"replace","path":"/spec/ports/{port.index}/{field}","value":\'<port>\'}}]'
-    return f"kubectl patch service {case.name} -n {case.namespace} --type=json -p '{patch}'"
+    return Patch(case.ref, [{"op": "replace", "path": f"/spec/ports/{port.index}/{field}", "value": NUMBER}], "json")
 
 
 def port_names(ports: Sequence[ContainerPort]) -> str:

@@ -5,24 +5,25 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.external_owners import Owner, helm_release, owner_of, owner_of_object
-from quorate.diagnose.finding import Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.forbidden import CLAIMS, forbidden_reason
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import MissingValueError, Plan, PlanStep, RemedyError
-from quorate.diagnose.remedies import Remedy, load
+from quorate.diagnose.remedies import RemedyModule, load
 from quorate.kube.owners import controller_of
 from quorate.kube.suggestions import nearest
-from quorate.model.fix import Evict, Wait
+from quorate.model.fix import Evict, Remedy, Wait
+from quorate.model.kubectl import shell_lines
 
 Values = dict[str, str]
 
 
-def remedies_for(case: Case, finding: Finding) -> list[RemedyRef]:
+def remedies_for(case: Case, finding: Finding) -> list[Remedy]:
     """Return the remedies for a finding, in the order in which they are tried."""
     out = list(finding.advice.remedies)
     for remedy in load().values():
         suggested = remedy.suggest(case, finding)
-        if suggested is not None and all(a.remedy != suggested.remedy for a in out):
+        if suggested is not None and all(a.name != suggested.name for a in out):
             out.append(suggested)
     return out
 
@@ -32,7 +33,7 @@ def choose(case: Case, finding: Finding, values: Values) -> Plan:
     reasons: list[str] = []
     missing_value: MissingValueError | None = None
     for ref in remedies_for(case, finding):
-        remedy = load()[ref.remedy]
+        remedy = load()[ref.name]
         try:
             return _plan(case, remedy, ref.target, {**dict(ref.parameters), **_checked(remedy, values)})
         except MissingValueError as error:
@@ -43,13 +44,12 @@ def choose(case: Case, finding: Finding, values: Values) -> Plan:
         raise missing_value
     if reasons:
         raise RemedyError("\n".join(reasons))
-    by_hand = f"\nby hand: {finding.advice.summary}" if finding.advice.summary else ""
-    if not any("\n" in command for command in finding.advice.commands):  # indented, a here-document would not end
-        by_hand += "".join(f"\n  {command}" for command in finding.advice.commands)
+    by_hand = f"\nby hand: {finding.advice.title}" if finding.advice.title else ""
+    by_hand += "".join(f"\n  {line}" for line in shell_lines(finding.advice.steps))
     raise RemedyError(f"no remedy for {finding.cause} can be run automatically{by_hand}")
 
 
-def remedy_named(name: str) -> Remedy:
+def remedy_named(name: str) -> RemedyModule:
     """Return the remedy. Raises RemedyError if there is none of that name."""
     remedy = load().get(name)
     if remedy is None:
@@ -62,14 +62,14 @@ def choose_named(case: Case, findings: Sequence[Finding], name: str, values: Val
     """Plan a remedy by its name, with the parameters of a finding that names it too. Raises RemedyError."""
     remedy = remedy_named(name)
     parameters = _checked(remedy, values)
-    refs = [a for f in findings for a in remedies_for(case, f) if a.remedy == name]
+    refs = [a for f in findings for a in remedies_for(case, f) if a.name == name]
     ref = next((a for a in refs if a.target == target), refs[0] if refs else None)
     if ref is not None and target in (case.label, ref.target):
         return _plan(case, remedy, ref.target, {**dict(ref.parameters), **parameters})
     return _plan(case, remedy, target, parameters)
 
 
-def _checked(remedy: Remedy, values: Values) -> dict[str, Any]:
+def _checked(remedy: RemedyModule, values: Values) -> dict[str, Any]:
     """Return the values. Raises RemedyError if the remedy does not accept one."""
     for key, value in values.items():
         if not value.strip():
@@ -80,7 +80,7 @@ def _checked(remedy: Remedy, values: Values) -> dict[str, Any]:
     return dict(values)
 
 
-def _plan(case: Case, remedy: Remedy, target: str, parameters: dict[str, Any]) -> Plan:
+def _plan(case: Case, remedy: RemedyModule, target: str, parameters: dict[str, Any]) -> Plan:
     fix = remedy.plan(RemedyContext(case, target, parameters))
     for step in fix.steps:
         reason = forbidden_reason(fix.remedy, step.action)

@@ -67,7 +67,7 @@ def plan_fix(
         raise RemedyError(
             f"{finding.cause} is only {finding.likelihood} ({finding.confidence:.0%}): check it, then choose a remedy with --remedy"
         )
-    needs = [w for act in remedies_for(case, finding) for w in load()[act.remedy].needs]
+    needs = [w for act in remedies_for(case, finding) for w in load()[act.name].needs]
     return choose(Case(_read_more(evidence, writer, needs, diagnosis.namespace), obj), finding, values)
 
 

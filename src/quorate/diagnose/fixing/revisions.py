@@ -4,11 +4,11 @@ from typing import Any
 
 from quorate.diagnose.awaited_jobs import preparing_job
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.steps import PlanStep, RemedyError
 from quorate.diagnose.workload import Revision
 from quorate.model.events import instant
-from quorate.model.fix import Delete, ObjectRef, Patch, Wait
+from quorate.model.fix import Delete, ObjectRef, Patch, Remedy, Wait
 from quorate.model.pod_state import PodState
 
 Obj = dict[str, Any]
@@ -139,17 +139,17 @@ def revision_before_trouble(case: Case) -> Revision | None:
         return None
 
 
-def rollback_remedy(case: Case) -> RemedyRef:
+def rollback_remedy(case: Case) -> Remedy:
     """Return the remedy that goes back. The controller may wait until the unhealthy pods are deleted."""
     waits = case.kind != "Deployment" and (case.ordered or case.strategy == "OnDelete")
-    return RemedyRef("fix-then-delete" if waits else "undo", case.label)
+    return Remedy("fix-then-delete" if waits else "undo", case.label)
 
 
-def suggest_rollback(remedy: str, case: Case, finding: Finding) -> RemedyRef | None:
+def suggest_rollback(remedy: str, case: Case, finding: Finding) -> Remedy | None:
     """Return the reference to this remedy if it is the one that goes back, and if that helps against the finding."""
     rollback = rollback_remedy(case)
     helps = finding.cause in TEMPLATE_CAUSES and revision_before_trouble(case) is not None
-    return rollback if rollback.remedy == remedy and helps else None
+    return rollback if rollback.name == remedy and helps else None
 
 
 def revert(case: Case, to: Revision) -> PlanStep:
@@ -160,15 +160,20 @@ def revert(case: Case, to: Revision) -> PlanStep:
     )
 
 
+def blocking_pods(case: Case, keep: str = "") -> list[PodState]:
+    """Return the pods that never became ready, and that the controller does not replace after the template was corrected."""
+    if case.kind not in ("StatefulSet", "DaemonSet") or not (case.ordered or case.strategy == "OnDelete"):
+        return []
+    return [p for p in case.unhealthy_pods if _blocks(case, p) and case.hash_of(p) != keep]
+
+
 def delete_blocking_pods(case: Case, keep: str = "") -> tuple[PlanStep, ...]:
     """Return steps that delete the pods which never became ready, after the template was corrected.
 
     Under OrderedReady the controller waits for such a pod before it replaces any (kubernetes/kubernetes#67250); under
     OnDelete it replaces none. `keep` is the hash of the revision whose pods are correct already.
     """
-    if case.kind not in ("StatefulSet", "DaemonSet") or not (case.ordered or case.strategy == "OnDelete"):
-        return ()
-    blocking = [p for p in case.unhealthy_pods if _blocks(case, p) and case.hash_of(p) != keep]
+    blocking = blocking_pods(case, keep)
     if not blocking:
         return ()
     wait = Wait(ObjectRef.of(case.obj), "observed")

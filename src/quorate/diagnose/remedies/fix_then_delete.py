@@ -5,10 +5,11 @@ deleted before the rollback, the new one fails too.
 """
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.revisions import choose_revision, delete_blocking_pods, revert, suggest_rollback
 from quorate.diagnose.fixing.steps import Plan, RemedyError
+from quorate.model.fix import Remedy
 
 ID = "fix-then-delete"
 TITLE = "Go back to an earlier revision, then delete the pods that block it"
@@ -16,7 +17,7 @@ PARAMETERS = {"to": "the revision's number (kubectl rollout history) or name; de
 NEEDS = ()
 
 
-def suggest(case: Case, finding: Finding) -> RemedyRef | None:
+def suggest(case: Case, finding: Finding) -> Remedy | None:
     return suggest_rollback(ID, case, finding)
 
 

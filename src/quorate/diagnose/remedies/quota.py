@@ -4,13 +4,13 @@ from fractions import Fraction
 from typing import Any
 
 from quorate.diagnose.case import Case, plural
-from quorate.diagnose.finding import Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
-from quorate.model.fix import ObjectRef, Patch
+from quorate.model.fix import ObjectRef, Patch, Remedy
 
 Obj = dict[str, Any]
 
@@ -22,7 +22,7 @@ NEEDS = ()
 KNOWN = ("namespace", "missing", "quota")
 
 
-def suggest(case: Case, finding: Finding) -> RemedyRef | None:
+def suggest(case: Case, finding: Finding) -> Remedy | None:
     """Suggest this remedy if a quota for revisions has no room for the newest one."""
     limit = f"count/{REVISION_RESOURCES.get(case.kind, '')}"
     if finding.cause != "writes-rejected":
@@ -31,7 +31,7 @@ def suggest(case: Case, finding: Finding) -> RemedyRef | None:
         hard = (quota["spec"].get("hard") or {}).get(limit)
         used = ((quota.get("status") or {}).get("used") or {}).get(limit, "0")
         if hard is not None and compare(used, hard) >= 0:
-            return RemedyRef(ID, f"ResourceQuota/{quota['metadata']['name']}", ((limit, add(used, "1")),))
+            return Remedy(ID, f"ResourceQuota/{quota['metadata']['name']}", ((limit, add(used, "1")),))
     return None
 
 

@@ -5,11 +5,11 @@ Without publishNotReadyAddresses no pod has a DNS name before it is ready. So bo
 """
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.steps import Plan, PlanStep, RemedyError
 from quorate.diagnose.remedies import recreate
-from quorate.model.fix import ObjectRef, Patch
+from quorate.model.fix import ObjectRef, Patch, Remedy
 
 ID = "start-together"
 TITLE = "Let the pods of a StatefulSet start together and find each other"
@@ -17,8 +17,8 @@ PARAMETERS: dict[str, str] = {}
 NEEDS = ()
 
 
-def suggest(case: Case, finding: Finding) -> RemedyRef | None:
-    return RemedyRef(ID, case.label) if finding.cause == "bootstrap-deadlock" else None
+def suggest(case: Case, finding: Finding) -> Remedy | None:
+    return Remedy(ID, case.label) if finding.cause == "bootstrap-deadlock" else None
 
 
 def plan(context: RemedyContext) -> Plan:

@@ -1,7 +1,7 @@
 """Restores the template of an earlier revision, like `kubectl rollout undo`. Only the template changes."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.finding import Finding, RemedyRef
+from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.remedy_context import RemedyContext
 from quorate.diagnose.fixing.revisions import (
     KINDS_WITH_REVISIONS,
@@ -11,6 +11,7 @@ from quorate.diagnose.fixing.revisions import (
     suggest_rollback,
 )
 from quorate.diagnose.fixing.steps import Plan, RemedyError
+from quorate.model.fix import Remedy
 
 ID = "undo"
 TITLE = "Go back to an earlier revision"
@@ -18,7 +19,7 @@ PARAMETERS = {"to": "the revision's number (kubectl rollout history) or name; de
 NEEDS = ()
 
 
-def suggest(case: Case, finding: Finding) -> RemedyRef | None:
+def suggest(case: Case, finding: Finding) -> Remedy | None:
     return suggest_rollback(ID, case, finding)
 
 

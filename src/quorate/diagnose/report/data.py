@@ -8,11 +8,13 @@ from pathlib import Path
 from typing import Any
 
 from quorate.diagnose.diagnosis import Diagnosis, worst
-from quorate.diagnose.finding import Advice, BlastRadius, EvidenceItem, Finding, Subject
+from quorate.diagnose.finding import BlastRadius, EvidenceItem, Finding
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.shared_causes import SharedCause
 from quorate.kube.clock import Instant
 from quorate.kube.times import duration_text, time_text
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.kubectl import shell_lines
 
 Data = dict[str, Any]
 
@@ -86,7 +88,7 @@ def diagnosis(found: Diagnosis) -> Data:
         "notRead": list(found.unread),
         "notExamined": list(found.unexamined),
         "remarks": list(found.remarks),
-        "next": list(found.next_steps),
+        "next": list(shell_lines(found.next_steps)),
     }
 
 
@@ -115,7 +117,7 @@ def _finding(finding: Finding) -> Data:
     }
 
 
-def _subject(subject: Subject | None) -> Data | None:
+def _subject(subject: ObjectRef | None) -> Data | None:
     return None if subject is None else {"kind": subject.kind, "namespace": subject.namespace, "name": subject.name}
 
 
@@ -123,9 +125,9 @@ def _evidence_item(item: EvidenceItem) -> Data:
     return {"says": item.message, "where": item.where, "weight": item.weight, "at": _time(item.at)}
 
 
-def _remedy(remedy: Advice) -> Data:
-    acts = [{"remedy": a.remedy, "about": a.target, "parameters": dict(a.parameters)} for a in remedy.remedies]
-    return {"says": remedy.summary, "commands": list(remedy.commands), "risk": remedy.risk, "acts": acts}
+def _remedy(remedy: Fix) -> Data:
+    acts = [{"remedy": a.name, "about": a.target, "parameters": dict(a.parameters)} for a in remedy.remedies]
+    return {"says": remedy.title, "commands": list(shell_lines(remedy.steps)), "risk": remedy.risk, "acts": acts}
 
 
 def _blast(blast: BlastRadius) -> Data:

@@ -8,6 +8,7 @@ from quorate.diagnose.finding import EvidenceItem, Finding
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.kube.ages import human_duration
 from quorate.kube.times import time_text
+from quorate.model.kubectl import shell_lines
 
 STYLE = """
 :root { color-scheme: light dark; --line: #8884; --soft: #8882; }
@@ -43,7 +44,7 @@ def _diagnosis(diagnosis: Diagnosis) -> Iterator[str]:
     yield f"<p><small>As of {time_text(diagnosis.at)}{since}.{f' {escape(reach)}.' if reach else ''}</small></p>"
     yield _list((s.message, "") for s in diagnosis.symptoms)
     if diagnosis.next_steps:
-        yield f"<p><b>Look here next:</b></p><pre>{escape(chr(10).join(diagnosis.next_steps))}</pre>"
+        yield f"<p><b>Look here next:</b></p><pre>{escape(chr(10).join(shell_lines(diagnosis.next_steps)))}</pre>"
     for number, finding in enumerate(diagnosis.findings, 1):
         yield from _finding(number, finding)
     if diagnosis.playbook is not None:
@@ -77,10 +78,10 @@ def _finding(number: int, finding: Finding) -> Iterator[str]:
         (_evidence_item(p), "against") for p in finding.evidence_against
     ]
     yield _list(iter([*items, *((m, "missing") for m in finding.missing)]))
-    if finding.advice.summary:
-        yield f"<p><b>Do:</b> {escape(finding.advice.summary)}</p>"
-        if finding.advice.commands:
-            yield f"<pre>{escape(chr(10).join(finding.advice.commands))}</pre>"
+    if finding.advice.title:
+        yield f"<p><b>Do:</b> {escape(finding.advice.title)}</p>"
+        if finding.advice.steps:
+            yield f"<pre>{escape(chr(10).join(shell_lines(finding.advice.steps)))}</pre>"
         if finding.advice.risk:
             yield f"<p><b>Risk:</b> {escape(finding.advice.risk)}</p>"
 

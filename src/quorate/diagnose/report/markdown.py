@@ -7,6 +7,7 @@ from quorate.diagnose.finding import EvidenceItem, Finding
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.kube.ages import human_duration
 from quorate.kube.times import time_text
+from quorate.model.kubectl import shell_lines
 
 
 def markdown(diagnoses: Sequence[Diagnosis], source: str = "") -> str:
@@ -33,7 +34,7 @@ def _diagnosis(diagnosis: Diagnosis) -> Iterator[str]:
         yield ""
         yield from (f"- {_text(s.message)}" for s in diagnosis.symptoms)
     if diagnosis.next_steps:
-        yield from ("", "**Look here next:**", "", "```", *diagnosis.next_steps, "```")
+        yield from ("", "**Look here next:**", "", "```", *shell_lines(diagnosis.next_steps), "```")
     for number, finding in enumerate(diagnosis.findings, 1):
         yield ""
         yield from _finding(number, finding)
@@ -64,11 +65,11 @@ def _finding(number: int, finding: Finding) -> Iterator[str]:
     yield from (f"- for: {_evidence_item(p)}" for p in finding.evidence_for)
     yield from (f"- against: {_evidence_item(p)}" for p in finding.evidence_against)
     yield from (f"- missing: {_text(m)}" for m in finding.missing)
-    if finding.advice.summary:
+    if finding.advice.title:
         yield ""
-        yield f"**Do:** {_text(finding.advice.summary)}"
-        if finding.advice.commands:
-            yield from ("", "```", *finding.advice.commands, "```")
+        yield f"**Do:** {_text(finding.advice.title)}"
+        if finding.advice.steps:
+            yield from ("", "```", *shell_lines(finding.advice.steps), "```")
         if finding.advice.risk:
             yield from ("", f"**Risk:** {_text(finding.advice.risk)}")
 

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.finding import Advice, EvidenceItem, Finding
+from quorate.diagnose.finding import EvidenceItem, Finding
 from quorate.diagnose.report.terminal_playbook import playbook
 from quorate.diagnose.report.terminal_shared import shared_cause
 from quorate.diagnose.report.terminal_text import Page, ago
@@ -13,6 +13,8 @@ from quorate.diagnose.workload import KINDS, OTHERS
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
 from quorate.model.evidence import UnreadResource
+from quorate.model.fix import Fix
+from quorate.model.kubectl import shell_lines
 from quorate.report.styled_text import AnyConsole, StyledText
 
 COLOURS = {"healthy": "green", "progressing": "cyan", "problem": "red", "unknown": "yellow"}
@@ -81,7 +83,7 @@ def show(
         page.line(
             f"{healthy} {'other ' if shown else ''}{_noun(hidden)}{'s' if healthy != 1 else ''} healthy", style="green"
         )
-        if steps := next((d.next_steps for d in hidden if d.next_steps), ()):
+        if steps := next((shell_lines(d.next_steps) for d in hidden if d.next_steps), ()):
             page.line(MORE)
             for command in steps:
                 page.command(command, 2)
@@ -113,7 +115,7 @@ def _affected(problems: Sequence[Diagnosis]) -> dict[str, list[Diagnosis]]:
 
 def _shared_advice(page: Page, finding: Finding, now: Instant) -> None:
     _evidence(page, finding, now, verbose=False)
-    _advice(page, finding.advice, finding.advice.commands)
+    _advice(page, finding.advice, shell_lines(finding.advice.steps))
 
 
 def notes(console: AnyConsole, remarks: Sequence[str], unread: Sequence[UnreadResource]) -> None:
@@ -192,7 +194,7 @@ def _one(
         page.line(diagnosis.headline, indent=2, style="bold")
     if diagnosis.next_steps:
         page.line("Look here next:" if diagnosis.verdict == "unknown" else MORE, indent=2)
-    for command in diagnosis.next_steps:
+    for command in shell_lines(diagnosis.next_steps):
         page.command(command, indent=4)
     if affected:
         names = ", ".join(d.label for d in affected[:5]) + (
@@ -227,8 +229,8 @@ def _finding(
     if finding.sentence != finding.title:
         page.line(finding.sentence, indent=3)
     if not whole:
-        if not finding.explained_by and finding.advice.summary:
-            page.line(f"Do: {finding.advice.summary}", indent=3)
+        if not finding.explained_by and finding.advice.title:
+            page.line(f"Do: {finding.advice.title}", indent=3)
         return
     _evidence(page, finding, diagnosis.at, verbose)
     _remedy(page, finding, diagnosis, live)
@@ -249,17 +251,17 @@ def _mark(page: Page, kind: str, text: StyledText) -> None:
 
 
 def _remedy(page: Page, finding: Finding, diagnosis: Diagnosis, live: bool) -> None:
-    commands = [*finding.advice.commands]
+    commands = [*shell_lines(finding.advice.steps)]
     to_set = next((r.to_set for r in finding.advice.remedies if r.to_set is not None), None)
     if live and to_set is not None and diagnosis.kind != "PersistentVolumeClaim":
         commands.append(f"quorate diagnose {_target(diagnosis)} --fix{''.join(f' --set {s}' for s in to_set)}")
     _advice(page, finding.advice, commands)
 
 
-def _advice(page: Page, advice: Advice, commands: Sequence[str]) -> None:
-    if not advice.summary:
+def _advice(page: Page, advice: Fix, commands: Sequence[str]) -> None:
+    if not advice.title:
         return
-    page.line(StyledText.assemble(("Do: ", "bold"), advice.summary), indent=3)
+    page.line(StyledText.assemble(("Do: ", "bold"), advice.title), indent=3)
     for command in commands:
         page.command(command, indent=5)
     if advice.risk:

@@ -165,7 +165,7 @@ phrases:
   pattern: 'private key does not match public key|key values mismatch'
   meaning: 'the certificate and the private key in a Secret or file do not belong together'
   advice: 'The certificate of the server has to stand first in tls.crt, before those of its authorities, and tls.key has to be the key with which it was requested. These two commands have to print the same'
-  command: 'openssl x509 -in tls.crt -noout -pubkey; openssl pkey -in tls.key -pubout'
+  command: 'openssl x509 -in tls.crt -noout -pubkey && openssl pkey -in tls.key -pubout'
   examples: ['unexpected error creating SSL Cert: tls: private key does not match public key', 'SSL_CTX_use_PrivateKey_file() failed: key values mismatch']
 - kind: no-class
   pattern: 'Ignoring ingress because of error while validating ingress class.{0,120}no object matching key \\?"{name}'

@@ -31,11 +31,7 @@ troubles:
   title: MetalLB gives addresses and announces none of them
   text: 'the text shows a pool of addresses (IPAddressPool), and no L2Advertisement or BGPAdvertisement: since version 0.13 MetalLB answers for no address without one'
   advice: 'Create one in the namespace of MetalLB. If there is one already, see which node announces the address (kubectl describe service), and whether it is on the same network as the visitor'
-  command: 'kubectl apply -f - <<''EOF''
-
-    {"apiVersion": "metallb.io/v1beta1", "kind": "L2Advertisement", "metadata": {"name": "default", "namespace": "metallb-system"}}
-
-    EOF'
+  command: 'echo ''{"apiVersion": "metallb.io/v1beta1", "kind": "L2Advertisement", "metadata": {"name": "default", "namespace": "metallb-system"}}'' | kubectl apply -f -'
   example: |
     kind: IPAddressPool
     The external ip cannot be reached from my laptop.
