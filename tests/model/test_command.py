@@ -4,7 +4,18 @@ import subprocess
 
 import pytest
 
-from quorate.model.command import VALUE, Command, KubeconfigOptions, command, get, grep, kubectl, logs, placeholder
+from quorate.model.command import (
+    VALUE,
+    Command,
+    KubeconfigOptions,
+    Syntax,
+    command,
+    get,
+    grep,
+    kubectl,
+    logs,
+    placeholder,
+)
 
 HOSTILE = ("a;b", "$(id)", "`id`", "it's", 'a"b', "a\nb", "\x1b[2J", "a\\'\n", "<x> y", "|", "&&", "\u202e7", "*", "#")
 
@@ -47,6 +58,11 @@ def test_a_template_is_split_before_it_is_filled_in() -> None:
         (get("pods") | grep("kubectl"), "kubectl --context prod get pods | grep kubectl"),
         (command("helm", "list") & get("pv"), "helm --kube-context prod list && kubectl --context prod get pv"),
         (command("quorate", "diagnose", n="a"), "quorate diagnose -n a --context prod"),
+        (
+            command("until", "true").followed_by(Syntax(";"), Syntax("do")).followed_by(*get("pv").words),
+            "until true ; do kubectl --context prod get pv",
+        ),
+        (command("quorate", "rules") | kubectl("apply", f="-"), "quorate rules | kubectl --context prod apply -f -"),
         (command("quorate", "watch", "rules"), "quorate watch rules"),
     ],
 )

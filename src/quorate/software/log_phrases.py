@@ -357,7 +357,7 @@ def _phrase(entry: Field, file: _PhraseFile, checked: bool) -> Phrase:
     try:
         shlex.split(phrase.command)
     except ValueError as error:
-        raise entry.error(at, f"command: {error}") from None
+        raise entry["command"].error(f"cannot be split into arguments: {error}") from None
     try:
         _ = phrase.regex, phrase.ending and phrase.ending.regex
     except re.error as error:

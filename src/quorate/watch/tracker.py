@@ -1,23 +1,38 @@
 """One workload over time: from its objects, its diagnosis and its past to what the page shows."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterator
+from collections.abc import Sequence
+from dataclasses import dataclass
+from dataclasses import field
+from dataclasses import replace
 from functools import partial
-
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
+from quorate.kube.clock import HOUR
+from quorate.kube.clock import Instant
+from quorate.kube.clock import MINUTE
+from quorate.kube.clock import SECOND
 from quorate.kube.indexer import Indexer
 from quorate.model.application import Application
 from quorate.model.replication import members_needed
-from quorate.monitoring.slo.objective import Availability, Objective
+from quorate.monitoring.slo.objective import Availability
+from quorate.monitoring.slo.objective import Objective
 from quorate.simulator.runtime.plan import Obj
 from quorate.watch import own_alerts
-from quorate.watch.groups import Group, parts_of
-from quorate.watch.members import members_of, revisions_of
-from quorate.watch.needs import application_alone, needs_of, stand_in
-from quorate.watch.problem import in_context, problem_of
+from quorate.watch.groups import Group
+from quorate.watch.groups import parts_of
+from quorate.watch.members import members_of
+from quorate.watch.members import revisions_of
+from quorate.watch.needs import application_alone
+from quorate.watch.needs import needs_of
+from quorate.watch.needs import stand_in
+from quorate.watch.problem import problem_of
 from quorate.watch.service import Service
-from quorate.watch.workload import Alert, DisruptionBudget, Member, Problem, State, Workload
+from quorate.watch.workload import Alert
+from quorate.watch.workload import DisruptionBudget
+from quorate.watch.workload import Member
+from quorate.watch.workload import Problem
+from quorate.watch.workload import State
+from quorate.watch.workload import Workload
 
 TICK, SLOW_TICK = 5 * SECOND, 5 * MINUTE
 """How often a workload is looked at while an alert may begin or end, and while only its budget recovers."""
@@ -68,14 +83,14 @@ class Tracker:
         if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
             return  # It has recovered while it was diagnosed.
         same = self.problem is not None and self.problem.cause == (diagnosis.first.cause if diagnosis.first else "")
-        problem = problem_of(diagnosis, self.service.short_since)
+        problem = problem_of(diagnosis, context, self.service.short_since)
         suspected, self._suspected = self._suspected, problem.cause if problem is not None else None
         if problem is not None and not same and problem.cause != suspected and self._is_between_steps():
             return
         if problem is not None and self.problem is not None and same:
             # Events expire, and pods are replaced.
             problem = replace(problem, since=min(problem.since, self.problem.since))
-        self.problem, self.is_progressing = problem and in_context(problem, context), diagnosis.verdict == "progressing"
+        self.problem, self.is_progressing = problem, diagnosis.verdict == "progressing"
         reach = diagnosis.blast_radius
         if diagnosis.verdict == "healthy" and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
             self.service.accept_standbys(reach.desired - reach.ready, reach.ready)

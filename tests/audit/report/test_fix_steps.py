@@ -11,7 +11,6 @@ import pytest
 from tests.audit import auditing
 from tests.audit.results import budget, finding, result, stateful_set
 
-from quorate.audit.report.commands import for_cluster
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
@@ -110,22 +109,3 @@ def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> 
     found = finding(place=place, fix=Fix("change it", (replace(change, place=place),)))
     text = as_text(found, Report(result(found)))
     assert "In statefulset/db" in text and "40" not in text
-
-
-@pytest.mark.parametrize(
-    ("command", "expected"),
-    [
-        (
-            "kubectl get pv -o yaml | kubectl apply -f -",
-            "kubectl --context eu get pv -o yaml | kubectl --context eu apply -f -",
-        ),
-        ("quorate claims -n a  # then decide", "quorate claims -n a --context eu  # then decide"),
-        (
-            "until kubectl get pv; do echo 'kubectl get'; done",
-            "until kubectl --context eu get pv; do echo 'kubectl get'; done",
-        ),
-        ("quorate rules | kubectl apply -f -", "quorate rules | kubectl --context eu apply -f -"),
-    ],
-)
-def test_commands_of_checks_get_the_context(command: str, expected: str) -> None:
-    assert for_cluster(command, EU) == expected

@@ -20,6 +20,7 @@ from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.model.application import who_must_serve
 from quorate.model.command import Command, describe, get, grep, kubectl, quorate
 from quorate.model.evidence import Evidence
+from quorate.model.kubectl import commands_for
 from quorate.model.pod_state import Stage
 
 MAX_EVENTS = 3

@@ -25,7 +25,6 @@ from quorate.watch.notify.received import parse_webhook
 from quorate.watch.notify.receiving import Inbox
 from quorate.watch.notify.subjects import Inquiry, finding_of, request_of
 from quorate.watch.notify.tracker import Outcome, Tracker
-from quorate.watch.problem import in_context
 from quorate.watch.workload import Alert, Problem, Workload
 
 TICK, EXPIRY_INTERVAL, FIRST_UPDATE_WAIT, CLOSE_WAIT = 1.0, 60.0, 15.0, 2.0
@@ -192,8 +191,7 @@ class Notifier:
         finding = None
         try:
             if (request := request_of(inquiry)) is not None:
-                found = finding_of(self._diagnose(request), inquiry)
-                finding = found and in_context(found, self._context)
+                finding = finding_of(self._diagnose(request), inquiry, self._context)
         except Exception as error:
             kind = "" if isinstance(error, ClusterError | TargetError) else f"{type(error).__name__}: "
             if not self._closing.is_set():

@@ -123,8 +123,8 @@ def _playbook(alerts: Sequence[Alert]) -> Playbook | None:
     return None
 
 
-def finding_of(result: DiagnosisResult, inquiry: Inquiry) -> Problem | None:
+def finding_of(result: DiagnosisResult, inquiry: Inquiry, context: str) -> Problem | None:
     """Return the problem of the workload itself, or for any other subject the most important one."""
     w = inquiry.workload
     own = [d for d in result.diagnoses if w and (d.kind, d.name) == (w.kind, w.name)]
-    return next(filter(None, (problem_of(d, inquiry.since) for d in own or result.diagnoses)), None)
+    return next(filter(None, (problem_of(d, context, inquiry.since) for d in own or result.diagnoses)), None)
