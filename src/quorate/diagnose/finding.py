@@ -1,16 +1,14 @@
 """Findings: possible causes with the evidence for and against them, and their confidence."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import field
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
+from typing import Literal
+
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.replication import quorum_word
 from quorate.model.unseen import readable
-from typing import Literal
 
 Severity = Literal["problem", "notice", "progress"]
 """problem: something is wrong; notice: nothing is wrong yet; progress: nothing is wrong, a change is in progress."""

@@ -1,38 +1,23 @@
 """One workload over time: from its objects, its diagnosis and its past to what the page shows."""
 
-from collections.abc import Iterator
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import field
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
 from functools import partial
+
 from quorate.diagnose.diagnosis import Diagnosis
-from quorate.kube.clock import HOUR
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
+from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer
 from quorate.model.application import Application
 from quorate.model.replication import members_needed
-from quorate.monitoring.slo.objective import Availability
-from quorate.monitoring.slo.objective import Objective
+from quorate.monitoring.slo.objective import Availability, Objective
 from quorate.simulator.runtime.plan import Obj
 from quorate.watch import own_alerts
-from quorate.watch.groups import Group
-from quorate.watch.groups import parts_of
-from quorate.watch.members import members_of
-from quorate.watch.members import revisions_of
-from quorate.watch.needs import application_alone
-from quorate.watch.needs import needs_of
-from quorate.watch.needs import stand_in
+from quorate.watch.groups import Group, parts_of
+from quorate.watch.members import members_of, revisions_of
+from quorate.watch.needs import application_alone, needs_of, stand_in
 from quorate.watch.problem import problem_of
 from quorate.watch.service import Service
-from quorate.watch.workload import Alert
-from quorate.watch.workload import DisruptionBudget
-from quorate.watch.workload import Member
-from quorate.watch.workload import Problem
-from quorate.watch.workload import State
-from quorate.watch.workload import Workload
+from quorate.watch.workload import Alert, DisruptionBudget, Member, Problem, State, Workload
 
 TICK, SLOW_TICK = 5 * SECOND, 5 * MINUTE
 """How often a workload is looked at while an alert may begin or end, and while only its budget recovers."""

@@ -1,24 +1,17 @@
 """A PodDisruptionBudget never allows an eviction, so drains of its nodes hang."""
 
+import re
 from dataclasses import replace
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
-from quorate.diagnose.case import verb
+
+from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.concerned import concerned_objects
-from quorate.diagnose.finding import Assessment
-from quorate.diagnose.finding import Finding
-from quorate.diagnose.finding import Severity
+from quorate.diagnose.finding import Assessment, Finding, Severity
 from quorate.diagnose.node_states import node_states
 from quorate.kube.budgets import Budget
-from quorate.model.command import describe
-from quorate.model.command import get
+from quorate.model.command import describe, get
 from quorate.model.events import REFUSED
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
+from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
 from quorate.model.pod_state import state_of
-import re
 
 ID = "budget-blocks"
 TITLE = "A disruption budget blocks every drain"

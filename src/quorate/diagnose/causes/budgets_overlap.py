@@ -1,14 +1,13 @@
 """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
 
 from collections.abc import Sequence
+from typing import Any
+
 from quorate.diagnose.case import Case
-from quorate.diagnose.finding import Assessment
-from quorate.diagnose.finding import Finding
+from quorate.diagnose.finding import Assessment, Finding
 from quorate.kube.budgets import Budget
 from quorate.model.command import get
-from quorate.model.fix import Fix
-from quorate.model.fix import Patch
-from typing import Any
+from quorate.model.fix import Fix, Patch
 
 ID = "budgets-overlap"
 TITLE = "Two disruption budgets select the same pods"
