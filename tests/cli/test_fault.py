@@ -111,7 +111,7 @@ def test_all_are_cleared(quorate: Run) -> None:
         (("clear",), "--all"),
         (("clear", "node-down-1", "--all"), "--all"),
         (("show", "nothing"), "no active fault"),
-        (("list", "-o", "xml"), "text, json or yaml"),
+        (("list", "-o", "xml"), "(text, json, yaml)"),
         (("inject", "controller-stopped"), "Missing argument"),
         (("inject", "node-down", "--color", "red"), "No such option"),
     ],
@@ -148,11 +148,11 @@ def test_the_catalogue_needs_no_running_world(quorate: Run, tmp_path: Path) -> N
 )
 def test_the_shell_completes_names(words: str, found: list[str]) -> None:
     environment = {
-        "_QUORATE_COMPLETE": "complete_bash",
+        "_QUORATE_COMPLETE": "bash_complete",
         "COMP_WORDS": words,
         "COMP_CWORD": str(len(words.split()) - 1),
         "PATH": "",
     }
     code = "import sys; sys.argv[0] = 'quorate'; from quorate.cli.main import main; main()"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, env=environment, timeout=300)
-    assert done.stdout.split() == found
+    assert done.stdout.split() == [f"plain,{word}" for word in found]

@@ -29,7 +29,7 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        (["-f", "prod.yaml"], "nothing to rehearse: -f is for the values of a chart. Give manifests without it"),
+        (["-f", "prod.yaml"], "-f is for the values of a chart. Give manifests without it"),
         ([], "nothing to rehearse: give YAML files or folders"),
         (
             ["k8s", "-f", "prod.yaml"],

@@ -14,7 +14,7 @@ from quorate.system.parallel import ParallelMap, WorkerError
 
 PROGRAM = """
 import signal, sys, time
-from quorate.edge.parallel import ParallelMap
+from quorate.system.parallel import ParallelMap
 signal.signal(signal.SIGTERM, lambda number, frame: sys.exit(143))
 signal.signal(signal.SIGHUP, signal.SIG_DFL)  # nohup lets everything that it runs ignore it
 def work(size): time.sleep(0.002); return bytes(size)
@@ -106,7 +106,7 @@ def test_it_ends_at_any_moment(tmp_path: Path, sent: signal.Signals) -> None:
 
 SIGNAL_IN_FINALIZER = """
 import itertools, os, signal, sys
-from quorate.edge.parallel import ParallelMap
+from quorate.system.parallel import ParallelMap
 signal.signal(signal.SIGINT, signal.default_int_handler)
 parent = os.getpid()
 

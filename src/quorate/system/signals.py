@@ -6,8 +6,6 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from types import FrameType
 
-# Handles signals in the event loop, on every system: asyncio's add_signal_handler exists only on Unix.
-
 
 @contextmanager
 def handle_signals(names: Collection[str], callback: Callable[[signal.Signals], None]) -> Iterator[None]:
@@ -28,8 +26,6 @@ def handle_signals(names: Collection[str], callback: Callable[[signal.Signals], 
         for number in handled:
             signal.signal(number, old[number])
 
-
-# Signals that end a command become exits, so that it cleans up: workers, partial files, the settings of the terminal.
 
 SIGNALS = [getattr(signal, name) for name in ("SIGINT", "SIGTERM", "SIGHUP") if hasattr(signal, name)]
 MAX_EXIT_SECONDS = 10

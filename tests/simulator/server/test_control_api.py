@@ -102,5 +102,5 @@ def test_invalid_requests_return_a_status(
 
 
 def test_invalid_json_is_rejected(bench: Bench) -> None:
-    code, status = asyncio.run(bench.own.handle("POST", "/quorate/simulator/faults", b"{"))
+    code, status = asyncio.run(bench.own.handle("POST", "/quorate/faults", b"{"))
     assert (code, status["reason"]) == (400, "BadRequest")

@@ -3,11 +3,11 @@
     GET    /quorate/clock               {"now", "speed"}
     POST   /quorate/clock               {"advance": "10m"}; the response comes after that time has passed
     GET    /quorate/snapshot            the whole world as one file (edge.snapshot)
-    GET    /quorate/simulator/faults              {"items": [...]}: the active faults
-    GET    /quorate/simulator/faults/catalogue    {"items": [...]}: all faults that can be injected
-    GET    /quorate/simulator/faults/ID
-    POST   /quorate/simulator/faults              {"fault": "node-down", "arguments": {"node": "node-0"}, "for": "10m"}
-    DELETE /quorate/simulator/faults[/ID]         ends one, or all; returns the ended faults
+    GET    /quorate/faults              {"items": [...]}: the active faults
+    GET    /quorate/faults/catalogue    {"items": [...]}: all faults that can be injected
+    GET    /quorate/faults/ID
+    POST   /quorate/faults              {"fault": "node-down", "arguments": {"node": "node-0"}, "for": "10m"}
+    DELETE /quorate/faults[/ID]         ends one, or all; returns the ended faults
 
 Errors are Status objects, as in the Kubernetes API.
 """
@@ -40,8 +40,8 @@ class ControlApi:
                 return await self._clock(method, body)
             if path == "/quorate/snapshot":
                 return await self._snapshot(method)
-            if path == "/quorate/simulator/faults" or path.startswith("/quorate/simulator/faults/"):
-                result = self._faults(method, path.removeprefix("/quorate/simulator/faults").strip("/"), body)
+            if path == "/quorate/faults" or path.startswith("/quorate/faults/"):
+                result = self._faults(method, path.removeprefix("/quorate/faults").strip("/"), body)
                 self.driver.wake()
                 return result
             raise StatusError("NotFound", f"nothing is served at {path}")
