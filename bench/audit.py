@@ -16,7 +16,7 @@ import orjson
 import yaml
 
 from bench.processor_time import ROOT
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 from quorate.sources.manifests.reader import read_manifests
 from quorate.testing import Cluster
 

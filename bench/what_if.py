@@ -5,9 +5,9 @@ import threading
 import time
 from contextlib import closing
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.node_labels import ZONE
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.watch.questions.asking import RESOURCES, WhatIf
 from quorate.watch.what_if import Question

@@ -1,6 +1,6 @@
 """Plain workloads, of which benchmarks and recorded traces create many."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 PODS = 10
 

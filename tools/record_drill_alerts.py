@@ -15,6 +15,7 @@ import yaml
 
 from quorate.drills.drill import drill_named
 from quorate.drills.trial import Recording
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool
@@ -25,7 +26,6 @@ from quorate.rehearse.alerts.report import DrillKey
 from quorate.rehearse.alerts.rules import AlertRules, sort_rules
 from quorate.rehearse.alerts.sampling import Samples
 from quorate.rehearse.rehearsing import rehearse_manifests
-from quorate.simulator.runtime.plan import Obj
 
 ROOT = Path(__file__).parents[1]
 FILE = ROOT / "tests" / "monitoring" / "routing" / "drill_alerts.json"

@@ -10,12 +10,12 @@ from quorate.audit.playing import MALFORMED
 from quorate.audit.result import AuditResult
 from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, Instant
 from quorate.model.evidence import Evidence, collect
 from quorate.model.finding import Finding
 from quorate.model.kubectl import shell_lines
 from quorate.model.manifests import Manifest
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.dump import reader as dump
 from quorate.sources.manifests.reader import evidence_of, read, read_manifests
 

@@ -3,9 +3,9 @@
 import json
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import DAY, EPOCH, Duration
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import Obj
 
 NOW = EPOCH + 100 * DAY
 

@@ -4,9 +4,9 @@ from dataclasses import replace
 from typing import Any
 
 from quorate.audit.result import AuditResult
+from quorate.kube import Obj
 from quorate.model.finding import Finding, Simulated
 from quorate.model.fix import Create, Fix, ObjectRef
-from quorate.simulator.runtime.plan import Obj
 
 CHECK, OTHER = "budget-missing", "spread-missing"
 PLAYED = Simulated("a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)

@@ -31,11 +31,11 @@ from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.checks import load
 from quorate.cli.main import main
+from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR, MINUTE
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, collect
 from quorate.model.measurements import Monitoring
-from quorate.simulator.runtime.plan import Obj
 
 ITEMS = {rule.id: rule for rules in RULES.values() for rule in rules}
 ETCD = str(Path(__file__).parents[2] / "examples" / "etcd.yaml")

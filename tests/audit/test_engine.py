@@ -14,9 +14,9 @@ from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
 from quorate.checks import check_named
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.model.finding import Finding, Observed, Proof, Simulated, refuted
 from quorate.model.fix import Create, Fix, apply_actions, merge_three
-from quorate.simulator.runtime.plan import Obj
 
 CHECK = check_named("budget-missing")
 

@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, example, manifests
 
+from quorate.kube import Obj
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.finding import Finding
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in, read_manifests
 
 HEAD = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\n"

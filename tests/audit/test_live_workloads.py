@@ -14,10 +14,10 @@ from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
 from quorate.audit.scope import scopes_of
+from quorate.kube import Obj
 from quorate.kube.node_labels import HOSTNAME
 from quorate.model.finding import Simulated
 from quorate.model.fix import Fix, Wait, edit_pod_spec
-from quorate.simulator.runtime.plan import Obj
 
 PROBED = {"readinessProbe": {"tcpSocket": {"port": 2379}}}
 CNPG = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "etcd", "uid": "c", "controller": True}

@@ -14,10 +14,10 @@ from quorate.audit import policies
 from quorate.audit.policies.admission import admission_objects
 from quorate.change.replacement import frozen
 from quorate.cli.main import main
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.fix import edit_container, edit_pod_spec
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import WorldConfig, create_world
 from quorate.sources.manifests.reader import manifests_in
 

@@ -6,11 +6,10 @@ from tests.audit.auditing import cluster, example_file, manifests
 
 from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import DAY, EPOCH
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
-from quorate.simulator.runtime.plan import Obj
 
 NOW = EPOCH + 59 * DAY
 """The first of March, the time of the examples."""

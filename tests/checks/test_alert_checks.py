@@ -9,9 +9,9 @@ from tests.programs import program
 
 from quorate.audit.monitoring import delivery
 from quorate.audit.report.report import advice_text
+from quorate.kube import Obj
 from quorate.model.measurements import Monitoring
 from quorate.monitoring.alerting import rule_groups, rules
-from quorate.simulator.runtime.plan import Obj
 
 READY = "kube_statefulset_status_replicas_ready"
 COVERS = {

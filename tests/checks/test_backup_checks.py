@@ -21,9 +21,9 @@ from tests.audit.backup_objects import (
 from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
 from quorate.checks.no_volume_snapshot_class import SnapshotAttempt
+from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR
 from quorate.model.evidence import Evidence, collect
-from quorate.simulator.runtime.plan import Obj
 
 CACHE = database("redis:8", args=["--save", ""])
 

@@ -6,9 +6,9 @@ from tests.audit.backup_objects import NOW, cron_job, database, obj, velero_back
 
 from quorate.audit.backups.status import BackupStatus, newest_backup
 from quorate.audit.scope import Scope
+from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR
 from quorate.model.evidence import Evidence, UnreadResource, collect
-from quorate.simulator.runtime.plan import Obj
 
 
 def status(given: Evidence) -> BackupStatus:

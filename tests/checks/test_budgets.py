@@ -7,12 +7,12 @@ from tests.audit.auditing import audited, cluster, commands, example, manifests
 
 from quorate.audit.scope import scopes_of
 from quorate.checks import load
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, HOUR, MINUTE
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import apply_actions
-from quorate.simulator.runtime.plan import Obj
 
 OWNER = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "pg", "uid": "1", "controller": True}
 

@@ -7,8 +7,8 @@ from tests.audit.auditing import audited, example, manifests
 from quorate.audit.scope import Scope
 from quorate.checks import check_named
 from quorate.checks._assumptions import Assuming
+from quorate.kube import Obj
 from quorate.model.finding import Finding
-from quorate.simulator.runtime.plan import Obj
 
 
 def members(name: str, image: str, replicas: int, **container: object) -> Obj:

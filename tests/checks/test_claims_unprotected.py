@@ -5,8 +5,8 @@ from pathlib import Path
 import yaml
 from tests.audit.auditing import audited, cluster, example, input_of_file, manifests
 
+from quorate.kube import Obj
 from quorate.model.finding import Finding
-from quorate.simulator.runtime.plan import Obj
 
 CHECK = "claims-unprotected"
 

@@ -13,10 +13,10 @@ from quorate.audit.scope import Scope
 from quorate.audit.simulator import WorldSimulator
 from quorate.audit.trial import Trial
 from quorate.checks import check_named
+from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.kubectl import shell_lines
-from quorate.simulator.runtime.plan import Obj
 
 MISSING, NOT_HEADLESS = "headless-service-missing", "service-not-headless"
 MISMATCH, DEADLOCK, PARALLEL = "service-selector-mismatch", "bootstrap-deadlock", "parallel-start"

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 from tests.audit.auditing import audited, cluster, detected, example, input_of_file, manifests
 
+from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
-from quorate.simulator.runtime.plan import Obj
 
 SHARED, DEPLOYMENT = "shared-claim", "set-as-deployment"
 HOSTNAME, REQUIRED = "kubernetes.io/hostname", "requiredDuringSchedulingIgnoredDuringExecution"

@@ -12,13 +12,13 @@ from quorate.audit.placement.spread_rules import CONSTRAINTS, PREFERRED, REQUIRE
 from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
 from quorate.checks._scheduling import bare_node
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Evict, Patch, apply_actions
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import WorldConfig
 
 SPREAD, ZONES, IMPOSSIBLE = "spread-missing", "zones-missing", "spread-impossible"

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, detected, example, manifests
 
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, HOUR, SECOND
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence, collect
 from quorate.model.finding import Finding
-from quorate.simulator.runtime.plan import Obj
 
 READINESS, LIVENESS, GRACE = "readiness-probe-missing", "liveness-probe-wrong", "grace-too-short"
 TCP = {"tcpSocket": {"port": 5432}}

@@ -5,9 +5,9 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, example, manifests
 
+from quorate.kube import Obj
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.finding import Finding
-from quorate.simulator.runtime.plan import Obj
 
 
 def etcd(**spec: Any) -> Obj:

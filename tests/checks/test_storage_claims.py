@@ -6,9 +6,9 @@ import pytest
 from tests.audit.auditing import audited, commands
 from tests.checks.storage import Example, detected, live_database
 
+from quorate.kube import Obj
 from quorate.model.finding import Finding
 from quorate.model.measurements import VolumeStats, stats_of_summary
-from quorate.simulator.runtime.plan import Obj
 
 GI = 2**30
 RETENTION = "persistentVolumeClaimRetentionPolicy"

@@ -9,9 +9,9 @@ from quorate.audit.scope import Scope
 from quorate.checks import check_named
 from quorate.checks._evictions import _shorter_outage, drill_with
 from quorate.drills.verdict import Outcome, without_counts
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.model.manifests import Chart, Manifest
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.reader import evidence_of
 
 

@@ -8,11 +8,10 @@ import pytest
 from scenarios.cluster import ScenarioCluster
 from tests.audit.auditing import audited, cluster, commands, detected, example, example_file, manifests
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import parse_time, time_text
 from quorate.model.evidence import Evidence, collect
-from quorate.simulator.runtime.plan import Obj
 
 PARTITION, ON_DELETE, MAX_UNAVAILABLE, REVERT = (
     "partition-forgotten",

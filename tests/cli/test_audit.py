@@ -11,8 +11,8 @@ from tests.audit.results import CHECK, budget, stateful_set
 
 from quorate.audit import engine
 from quorate.cli.main import main
+from quorate.kube import Obj
 from quorate.model.finding import Simulated
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.changed_files import ChangedFiles
 
 Audit = Callable[[str], tuple[object, str, str]]

@@ -11,7 +11,7 @@ from tests.watch.live_cluster import cluster, objects_of, stateful_set
 from quorate.cli.main import main
 from quorate.cli.parsing import candidates
 from quorate.cli.watch import EVENTS, what_if_targets
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 from quorate.sources.cluster.client import StatusError
 from quorate.watch.questions import targets
 from quorate.watch.questions.reading import read_cluster

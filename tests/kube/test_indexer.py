@@ -5,7 +5,8 @@ import pickle
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorate.kube.indexer import Indexer, Obj
+from quorate.kube import Obj
+from quorate.kube.indexer import Indexer
 
 RESOURCES, SPACES, NAMES, VALUES = ("pods", "secrets"), ("a", "b"), ("x", "y", "z"), ("1", "2")
 KEYS = st.tuples(*map(st.sampled_from, (RESOURCES, SPACES, NAMES)))

@@ -1,6 +1,7 @@
 """Actions, applied to objects."""
 
-from quorate.model.fix import Create, Delete, Obj, ObjectRef, Patch, apply_actions, changes_template, scale, set_env
+from quorate.kube import Obj
+from quorate.model.fix import Create, Delete, ObjectRef, Patch, apply_actions, changes_template, scale, set_env
 
 
 def stateful_set(**container: object) -> Obj:

@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.watch.questions.asking import RESOURCES
 from quorate.watch.questions.child import ask

@@ -17,13 +17,13 @@ from tests.watch.live_cluster import (
     workload,
 )
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
 from quorate.simulator.nodes.simulated.annotations import is_down
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World
 from quorate.watch.questions.child import ask
 from quorate.watch.what_if import Answer, Effect, Event, Question, QuestionError

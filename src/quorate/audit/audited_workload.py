@@ -5,11 +5,11 @@ from typing import TYPE_CHECKING, cast
 
 from quorate.diagnose.external_owners import Owner, owner_of_object
 from quorate.diagnose.managed_fields import spec_writes
+from quorate.kube import Obj
 from quorate.kube.owners import controller_of
 from quorate.model.application import Application, applications_of
 from quorate.model.fix import ObjectRef
 from quorate.model.workload import Workload
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.audit.scope import Scope

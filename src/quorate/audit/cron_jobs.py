@@ -1,7 +1,7 @@
 """The pods that a CronJob makes."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.access.user import service_account_username
-from quorate.simulator.runtime.plan import Obj
 
 
 def pod_template(cron_job: Obj) -> Obj:

@@ -14,12 +14,12 @@ from quorate.checks import check_named
 from quorate.checks.check import Check
 from quorate.drills.ports import Mapper
 from quorate.drills.verdict import without_counts
+from quorate.kube import Obj
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.evidence import Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, mildest, undecided
 from quorate.model.fix import Create, Edit, ObjectRef, Patch
 from quorate.model.workload import REHEARSED
-from quorate.simulator.runtime.plan import Obj
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
 NEEDS_MANIFESTS = "needs manifests"

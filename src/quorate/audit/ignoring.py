@@ -8,10 +8,10 @@ from quorate.audit.configuration import Configuration, IgnoreRule
 from quorate.audit.resources import SETS
 from quorate.audit.result import AuditResult, Ignored
 from quorate.checks import load, no_such_check
+from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, by_severity, mildest
 from quorate.model.fix import ObjectRef
-from quorate.simulator.runtime.plan import Obj
 
 ANNOTATION = "audit.quorate.dev/ignore."
 """The id of a check follows; the value is the reason."""

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.backups.tools import member_claims
 from quorate.audit.resources import CLAIMS, CLASSES
+from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class, storage_class_name
 from quorate.simulator.nodes.csi.snapshotter import names as snapshots
-from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.simulator.runtime.plan import Obj
 
 MATCHER = lazy_regex(r'"?([^\s{},=!~"]+)"?\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^,}]*))')
 """One of Alertmanager's matchers: severity=~"critical|warning", or without the quotes."""

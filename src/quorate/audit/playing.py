@@ -8,10 +8,10 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Simulation, Simulator, Trial
 from quorate.audit.trial_objects import trial_objects
 from quorate.drills.ports import Mapper, RehearsalError
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.model.finding import Finding, Proof, Unknown
 from quorate.model.fix import Edit, ObjectRef
-from quorate.simulator.runtime.plan import Obj
 
 MALFORMED = "an object is not as the API defines it"
 MALFORMED_ERRORS = (AttributeError, IndexError, KeyError, TypeError, ValueError)

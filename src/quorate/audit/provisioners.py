@@ -3,8 +3,8 @@
 import re
 
 from quorate.drills.pod_data import NO_PROVISIONER
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.simulator.runtime.plan import Obj
 
 ZONAL = frozenset(
     {

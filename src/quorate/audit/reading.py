@@ -24,6 +24,7 @@ from quorate.audit.resources import (
     VOLUMES,
 )
 from quorate.audit.scope import scopes_of
+from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.model.evidence import Evidence, ListRequest
 from quorate.simulator.apiserver.access.rbac import (
@@ -34,7 +35,6 @@ from quorate.simulator.apiserver.access.rbac import (
     matching_subject,
 )
 from quorate.simulator.apiserver.access.user import user_named
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import ClusterClient, StatusError
 from quorate.sources.cluster.reader import ClusterReader, check_namespace, with_volume_stats

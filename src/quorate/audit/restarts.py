@@ -5,12 +5,12 @@ from collections.abc import Iterator, Sequence
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.resources import PODS
 from quorate.audit.scope import Scope
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import who_must_serve
 from quorate.model.disruption import restarts_pods
 from quorate.model.fix import Edit, apply_actions
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 
 def restart_risk(scope: Scope, changes: Sequence[Edit]) -> str:

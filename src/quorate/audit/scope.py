@@ -7,13 +7,13 @@ from typing import TypeVar
 from quorate.audit.audited_workload import AuditedWorkload, audited_workloads
 from quorate.audit.complete_dump import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.audit.resources import VOLUMES
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.model.command import Command, kubectl, quorate
 from quorate.model.discovery import Namespace, namespace_in
 from quorate.model.evidence import Evidence, is_namespaced
 from quorate.model.finding import Finding, undecided
 from quorate.model.fix import Fix, ObjectRef
-from quorate.simulator.runtime.plan import Obj
 
 T = TypeVar("T")
 

@@ -10,6 +10,7 @@ from quorate.drills.drill import Drill
 from quorate.drills.ports import RehearsalError
 from quorate.drills.trial import NO_RECORDING, Recording, run_drill
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.model.manifests import Manifest
 from quorate.monitoring.promtool import Promtool, PromtoolError
@@ -18,7 +19,6 @@ from quorate.rehearse.alerts.report import Alert
 from quorate.rehearse.alerts.rules import sort_rules
 from quorate.rehearse.rehearsing import PreparedManifests, prepare
 from quorate.simulator.cluster_copy import copy_of_cluster
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World, WorldConfig, create_world
 
 

@@ -10,13 +10,13 @@ from quorate.drills.drill import Drill, drill_named
 from quorate.drills.ports import RehearsalError, World
 from quorate.drills.severity import severity, verdict_texts
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.model.application import Application
 from quorate.model.finding import Proof, Severity, Simulated, refuted
 from quorate.model.fix import Edit, apply_actions
 from quorate.model.wording import short_duration
 from quorate.rehearse.alerts.report import Alert
-from quorate.simulator.runtime.plan import Obj
 
 
 class Simulator(Protocol):

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.resources import CLAIMS, CLASSES, VOLUMES
 from quorate.drills.live_objects import without_server_fields
+from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.fix import Create, Edit, ObjectRef, Patch, edit_pod_spec
@@ -13,7 +14,6 @@ from quorate.model.manifests import Manifest
 from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
 from quorate.rehearse.fixes import Fix as RehearsedFix
 from quorate.simulator.nodes.simulated.images import name_error
-from quorate.simulator.runtime.plan import Obj
 
 Proposer = Callable[[tuple[Manifest, ...], int], RehearsedFix | None]
 

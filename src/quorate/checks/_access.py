@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from quorate.audit.resources import CLAIMS
 from quorate.audit.scope import Scope
+from quorate.kube import Obj
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.bootstrap import bootstrap
 from quorate.simulator.apiserver.access.rbac import (
@@ -16,7 +17,6 @@ from quorate.simulator.apiserver.access.rbac import (
 )
 from quorate.simulator.apiserver.access.rules import rule_allows
 from quorate.simulator.apiserver.access.user import User
-from quorate.simulator.runtime.plan import Obj
 
 DEFAULT_ROLES = {
     "cluster-admin": "cluster-admin",

@@ -4,6 +4,7 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import EPOCH, Clock
 from quorate.kube.errors import StatusError
@@ -17,7 +18,6 @@ from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.store.store import Store
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.random_streams import RandomStreams
-from quorate.simulator.runtime.plan import Obj
 
 DEFINITION = "CustomResourceDefinition"
 POLICIES = frozenset({"ValidatingAdmissionPolicy"})

@@ -20,6 +20,7 @@ from quorate.checks._storage_trial import (
 )
 from quorate.diagnose.placement import matches_affinity, matches_selector, required_affinity
 from quorate.drills.ports import RehearsalError, World
+from quorate.kube import Obj
 from quorate.kube.attachments import driver_of, unique_volume_name
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError
@@ -28,7 +29,6 @@ from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import untolerated
 from quorate.model.finding import Simulated, refuted
 from quorate.simulator.nodes.csi.driver import DRIVER
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.reasons import TOO_MANY_VOLUMES
 
 CSI_NODES = "csinodes.storage.k8s.io"

@@ -9,11 +9,11 @@ from quorate.audit.resources import DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.checks._budgets import Budget, budgets_of, is_covered, selects_any, selects_by_role, template_labels
 from quorate.drills.member_sets import selector_of_members
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import Requirement, selector
 from quorate.model.manifests import is_custom
 from quorate.model.workload import as_rehearsed
-from quorate.simulator.runtime.plan import Obj
 
 WITH_TEMPLATES = (
     SETS,

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
+from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.selectors import matches, selector
 from quorate.model.fix import Edit, ObjectRef, edit
 from quorate.model.workload import pod_labels
-from quorate.simulator.runtime.plan import Obj
 
 _ROLE = lazy_regex(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
 """Keys of labels that pods get while they run."""

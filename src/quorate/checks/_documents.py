@@ -6,11 +6,11 @@ from difflib import get_close_matches
 from typing import Any
 
 from quorate.audit.scope import Scope
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.schema import Type, type_of
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import name_of
-from quorate.simulator.runtime.plan import Obj
 
 
 def documents(scope: Scope) -> Iterator[tuple[ObjectRef, Obj]]:

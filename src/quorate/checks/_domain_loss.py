@@ -11,13 +11,12 @@ from quorate.drills.drill import Drill, Step
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.severity import LONG_OUTAGE, severity, verdict_texts
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.pod_resources import totals
 from quorate.model.application import Application
 from quorate.model.finding import Simulated, refuted
 from quorate.model.fix import Edit, apply_actions, edit_pod_spec
 from quorate.model.workload import is_rehearsed
-from quorate.simulator.runtime.plan import Obj
 
 ROOM = {"cpu": CPU, "memory": MEMORY}
 

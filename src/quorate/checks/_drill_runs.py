@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from quorate.audit.trial import Trial
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.ports import RehearsalError
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 
 def drill_runner(trial: Trial, objects: Sequence[Obj]) -> DrillRunner:

@@ -10,6 +10,7 @@ from quorate.drills.drill import Drill
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_ready
@@ -17,7 +18,6 @@ from quorate.model.application import Application
 from quorate.model.finding import Simulated, refuted
 from quorate.model.fix import Edit, apply_actions
 from quorate.model.wording import short_duration
-from quorate.simulator.runtime.plan import Obj
 
 NAMESPACE = "default"
 PODS_PER_NODE = 100

@@ -11,10 +11,10 @@ from quorate.drills.drill import Drill
 from quorate.drills.ports import World
 from quorate.drills.trial import NO_RECORDING, run_drill
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.model.fix import edit_pod_spec
 from quorate.model.manifests import Manifest
-from quorate.simulator.runtime.plan import Obj
 
 Places = Mapping[str, tuple[str, str]]
 """The name of a pod -> (node, zone). Only which pods share one matters, not its name."""

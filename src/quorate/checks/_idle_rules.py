@@ -7,9 +7,9 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.placement.spread_rules import SpreadRule, rules_of
 from quorate.audit.resources import DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import Scope
+from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.model.workload import pod_labels
-from quorate.simulator.runtime.plan import Obj
 
 SIMILAR = 0.75
 """From this ratio of difflib on, one word is taken for a misspelling of the other."""

@@ -8,6 +8,7 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.strings import strings_in
@@ -15,7 +16,6 @@ from quorate.model.finding import SEVERITIES, Finding
 from quorate.model.fix import ObjectRef, Patch, edit
 from quorate.model.workload import pod_labels
 from quorate.simulator.controllers.statefulset.names import pod_name
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import SET_NAME, Text, configuration_of
 
 CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "cronjobs.batch", "configmaps")

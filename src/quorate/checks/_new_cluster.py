@@ -6,6 +6,7 @@ from quorate.audit.trial import Trial
 from quorate.drills.deploy import create_manifest
 from quorate.drills.manifest_checks import in_creation_order
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.indexer import Indexer
@@ -18,7 +19,6 @@ from quorate.simulator.dns.answer import answer
 from quorate.simulator.dns.indexes import BY_SERVICE, ENDPOINT_SLICES, INDEXES, SERVICES
 from quorate.simulator.dns.records import ZONE
 from quorate.simulator.dns.services import endpoints
-from quorate.simulator.runtime.plan import Obj
 
 START_TIMEOUT: Duration = 5 * MINUTE
 """How long a play waits for the next member."""

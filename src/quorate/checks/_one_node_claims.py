@@ -10,6 +10,7 @@ from quorate.audit.resources import CLAIMS, CLASSES
 from quorate.audit.trial import Trial
 from quorate.checks._new_cluster import NewCluster
 from quorate.drills.pod_data import hosts_of_volume
+from quorate.kube import Obj
 from quorate.kube.attachments import CSI_DRIVERS, driver_of
 from quorate.kube.claims import storage_class_name
 from quorate.kube.node_labels import HOSTNAME
@@ -18,7 +19,6 @@ from quorate.kube.selectors import matches
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, ObjectRef
 from quorate.model.workload import named_claims
-from quorate.simulator.runtime.plan import Obj
 
 TEMPLATE_FIELDS = ("accessModes", "storageClassName", "volumeMode", "resources")
 SEVERAL_NODES = frozenset({"ReadWriteMany", "ReadOnlyMany"})

@@ -7,11 +7,11 @@ from quorate.audit.placement.live_nodes import SCHEDULING, lasting_taints
 from quorate.audit.placement.spread_rules import labels_of_pods
 from quorate.audit.resources import NODES, PODS
 from quorate.audit.trial import Simulator
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, SECOND
 from quorate.kube.pod import condition
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.simulated.node import healthy_conditions, machine_status
-from quorate.simulator.runtime.plan import Obj
 
 
 def bare_node(name: str, labels: dict[str, str], taints: Sequence[Obj] = (), cordoned: bool = False) -> Obj:

@@ -6,6 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from quorate.audit.audited_workload import AuditedWorkload
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import grace_period, is_ready
 from quorate.kube.times import parse_duration
@@ -14,7 +15,6 @@ from quorate.model.pod_state import exit_of
 from quorate.model.wording import short_duration
 from quorate.model.workload import SETTINGS
 from quorate.rehearse.fixes.startup import HANDLERS
-from quorate.simulator.runtime.plan import Obj
 
 READY_AFTER = "sim.quorate.dev/ready-after"
 """Not start-after: that time passes before the container starts, when no probe runs yet."""

@@ -8,13 +8,13 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
+from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class, storage_class_name
 from quorate.kube.pod import claim_names
 from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef, Patch
 from quorate.model.workload import named_claims, title_of
 from quorate.simulator.controllers.statefulset.names import claim_name
-from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,12 +8,12 @@ from quorate.audit.resources import CLAIMS, CLASSES, NODES, PODS, SETS
 from quorate.audit.trial import Trial
 from quorate.checks._storage import ClaimSource
 from quorate.drills.ports import RehearsalError, World
+from quorate.kube import Obj
 from quorate.kube.claims import DEFAULT_CLASS, has_class, is_default, requested_storage, storage_class_name
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.csi.driver import DRIVER
-from quorate.simulator.runtime.plan import Obj
 
 NAMESPACE = "default"
 FIRST_START = "first-start"

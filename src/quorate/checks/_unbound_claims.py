@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from quorate.audit.trial import Trial
 from quorate.checks._storage_trial import FIRST_START, first_start, scheduler_message, with_classes
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.model.finding import Simulated, refuted
-from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

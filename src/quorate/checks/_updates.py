@@ -6,12 +6,12 @@ from quorate.change.view import ordinals
 from quorate.diagnose.managed_fields import spec_writes
 from quorate.diagnose.unfinished_change import change_of_set
 from quorate.drills.members import revision_hash
+from quorate.kube import Obj
 from quorate.kube.clock import Duration
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.command import Command, Option, quorate
 from quorate.model.events import instant
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 CONFIG_MAPS = "configmaps"
 """One of them tells that a change by Quorate is under way."""

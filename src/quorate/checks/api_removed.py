@@ -7,6 +7,7 @@ from quorate.audit.scope import Scope
 from quorate.checks._api_server import BareServer
 from quorate.checks._documents import documents
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.errors import StatusError
 from quorate.kube.versions import minor_version, own_minor_version
@@ -14,7 +15,6 @@ from quorate.model.finding import Finding, Simulated
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.manifests import Manifest
 from quorate.model.retired_versions import read_as_successors, removed_in
-from quorate.simulator.runtime.plan import Obj
 
 ON_DELETE_BY_DEFAULT = (("apps/v1beta1", "StatefulSet"), ("extensions/v1beta1", "DaemonSet"))
 

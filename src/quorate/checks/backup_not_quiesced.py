@@ -9,10 +9,10 @@ from quorate.audit.backups.status import BackupStatus, newest_backup, unread_sou
 from quorate.audit.backups.tools import member_claims, other_tool
 from quorate.audit.scope import Scope
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.model.finding import Finding, Unknown, undecided
 from quorate.model.fix import Fix
-from quorate.simulator.runtime.plan import Obj
 
 HOOK = "pre.hook.backup.velero.io/command"
 

@@ -21,10 +21,10 @@ from quorate.checks._member_names import (
 from quorate.checks._new_cluster import START_TIMEOUT, NewCluster
 from quorate.checks.check import check
 from quorate.drills.severity import verdict_texts
+from quorate.kube import Obj
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, edit
 from quorate.model.wording import short_duration
-from quorate.simulator.runtime.plan import Obj
 
 PUBLISH = {"spec": {"publishNotReadyAddresses": True}}
 

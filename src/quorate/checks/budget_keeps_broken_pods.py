@@ -13,13 +13,13 @@ from quorate.checks.check import check
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.kube.versions import minor_version
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, edit
-from quorate.simulator.runtime.plan import Obj
 
 POLICY = "unhealthyPodEvictionPolicy"
 FIRST_VERSION = (1, 31)

@@ -13,12 +13,12 @@ from quorate.checks._evictions import Drains, drill_with
 from quorate.checks.check import check
 from quorate.drills.live_objects import without_server_fields
 from quorate.drills.member_sets import selector_of_members
+from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated
 from quorate.model.fix import Create, Edit, Fix, Patch, edit
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

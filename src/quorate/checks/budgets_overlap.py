@@ -9,12 +9,12 @@ from quorate.checks._budget_selectors import with_selector
 from quorate.checks._budgets import Budget, PodGroup, budgets_of, one_at_a_time
 from quorate.checks._evictions import Eviction
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.budgets import allowed_evictions
 from quorate.kube.selectors import matches, selector
 from quorate.model.finding import Finding
 from quorate.model.fix import Delete, Edit, Fix, ObjectRef, Patch
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

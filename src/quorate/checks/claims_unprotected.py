@@ -13,6 +13,7 @@ from quorate.checks._access import Grant, grants_to_delete
 from quorate.checks._api_server import BareServer
 from quorate.checks.check import check
 from quorate.drills.live_objects import without_server_fields
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.model.command import kubectl
@@ -23,7 +24,6 @@ from quorate.model.workload import named_claims
 from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
 from quorate.simulator.apiserver.access.user import User, user_named
 from quorate.simulator.controllers.statefulset.names import claim_name
-from quorate.simulator.runtime.plan import Obj
 
 RELEASED = "quorate.dev/may-delete"
 ADMISSION = "admissionregistration.k8s.io"

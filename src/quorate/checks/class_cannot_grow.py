@@ -10,11 +10,11 @@ from quorate.audit.trial import Trial
 from quorate.checks._storage import audited_sources, claim_sources, class_of
 from quorate.checks._storage_trial import NAMESPACE, bound_claim
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, edit
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

@@ -6,6 +6,7 @@ from quorate.audit.resources import CLAIMS, PODS, SETS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.checks.check import check
 from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import CLAIM_PROTECTION
 from quorate.kube.clock import HOUR, Duration
@@ -14,7 +15,6 @@ from quorate.model.finding import Finding, Observed
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.wording import join_words
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
-from quorate.simulator.runtime.plan import Obj
 
 MIN_AGE = HOUR
 RISK = "do not remove the finalizer by hand: that skips the clean-up, and leaves behind what it guards, such as a disk"

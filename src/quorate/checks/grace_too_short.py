@@ -14,6 +14,7 @@ from quorate.checks._slow_starts import declared_duration
 from quorate.checks._updates import restart_caveat
 from quorate.checks.check import check
 from quorate.drills.member_sets import main_container
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.pod import condition, grace_period
 from quorate.kube.times import duration_text
@@ -22,7 +23,6 @@ from quorate.model.finding import Finding, Observed, Severity, Simulated, Unknow
 from quorate.model.fix import Fix, edit_pod_spec
 from quorate.model.pod_state import exit_of
 from quorate.simulator.nodes.simulated import hooks
-from quorate.simulator.runtime.plan import Obj
 
 STOP_AFTER = "sim.quorate.dev/stop-after"
 FIELD = "spec.template.spec.terminationGracePeriodSeconds"

@@ -24,6 +24,7 @@ from quorate.checks.check import check
 from quorate.diagnose.case import plural
 from quorate.drills.member_sets import main_container
 from quorate.drills.steps import conditions
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.kube.times import duration_text
@@ -32,7 +33,6 @@ from quorate.model.fix import Fix, apply_actions, edit_container
 from quorate.model.wording import short_duration
 from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.fixes import startup
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of
 from quorate.software.entry import Tells
 

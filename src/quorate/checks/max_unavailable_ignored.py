@@ -12,10 +12,10 @@ from quorate.change.guards import last_applied
 from quorate.checks._updates import is_on_delete, rolling_update
 from quorate.checks.check import check
 from quorate.diagnose.managed_fields import spec_writes
+from quorate.kube import Obj
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, edit
 from quorate.simulator.controllers.statefulset.rolling import max_unavailable
-from quorate.simulator.runtime.plan import Obj
 
 FIELD = "spec.updateStrategy.rollingUpdate.maxUnavailable"
 TITLE_OF_FIX = "leave maxUnavailable out of the manifest, and plan for updates of one member at a time"

@@ -13,12 +13,12 @@ from quorate.drills.drill import Step
 from quorate.drills.drill_runner import DrillRunner
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.model.application import Application
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, apply_actions, edit
 from quorate.model.replication import Member, majority
 from quorate.model.workload import QUORUM, Workload, title_of
-from quorate.simulator.runtime.plan import Obj
 
 MAX_VOTERS = 6
 """In larger groups usually only some of the members vote."""

@@ -14,6 +14,7 @@ from quorate.checks._domain_loss import by_domain, crowded_domain, harm, is_less
 from quorate.checks._given_placement import Places, outcome_at
 from quorate.checks.check import check
 from quorate.drills.severity import verdict_texts
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready, is_terminating
@@ -22,7 +23,6 @@ from quorate.model.command import Command, Syntax, get, grep
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Action, Chain, Evict, Fix, Manual, ObjectRef, Wait, cordon
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 MAX_CORDONED = 8
 """To cordon more nodes for one pod would disturb the other workloads of the cluster."""

@@ -10,6 +10,7 @@ from quorate.audit.resources import CLAIMS, SETS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Fix, ObjectRef
@@ -23,7 +24,6 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     is_ready,
     status_of,
 )
-from quorate.simulator.runtime.plan import Obj
 
 CAVEAT = "the driver must support snapshots, and the cluster needs the CRDs and the controller of external-snapshotter"
 

@@ -17,12 +17,12 @@ from quorate.checks._updates import (
     rollout_command,
 )
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.pod import is_ready
 from quorate.model.finding import Finding, Observed
 from quorate.model.fix import Delete, Fix, ObjectRef
 from quorate.model.leaders import has_leading_label
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

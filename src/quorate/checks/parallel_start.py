@@ -7,11 +7,11 @@ from quorate.audit.trial import Trial
 from quorate.checks._member_names import running_sets
 from quorate.checks._new_cluster import NewCluster
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.kube.times import parse_time
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix
-from quorate.simulator.runtime.plan import Obj
 
 ORDERS_ITSELF = r"\b(?:until|while|sleep|ordinal)\b|##\*-|pod[-_]index|peer-finder"
 """In a start script: it waits, or it knows which member it starts."""

@@ -22,12 +22,12 @@ from quorate.checks._updates import (
 from quorate.checks.check import check
 from quorate.drills.members import revision_of
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, Duration
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix, Patch, Wait, edit
-from quorate.simulator.runtime.plan import Obj
 
 FIELD = "spec.updateStrategy.rollingUpdate.partition"
 CANARY = 24 * HOUR

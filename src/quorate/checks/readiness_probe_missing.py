@@ -14,13 +14,13 @@ from quorate.checks._updates import container_field, restart_caveat
 from quorate.checks.check import check
 from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.model.application import who_must_serve
 from quorate.model.finding import Finding, Simulated
 from quorate.model.fix import Edit, Fix, apply_actions, edit, edit_container
 from quorate.model.wording import join_words
 from quorate.rehearse.fixes import readiness
-from quorate.simulator.runtime.plan import Obj
 
 UPDATES = (("rolling-update", "an ordinary update"), ("bad-update", "an update to a broken version"))
 ANY_PROBE = {"tcpSocket": {"port": 1}, "periodSeconds": 5}

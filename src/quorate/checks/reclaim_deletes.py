@@ -14,12 +14,12 @@ from quorate.checks._storage_trial import NAMESPACE, bound_claim, new_class
 from quorate.checks.check import check
 from quorate.diagnose.case import plural
 from quorate.drills.pod_data import NO_PROVISIONER
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, edit
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 POLICY = "persistentVolumeReclaimPolicy"
 THROWN_AWAY = lazy_regex(

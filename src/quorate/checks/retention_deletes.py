@@ -13,11 +13,11 @@ from quorate.checks._storage import claim_sources
 from quorate.checks._storage_trial import NAMESPACE, new_class, plain_claim, plain_set, started
 from quorate.checks.check import check
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, edit
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

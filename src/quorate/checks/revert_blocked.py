@@ -19,6 +19,7 @@ from quorate.checks._updates import (
 from quorate.checks.check import check
 from quorate.drills.members import BAD, revision_hash
 from quorate.drills.steps import workload as steps
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.pod import condition, is_ready
@@ -26,7 +27,6 @@ from quorate.model.application import who_must_serve
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed, Simulated, refuted
 from quorate.model.fix import Delete, Fix, ObjectRef
-from quorate.simulator.runtime.plan import Obj
 
 FIELD = "spec.podManagementPolicy"
 DWELL = 5 * MINUTE

@@ -10,6 +10,7 @@ from quorate.checks._api_server import DEFINITION, BareServer
 from quorate.checks._documents import corrected, documents, with_names
 from quorate.checks.check import check
 from quorate.drills.manifest_checks import PLACEHOLDER
+from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.errors import StatusError
 from quorate.kube.lazy_regex import lazy_regex
@@ -19,7 +20,6 @@ from quorate.kube.well_formed import well_formed
 from quorate.model.finding import Finding, Observed, Severity, Simulated
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.retired_versions import removed_in
-from quorate.simulator.runtime.plan import Obj
 
 _OF_THE_CLUSTER = lazy_regex(r"not configured (?:for|on)|not in the valid range|failed to allocate")
 _UNKNOWN_FIELD = lazy_regex(r'unknown field "([^"]*)"')

@@ -21,10 +21,10 @@ from quorate.checks._member_names import (
 )
 from quorate.checks._new_cluster import NewCluster
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready
 from quorate.model.finding import Finding, Severity, Simulated, refuted
 from quorate.model.fix import Create, Fix, edit
-from quorate.simulator.runtime.plan import Obj
 
 MAX_NAME = 63
 HEADLESS = {"clusterIP": "None", "clusterIPs": None}

@@ -11,11 +11,11 @@ from quorate.audit.trial import Trial
 from quorate.checks._member_names import member, member_name_in_use, pod_labels_in, selector_for
 from quorate.checks._new_cluster import NewCluster
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, Patch
-from quorate.simulator.runtime.plan import Obj
 
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 SET_BY_CONTROLLERS = frozenset({POD_NAME, POD_INDEX, "controller-revision-hash", "pod-template-hash"})

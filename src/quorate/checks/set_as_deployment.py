@@ -22,10 +22,10 @@ from quorate.checks.check import check
 from quorate.drills.drill import drill_named
 from quorate.drills.severity import verdict_texts
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix, Patch, edit
-from quorate.simulator.runtime.plan import Obj
 
 DRILLS = ("rolling-update", "pod-delete")
 DATA = lazy_regex(r"data|/var/lib/|stor(?:e|age)")

@@ -18,9 +18,9 @@ from quorate.checks._one_node_claims import (
 )
 from quorate.checks.check import check
 from quorate.drills.severity import verdict_texts
+from quorate.kube import Obj
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

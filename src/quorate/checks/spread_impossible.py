@@ -21,12 +21,12 @@ from quorate.audit.scope import Scope
 from quorate.audit.trial import Trial
 from quorate.checks._scheduling import bare_node, bare_pods, copy_of_node, left_pending
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.node_labels import HOSTNAME
 from quorate.model.command import get
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix, edit_pod_spec
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 AUTOSCALER_KEYS = ("karpenter.sh/", "cluster-autoscaler.kubernetes.io/")
 """Prefixes of the labels and annotations that autoscalers give to nodes."""

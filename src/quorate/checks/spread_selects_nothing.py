@@ -19,9 +19,9 @@ from quorate.audit.trial import Trial
 from quorate.checks._idle_rules import idle_rules
 from quorate.checks._scheduling import bare_node, bare_pods, left_pending
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

@@ -10,6 +10,7 @@ from quorate.checks._storage import ClaimSource, claim_sources, class_of, names_
 from quorate.checks._storage_trial import new_class, plain_set, simulated_class
 from quorate.checks._unbound_claims import NeverBound
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.claims import PROVISIONED_BY, STORAGE_PROVISIONER, annotation, storage_class_name
 from quorate.kube.clock import MINUTE
@@ -19,7 +20,6 @@ from quorate.model.events import instant
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 PROVISIONING_TIME = 5 * MINUTE
 

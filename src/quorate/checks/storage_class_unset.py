@@ -9,6 +9,7 @@ from quorate.checks._storage import ClaimSource, audited_sources, claim_sources,
 from quorate.checks._storage_trial import new_class, plain_set, simulated_class
 from quorate.checks._unbound_claims import NeverBound
 from quorate.checks.check import check
+from quorate.kube import Obj
 from quorate.kube.claims import (
     BETA_DEFAULT_CLASS,
     DEFAULT_CLASS,
@@ -22,7 +23,6 @@ from quorate.model.command import get
 from quorate.model.finding import Finding, Observed
 from quorate.model.fix import Fix, ObjectRef, set_annotations
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 FIELD = f"metadata.annotations[{DEFAULT_CLASS}]"
 

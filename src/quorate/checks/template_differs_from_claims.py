@@ -11,13 +11,12 @@ from quorate.change.view import record_ref
 from quorate.checks._storage import ClaimSource, claim_sources, class_of, names_in, resize
 from quorate.checks._storage_trial import NAMESPACE, new_class, plain_set, started, waiting_pod
 from quorate.checks.check import check
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted
 from quorate.model.fix import Fix
 from quorate.model.wording import join_words
 from quorate.simulator.controllers.statefulset.names import claim_name
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

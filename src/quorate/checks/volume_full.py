@@ -9,7 +9,7 @@ from quorate.audit.resources import CLAIMS, PODS, SETS
 from quorate.audit.scope import Scope
 from quorate.checks._storage import ClaimSource, claim_sources, claims_of_members, class_of, names_in, resize, size_text
 from quorate.checks.check import check
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import requested_storage, volume_mode
 from quorate.kube.clock import DAY
@@ -19,7 +19,6 @@ from quorate.model.finding import Finding, Observed, undecided
 from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.measurements import VolumeStats
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 FULL, CRITICAL, DAYS_AHEAD = 0.85, 0.97, 4
 """As in KubePersistentVolumeFillingUp of the kubernetes-mixin."""

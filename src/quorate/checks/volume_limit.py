@@ -7,11 +7,11 @@ from quorate.audit.scope import Scope
 from quorate.checks._attachments import CSI_NODES, Attachments, NodeLoss
 from quorate.checks.check import check
 from quorate.diagnose.case import plural
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished
 from quorate.model.command import get
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix
-from quorate.simulator.runtime.plan import Obj
 
 
 @check(

@@ -8,7 +8,7 @@ from quorate.change.claims import DELETE_AFTER, Inventory, marked_until, release
 from quorate.checks._storage import size_text
 from quorate.checks.check import check
 from quorate.diagnose.case import plural, verb
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.ages import human_duration
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import DAY, Instant
@@ -17,7 +17,6 @@ from quorate.model.command import quorate
 from quorate.model.events import instant
 from quorate.model.finding import Finding, Observed
 from quorate.model.fix import Fix, ObjectRef
-from quorate.simulator.runtime.plan import Obj
 
 KEPT_FOR = 30 * DAY
 """As long as quorate claims mark keeps a claim."""

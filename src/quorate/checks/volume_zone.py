@@ -22,11 +22,11 @@ from quorate.checks._storage_trial import (
 )
 from quorate.checks.check import check
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.kube.claims import waits_for_consumer
 from quorate.kube.node_labels import ZONE
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef, edit
-from quorate.simulator.runtime.plan import Obj
 
 MAX_MEMBERS = 12
 MODE = "WaitForFirstConsumer"

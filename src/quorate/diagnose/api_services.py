@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from quorate.diagnose.workload import Obj
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import condition
 from quorate.model.events import instant

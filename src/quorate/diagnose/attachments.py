@@ -2,12 +2,12 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import claim_names
 from quorate.model.command import describe, get, grep
 from quorate.model.events import instant
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 from quorate.model.pod_state import PodState
 

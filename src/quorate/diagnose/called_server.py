@@ -15,9 +15,10 @@ from quorate.diagnose.logged_problems import LoggedProblem, logged, logged_probl
 from quorate.diagnose.server_software import PORTS, has_data, runs_one_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import LogMessage, log_of
 from quorate.software.log_phrases import built_in_files
 

@@ -10,11 +10,12 @@ from typing import Any
 from quorate.diagnose.connections.calls import service_named
 from quorate.diagnose.connections.listening import pods_behind
 from quorate.diagnose.experiment import EFFECTS, LATELY, Experiment
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch
 
 GROUPS = lazy_regex(r"chaos|litmus|gremlin|steadybit|krkn|^networking\.istio\.io$", re.I)

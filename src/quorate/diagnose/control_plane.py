@@ -1,7 +1,8 @@
 """The pods of the control plane that a kubelet runs by itself."""
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_of
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 
 
 def is_static(pod: Obj) -> bool:

@@ -8,13 +8,14 @@ from fractions import Fraction
 from quorate.diagnose.capacity import format_quantity, requested
 from quorate.diagnose.case import Case
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished
 from quorate.kube.quantity import parse
 from quorate.model.command import describe, get
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef
 
 MANY = 3

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import find_custom, kinds_of_custom_resources
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Patch
 from quorate.model.operator_status import complaints, is_custom
 

@@ -12,7 +12,8 @@ from quorate.diagnose.ranking import MIN_PROBLEM_CONFIDENCE, calibrated, in_orde
 from quorate.diagnose.source_advice import advise_at_source
 from quorate.diagnose.steps import corrects_template
 from quorate.diagnose.update_order import with_broken_first
-from quorate.diagnose.workload import KINDS, Obj
+from quorate.diagnose.workload import KINDS
+from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 

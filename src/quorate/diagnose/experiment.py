@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.selectors import of_labels
 from quorate.model.command import logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Delete, ObjectRef, Patch, Step, scale, set_annotations
 
 EFFECTS = {

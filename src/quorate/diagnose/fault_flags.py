@@ -14,9 +14,10 @@ from quorate.diagnose.experiment import Experiment
 from quorate.diagnose.steps import edit_by_hand
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import command, get, kubectl
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Manual, ObjectRef, Step
 
 FAULT = lazy_regex(

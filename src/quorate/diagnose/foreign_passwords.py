@@ -9,7 +9,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES
-from quorate.model.evidence import Obj
+from quorate.kube import Obj
 from quorate.model.fix import Fix, patch_pod_spec
 
 Credentials = Mapping[tuple[str, str], str]

@@ -2,9 +2,10 @@
 
 from dataclasses import dataclass, replace
 
+from quorate.kube import Obj
 from quorate.kube.quantity import parse
 from quorate.model.command import VALUE
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch
 
 

@@ -2,9 +2,9 @@
 
 from functools import lru_cache
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.suggestions import nearest
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 

@@ -19,10 +19,10 @@ from quorate.diagnose.side_issues import (
     is_own_trouble,
     waits_at_its_start,
 )
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import Command, describe, logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Step
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers

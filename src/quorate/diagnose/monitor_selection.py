@@ -6,9 +6,9 @@ from typing import Any
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
+from quorate.kube import Obj
 from quorate.kube.selectors import matches, of_labels, text
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, set_labels
 from quorate.model.unseen import is_from_text
 

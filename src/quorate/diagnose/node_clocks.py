@@ -8,12 +8,13 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 
 _CLOCK = lazy_regex(r"\bntp|clock|chrony|time ?sync", re.I)
 RENEWED, HEARTBEAT, BOUND = 2 * MINUTE, 12 * MINUTE, MINUTE

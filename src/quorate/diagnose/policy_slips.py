@@ -4,11 +4,11 @@ import re
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.selectors import of_labels, selector
 from quorate.model.command import get, grep, placeholder
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, Patch, set_labels
 
 HOMES = {

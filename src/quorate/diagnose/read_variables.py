@@ -2,8 +2,9 @@
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.logged_problems import LoggedProblem
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import LogMessage, log_of
 from quorate.software.log_phrases import GENERAL, Phrase
 

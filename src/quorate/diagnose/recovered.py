@@ -3,10 +3,11 @@
 from quorate.diagnose.connections.calls import service_of_host
 from quorate.diagnose.connections.listening import pods_behind
 from quorate.diagnose.managed_fields import spec_writes
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, is_ready
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine, parse_lines
 from quorate.model.logs.messages import (
     CONNECTED,

@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterator
 
 from quorate.diagnose.connections.settings import pod_spec
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.software.configuration import referenced_configs
 
 KEYS = lazy_regex(r"jwt|jws|jwk|sign|token|session|key|auth|oidc")

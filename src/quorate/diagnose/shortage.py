@@ -15,9 +15,9 @@ from quorate.diagnose.steps import as_settings
 from quorate.diagnose.surge import end_old_pod_first, kept_old_pods
 from quorate.diagnose.vertical_autoscaling import vertical_autoscaler
 from quorate.diagnose.workload import REVISION_RESOURCES, workload_of
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished
 from quorate.model.command import VALUE, describe, get, kubectl, logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Remedy, Step, set_resources
 from quorate.model.pod_state import PodState
 

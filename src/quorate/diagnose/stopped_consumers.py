@@ -5,8 +5,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.logged_problems import logged
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.evidence import Obj
 
 BROKERS = ("rabbitmq", "activemq", "artemis", "nats", "pulsar", "kafka", "redpanda")
 CONSUMES = lazy_regex(r"consum|worker|queue|process|subscri|listen|dispatch|handler|relay")

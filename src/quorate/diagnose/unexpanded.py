@@ -5,11 +5,12 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.settings import pod_spec
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Patch, Step
 
 _REFERENCE = lazy_regex(r"(?<!\$)\$\(([A-Za-z_][\w.-]*)\)")

@@ -1,7 +1,8 @@
 """VerticalPodAutoscalers, which write the requests of the pods that they create: a request in the pod template has no effect."""
 
 from quorate.diagnose.kind_names import kinds_of_custom_resources
-from quorate.model.evidence import Evidence, Obj
+from quorate.kube import Obj
+from quorate.model.evidence import Evidence
 
 
 def vertical_autoscaler(evidence: Evidence, workload: Obj) -> Obj | None:

@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.workload import is_rehearsed, title_of
-from quorate.simulator.runtime.plan import Obj
 
 ZONES = 3
 

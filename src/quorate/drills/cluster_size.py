@@ -6,11 +6,10 @@ from math import ceil
 from typing import Any
 
 from quorate.drills.ports import RehearsalError
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.node_labels import ZONE
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
-from quorate.simulator.runtime.plan import Obj
 
 CPU, MEMORY = "4", "16Gi"
 """The least capacity of a node."""

@@ -4,8 +4,8 @@ On a Node: DOWN "true" (no power), NETWORK (the part of a cut network that it is
 On a Pod: HUNG "true" (its processes answer neither peers nor probes, and go on when the annotation goes), DISK_FULL "true".
 """
 
+from quorate.kube import Obj
 from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, NETWORK
-from quorate.simulator.runtime.plan import Obj
 
 __all__ = ["DISK_FULL", "DOWN", "HUNG", "NETWORK", "has_power", "is_disk_full", "is_hung", "network_of"]
 

@@ -17,6 +17,7 @@ from quorate.drills.manifest_checks import (
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.ports import RehearsalError, World
 from quorate.drills.simulated_application import ZONE, SimulatedApplication
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.pod import condition, is_ready
@@ -28,7 +29,6 @@ from quorate.model.workload import NO_JUDGEMENT, AnnotationError, Judgement, Wor
 from quorate.rehearse.cautions import cautions
 from quorate.rehearse.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.simulator.checkpoint import Checkpoint
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import SettingError
 
 READY_TIMEOUT: Duration = 30 * MINUTE

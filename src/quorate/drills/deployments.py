@@ -5,9 +5,9 @@ from contextlib import suppress
 from dataclasses import replace
 
 from quorate.drills.cluster_size import replicas_of
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload, as_rehearsed, shared_claim, title_of
-from quorate.simulator.runtime.plan import Obj
 
 
 def with_rehearsed_deployments(manifests: Sequence[Manifest], running: Collection[str] = ()) -> tuple[Manifest, ...]:

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.server_fields import SERVER_FIELDS
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
-from quorate.simulator.runtime.plan import Obj
 
 NOT_REHEARSED = frozenset({"Event", "Node", "CSINode", "VolumeAttachment", "Lease", "CertificateSigningRequest"})
 """Kinds that describe the cluster from which the objects come. The simulated cluster has its own."""

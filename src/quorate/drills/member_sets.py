@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.workload import is_rehearsed, namespace_of, pod_labels, title_of
-from quorate.simulator.runtime.plan import Obj
 
 
 def selector_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj) -> Obj | None:

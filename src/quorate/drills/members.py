@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from quorate.drills.conditions import has_power, is_hung
 from quorate.drills.pod_data import data_identity, hosts_of_volume
 from quorate.drills.ports import World
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.identity_cache import by_identity
 from quorate.kube.owners import controller_of
@@ -12,7 +13,6 @@ from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
 from quorate.model.workload import Workload, claims_of
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.entry import Loss
 
 REVISION = "rehearsal.quorate.dev/revision"

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 
 from quorate.drills.simulated_application import SimulatedApplication
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready
 from quorate.model.wording import join_words
 from quorate.model.workload import claims_of
-from quorate.simulator.runtime.plan import Obj
 
 SCHEDULER_DETAILS = (". no new claims to deallocate", " preemption: ", " Preemption ", ", preemption: ")
 """Text after which the scheduler's message no longer gives the reason."""

@@ -2,10 +2,10 @@
 
 from collections.abc import Callable
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.node_labels import HOSTNAME
 from quorate.model.workload import keeps_data
-from quorate.simulator.runtime.plan import Obj
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
 _LOCAL = lazy_regex(r"(?:^|[-_./])(?:local|hostpath|topolvm|lvm|lvmpv|zfspv|zfs|directpv)(?:[-_./]|$)")

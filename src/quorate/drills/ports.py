@@ -4,11 +4,11 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from quorate.errors import QuorateError
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.ports import Reader, Writer
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.random_streams import RandomStreams
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.model.manifests import Manifest

@@ -17,10 +17,10 @@ from quorate.drills.disks import (
     with_class_for_all_claims,
 )
 from quorate.drills.pod_data import NO_PROVISIONER, is_on_nodes
+from quorate.kube import Obj
 from quorate.kube.node_labels import HOSTNAME, REGION, ZONE
 from quorate.model.manifests import Manifest
 from quorate.model.references import DRIVER, EXISTS, identity_namespace, merge_keys, referenced_objects
-from quorate.simulator.runtime.plan import Obj
 
 OLD_ZONE = "failure-domain.beta.kubernetes.io/zone"
 WITHOUT_WARNING = frozenset({REGION, "kubernetes.io/os", "kubernetes.io/arch"})

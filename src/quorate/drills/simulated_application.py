@@ -17,6 +17,7 @@ from quorate.drills.models.sharded import create_group
 from quorate.drills.ports import World
 from quorate.drills.timeline import MemberSituation, TimelineRecorder
 from quorate.drills.unavailability import Unavailability, UnavailableMember
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.node_labels import ZONE
@@ -25,7 +26,6 @@ from quorate.model.application import Application
 from quorate.model.replication import Member
 from quorate.model.workload import Workload
 from quorate.simulator.loop import TimerHandle
-from quorate.simulator.runtime.plan import Obj
 
 READY = "sim.quorate.dev/ready"
 

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.drills.members import revision_of
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import condition
 from quorate.model.wording import join_words
-from quorate.simulator.runtime.plan import Obj
 
 EVICTED, UPDATED, SCALED_DOWN, DELETED = "evicted", "replaced by the update", "removed by the scale-down", "deleted"
 BROKEN_REVISION = "updated to a revision that never serves"

@@ -1,11 +1,9 @@
 """APIServices: which server serves which group and version."""
 
 from collections.abc import Iterable
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.conditions import find_condition
-
-Obj = dict[str, Any]
 
 API_SERVICES = "apiservices.apiregistration.k8s.io"
 

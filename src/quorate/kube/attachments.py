@@ -7,9 +7,8 @@ volume to a node.
 import hashlib
 from collections.abc import Iterable
 from functools import lru_cache
-from typing import Any
 
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 VOLUME_ATTACHMENTS, CSI_DRIVERS = "volumeattachments.storage.k8s.io", "csidrivers.storage.k8s.io"
 ATTACHMENTS_BY_VOLUME, ATTACHMENTS_BY_NODE = "attachment-volume", "attachment-node"

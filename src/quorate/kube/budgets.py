@@ -2,13 +2,11 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.int_or_percent import scaled_value
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import matches
-
-Obj = dict[str, Any]
 
 BUDGETS = "poddisruptionbudgets.policy"
 LIMITS = ("minAvailable", "maxUnavailable")

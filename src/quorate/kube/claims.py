@@ -1,12 +1,10 @@
 """PersistentVolumeClaims, PersistentVolumes and StorageClasses (Kubernetes: component-helpers/storage/volume)."""
 
 from collections.abc import Iterable
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import selector
-
-Obj = dict[str, Any]
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
 """On a claim that has been bound. If its volume is missing after that, the claim is Lost."""

@@ -3,10 +3,9 @@
 from collections.abc import Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
-
-Obj = dict[str, Any]
 
 
 def find_condition(conditions: Sequence[Obj], type: str) -> Obj | None:

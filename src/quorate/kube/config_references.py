@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 
 def config_references(spec: Obj) -> Iterator[tuple[str, str, list[str], bool]]:

@@ -15,13 +15,12 @@ An update mostly consists of parts of the committed object (`old`), the same Pyt
 
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.decode_errors import DecodeError, check
 from quorate.kube.decode_scalars import FastPathError
 from quorate.kube.decode_steps import Step, object_step
 from quorate.kube.schema import Type, type_named
-
-Obj = dict[str, Any]
 
 __all__ = ["DecodeError", "Decoded", "decode", "decode_type", "zero_value"]
 

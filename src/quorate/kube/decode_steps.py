@@ -9,11 +9,11 @@ from functools import cache
 from operator import is_
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.contents import skipping_unchanged
 from quorate.kube.decode_scalars import CANONICAL_QUANTITIES, CANONICAL_TIMES, MAX_INT32, SCALARS, FastPathError
 from quorate.kube.schema import Field, Type
 
-Obj = dict[str, Any]
 Step = Callable[..., Any]
 """step(value), or step(value, old) for structs and lists: what is identical to its place in `old` is skipped."""
 

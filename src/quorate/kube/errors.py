@@ -5,7 +5,7 @@ StatusError    carries a metav1.Status: code, reason, message, details
 
 from typing import Any
 
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 CODES = {
     "BadRequest": 400,

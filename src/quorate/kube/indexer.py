@@ -9,9 +9,9 @@ from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
 from typing import Any, Protocol
 
+from quorate.kube import Obj
 from quorate.kube.pod import claim_names
 
-Obj = dict[str, Any]
 IndexFunc = Callable[[Obj], Iterable[str]]
 
 

@@ -6,12 +6,12 @@ allowed: their rules add up. A connection needs both, the egress of the pod that
 
 from collections.abc import Callable, Iterable, Mapping
 from ipaddress import ip_address, ip_network
-from typing import Any, Literal
+from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.selector_index import SelectorIndex
 from quorate.kube.selectors import Selector, matches, selector
 
-Obj = dict[str, Any]
 NamespaceLabels = Callable[[str], Mapping[str, str] | None]
 """The labels of the namespace with this name; None if they are not known."""
 Direction = Literal["egress", "ingress"]

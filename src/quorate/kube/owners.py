@@ -1,9 +1,8 @@
 """Owner references, as garbage collection and adoption use them."""
 
 from functools import lru_cache
-from typing import Any
 
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 
 def controller_of(obj: Obj) -> Obj | None:

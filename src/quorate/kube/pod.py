@@ -2,13 +2,11 @@
 
 from collections.abc import Iterable
 from functools import lru_cache
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.quantity import compare
 from quorate.kube.times import parse_time
-
-Obj = dict[str, Any]
 
 
 def condition(obj: Obj, type: str) -> Obj | None:

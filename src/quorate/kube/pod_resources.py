@@ -7,9 +7,9 @@ that are read here.
 from collections.abc import Iterable, Mapping
 from typing import Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.quantity import add, compare, milli, value
 
-Obj = dict[str, Any]
 ResourceList = dict[str, str]
 Amounts = dict[str, int]
 """Resource name -> amount in whole units: millicores, bytes, counts."""

@@ -3,9 +3,10 @@
 from collections.abc import Iterable, Sequence
 from typing import Any, Literal, Protocol, TypeVar
 
-from quorate.simulator.runtime.plan import Obj, Subresource
+from quorate.kube import Obj
 
 V = TypeVar("V")
+Subresource = Literal["", "status", "scale", "resize", "finalize", "approval"]
 
 
 class Reader(Protocol):

@@ -1,8 +1,6 @@
 """The PriorityClasses that Kubernetes itself defines (pkg/apis/scheduling)."""
 
-from typing import Any
-
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 HIGHEST_USER_DEFINABLE_PRIORITY = 1_000_000_000
 SYSTEM_PREFIX = "system-"

@@ -14,11 +14,10 @@ from functools import cache
 from importlib import resources
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.schema import Type
 from quorate.kube.times import micro_time_text, time_text
-
-Obj = dict[str, Any]
 
 MAGIC = b"k8s\x00"
 _VARINT, _FIXED64, _BYTES, _FIXED32 = 0, 1, 2, 5

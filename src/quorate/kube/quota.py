@@ -4,8 +4,8 @@ Usage is a mapping from quota resource ("requests.cpu", "count/jobs.batch") to a
 """
 
 from collections.abc import Iterable
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.pod import is_finished
@@ -14,7 +14,6 @@ from quorate.kube.quantity import compare, from_value
 from quorate.kube.selectors import Requirement
 from quorate.kube.times import parse_time
 
-Obj = dict[str, Any]
 Scope = tuple[str, str, tuple[str, ...]]
 """(scope name, operator, values); a plain scope has the operator "Exists"."""
 

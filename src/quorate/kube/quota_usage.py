@@ -4,15 +4,14 @@ Totals are kept only for namespaces with quotas. Elsewhere a change costs one di
 """
 
 from collections.abc import Callable, Iterable
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_finished
 from quorate.kube.pod_resources import ResourceList
 from quorate.kube.quantity import add, subtract
 from quorate.kube.quota import Scope, matches_scopes, uncounted_from, usage
 
-Obj = dict[str, Any]
 Lister = Callable[[str, str], Iterable[Obj]]
 
 TRACKED_RESOURCES = ("pods", "persistentvolumeclaims")

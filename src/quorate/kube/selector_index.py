@@ -3,11 +3,10 @@
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from operator import itemgetter
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.selectors import Selector
 
-Obj = dict[str, Any]
 Pair = tuple[str, str]
 
 

@@ -7,12 +7,9 @@ over fields (`parse_fields`), and as the node selectors of pods and volumes (`no
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any
 
-from quorate.kube import names
+from quorate.kube import Obj, names
 from quorate.kube.selector_text import requirements_of
-
-Obj = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

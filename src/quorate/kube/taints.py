@@ -1,9 +1,8 @@
 """Taints of nodes, and which of them a pod tolerates (Kubernetes: component-helpers/scheduling/corev1)."""
 
 from collections.abc import Iterable
-from typing import Any
 
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 NODE_STATE_TAINTS = "node.kubernetes.io/"
 """Prefix of the taints that the node controller sets for the state of a node."""

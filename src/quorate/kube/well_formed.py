@@ -6,10 +6,9 @@ Values of a type that the API does not have at their place are left out, as are 
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.schema import ANY, Field, Type, type_named, type_of
 
-Obj = dict[str, Any]
 Note = Callable[[str], None]
 
 META = "io.k8s.apimachinery.pkg.apis.meta.v1"

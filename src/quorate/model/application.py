@@ -8,9 +8,9 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from quorate.kube import Obj
 from quorate.kube.budgets import Budget, budgets_selecting, is_healthy, refusal
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.pod import Obj
 from quorate.kube.times import duration_text
 from quorate.model.grouping import grouped
 from quorate.model.replication import (

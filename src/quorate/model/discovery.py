@@ -6,10 +6,10 @@ from contextlib import suppress
 from functools import cached_property
 from typing import TypeVar
 
+from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, is_healthy, refusal
 from quorate.kube.config_references import config_references
 from quorate.kube.owners import controller_of
-from quorate.kube.pod import Obj
 from quorate.kube.selector_index import SelectorIndex
 from quorate.kube.selectors import Selector, matches, of_labels, selector
 from quorate.model.application import Application, Decision, applications_of

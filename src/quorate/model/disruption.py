@@ -4,9 +4,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.patch import PatchError
 from quorate.kube.selectors import selector
-from quorate.model.fix import Action, Delete, Evict, Manual, Obj, ObjectRef, Patch, changes_template, patched, value_at
+from quorate.model.fix import Action, Delete, Evict, Manual, ObjectRef, Patch, changes_template, patched, value_at
 
 ROLLED_OUT = ("DaemonSet", "Deployment", "StatefulSet")
 

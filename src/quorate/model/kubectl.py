@@ -7,7 +7,7 @@ from functools import reduce
 from operator import and_
 from typing import Any, assert_never
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.command import NUMBER, Command, Document, Option, command, get, has_placeholder, kubectl
 from quorate.model.fix import (
@@ -17,7 +17,6 @@ from quorate.model.fix import (
     Delete,
     Evict,
     Manual,
-    Obj,
     ObjectRef,
     Patch,
     Step,

@@ -5,8 +5,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.pod import Obj
 from quorate.model.events import instant
 
 LEADING = ("primary", "master", "leader", "standby_leader", "standby-leader")

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.kube.indexer import Obj
+from quorate.kube import Obj
 from quorate.model.references import identity_namespace
 
 HELM_HOOK = "helm.sh/hook"

@@ -5,8 +5,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import Obj
 
 ClaimKey = tuple[str, str]
 """(namespace, name) of a PersistentVolumeClaim."""

@@ -9,8 +9,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
-from quorate.kube.pod import Obj
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of

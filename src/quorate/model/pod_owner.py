@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.owners import controller_of
-from quorate.kube.pod import Obj
 
 POD_NAME = "statefulset.kubernetes.io/pod-name"
 REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "Job")

@@ -7,8 +7,8 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, built_in_resources, by_kind
-from quorate.kube.indexer import Obj
 from quorate.model.manifests import Manifest, name_of
 
 NOT_CONVERTED = frozenset(

@@ -6,10 +6,11 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from quorate.kube import Obj
 from quorate.kube.budgets import budgets_selecting
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.config_references import config_references
-from quorate.kube.pod import Obj, is_finished
+from quorate.kube.pod import is_finished
 from quorate.kube.selectors import matches
 from quorate.kube.strings import strings_in
 from quorate.kube.times import parse_duration

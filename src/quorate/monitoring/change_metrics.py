@@ -2,13 +2,14 @@
 
 from collections import Counter
 
+from quorate.kube import Obj
 from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.monitoring.family import seconds, text
 from quorate.monitoring.metrics import family_text
 from quorate.monitoring.rollouts import RESULTS, Result, Rollout, follow
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 SETS, CLAIMS, VOLUMES = "statefulsets.apps", "persistentvolumeclaims", "persistentvolumes"
 RESOURCES = (SETS, CLAIMS, VOLUMES, VOLUME_ATTACHMENTS, "namespaces")

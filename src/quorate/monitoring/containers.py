@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.monitoring.family import Family, Sample, resource_amounts, seconds, text, value_at
-from quorate.simulator.runtime.plan import Obj
 
 
 def _statuses(field: str, obj: Obj) -> list[Obj]:

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.quantity import milli, value
 from quorate.kube.times import parse_time
-from quorate.simulator.runtime.plan import Obj
 
 Labels = tuple[tuple[str, str], ...]
 Sample = tuple[Labels, int | float]

@@ -4,12 +4,13 @@ from collections.abc import Iterable
 from functools import lru_cache
 from importlib import import_module, resources
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.monitoring.family import Labels, ResourceMetrics, Sample
 from quorate.monitoring.joined import JOINED
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
 FOLDER = "quorate.monitoring.kinds"

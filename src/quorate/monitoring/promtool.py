@@ -11,11 +11,11 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.monitoring.promql import duration
 from quorate.monitoring.rule_engine import EngineResult, EngineTask, FiringAlert
-from quorate.simulator.runtime.plan import Obj
 from quorate.system.parallel import cores
 
 CHECKOUT = Path(__file__).parents[3]

@@ -6,10 +6,10 @@ not hide a lost one of the same name.
 
 import json
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.monitoring.alerting import JOB
 from quorate.monitoring.promql import duration_text
-from quorate.simulator.runtime.plan import Obj
 
 INTERVAL = 30 * SECOND
 SET = "cluster, namespace, statefulset"

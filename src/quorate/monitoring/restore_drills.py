@@ -6,8 +6,8 @@ from functools import partial
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.monitoring.family import Family, Sample, seconds
-from quorate.simulator.runtime.plan import Obj
 
 HISTORY = "quorate-restore-drills"
 """The ConfigMap with the results of a namespace."""

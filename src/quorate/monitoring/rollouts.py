@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 Result = Literal["completed", "reverted", "superseded"]
 RESULTS: tuple[Result, ...] = ("completed", "reverted", "superseded")

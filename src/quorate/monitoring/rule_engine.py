@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 
 @dataclass(frozen=True, slots=True)

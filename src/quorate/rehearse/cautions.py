@@ -4,12 +4,12 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.kube.strings import strings_in
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.wording import join_words
 from quorate.model.workload import Workload, budgets_for, is_rehearsed, named_claims, namespace_of
-from quorate.simulator.runtime.plan import Obj
 
 NEVER_STARTS = "the first start never completes"
 """Part of the warnings that say so. A rehearsal begins when it has succeeded."""

@@ -9,12 +9,11 @@ from quorate.drills.deployments import with_rehearsed_deployments
 from quorate.drills.drill import Drill, drills, in_order
 from quorate.drills.drill_file import parse_drill
 from quorate.errors import ConfigError, QuorateError
-from quorate.kube import yaml_documents
+from quorate.kube import Obj, yaml_documents
 from quorate.kube.go_yaml import YamlError
 from quorate.model.manifests import Manifest
 from quorate.model.workload import is_rehearsed
 from quorate.rehearse.experiments import Document, drills_of, is_experiment
-from quorate.simulator.runtime.plan import Obj
 from quorate.system.text_files import TextFileError, read_texts
 
 

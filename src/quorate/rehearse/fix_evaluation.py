@@ -11,13 +11,13 @@ from quorate.drills.ports import Mapper
 from quorate.drills.severity import Case, Outcomes, by_drill, improvement, severity, verdict_texts
 from quorate.drills.trial import Trial, drill_task, run_drill
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
 from quorate.model.workload import is_rehearsed, title_of
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.fixes import Fix, ManifestChange, can_change, combine, failing_sets, publish
 from quorate.rehearse.related_sets import related_sets
-from quorate.simulator.runtime.plan import Obj
 
 START = "restart-all"
 """The drill that is like a first start."""

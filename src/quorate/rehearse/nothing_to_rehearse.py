@@ -5,10 +5,10 @@ from shlex import quote
 from typing import Any
 
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.manifests import Manifest, is_custom, name_of
 from quorate.model.workload import JUDGED_AS, namespace_of, title_of
-from quorate.simulator.runtime.plan import Obj
 
 RUNS_PODS = ("Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob")
 WITHOUT_PODS = lazy_regex(

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from quorate.drills.timeline import MemberSituation, Timeline, timeline_from
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.clock import SECOND, Duration
 from quorate.rehearse.story import TimelineEntry, story
 from quorate.rehearse.trace import RESULTS
 from quorate.simulator.apiserver.table import printer_of
-from quorate.simulator.runtime.plan import Obj
 
 
 class TraceError(Exception):

@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.model.workload import is_rehearsed, named_claims, namespace_of, title_of
-from quorate.simulator.runtime.plan import Obj
 
 
 def related_sets(objects: Sequence[Obj], applications: Iterable[Iterable[str]] = ()) -> list[frozenset[str]]:

@@ -2,6 +2,7 @@
 
 from string import ascii_lowercase
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Writer
@@ -9,7 +10,6 @@ from quorate.simulator.apiserver.access.bootstrap import bootstrap
 from quorate.simulator.nodes.csi import snapshotter
 from quorate.simulator.nodes.csi.classes import csi_driver, storage_classes
 from quorate.simulator.nodes.simulated.node import node
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world_config import WorldConfig
 
 NAMESPACES = ("default", "kube-system", "kube-public", "kube-node-lease")

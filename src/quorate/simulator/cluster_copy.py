@@ -3,12 +3,11 @@
 import zlib
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from typing import Any
 
 import orjson
 
 from quorate.errors import QuorateError
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.claims import with_annotations
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
@@ -23,8 +22,6 @@ from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.client import StatusError as ReadError
-
-Obj = dict[str, Any]
 
 OF_NAMESPACE = (
     "statefulsets.apps",

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, Clock, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
@@ -32,7 +33,6 @@ from quorate.simulator.random_streams import RandomStreams
 from quorate.simulator.runtime.controller import Controller
 from quorate.simulator.runtime.informer import SharedInformer
 from quorate.simulator.runtime.manager import Manager
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.runtime.recorder import EventRecorder
 from quorate.simulator.world_config import WorldConfig
 

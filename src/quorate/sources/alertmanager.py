@@ -7,10 +7,9 @@ from email.utils import parsedate_to_datetime
 from typing import Any
 from urllib.parse import quote
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.alerts import InputError
 from quorate.sources.monitoring_server import MonitoringServer, NoResponseError, json_of
 

@@ -6,9 +6,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import yaml_documents
+from quorate.kube import Obj, yaml_documents
 from quorate.kube.go_yaml import YamlError
-from quorate.simulator.runtime.plan import Obj
 
 SUFFIXES = (".yaml", ".yml", ".json", ".rules")
 

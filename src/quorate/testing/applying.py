@@ -6,10 +6,10 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND
 from quorate.simulator.apiserver.bodies import Body
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import World
 from quorate.sources.manifests.reader import ManifestError, manifests_in, read_manifests
 

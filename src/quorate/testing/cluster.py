@@ -14,12 +14,12 @@ from typing import Any, cast
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, SECOND, Instant, WallClock, wall_microseconds
 from quorate.kube.errors import StatusError
 from quorate.kube.times import parse_duration, parse_time
 from quorate.simulator.apiserver.access.authorizer import AuthorizationMode
 from quorate.simulator.apiserver.http import HttpRequest
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.server.background import Background
 from quorate.simulator.server.certificates import new_token
 from quorate.simulator.server.kubeconfig import kubeconfig, write_kubeconfig

@@ -7,8 +7,9 @@ has sent or got, as with any other client, so it gets to hold no part of a commi
 from copy import deepcopy
 from typing import Any, Literal
 
+from quorate.kube import Obj
+from quorate.kube.ports import Subresource
 from quorate.simulator.apiserver.client import LocalClient
-from quorate.simulator.runtime.plan import Obj, Subresource
 
 
 class CopyingClient(LocalClient):

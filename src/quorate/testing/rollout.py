@@ -1,6 +1,6 @@
 """Whether a workload is rolled out (Kubernetes: kubectl/pkg/polymorphichelpers/rollout_status.go)."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 
 def rolled_out(obj: Obj) -> bool:

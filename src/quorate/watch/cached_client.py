@@ -4,8 +4,9 @@ import time
 from collections.abc import Callable
 
 from quorate.diagnose.controllers import LEASES
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.sources.cluster.client import ClusterClient, Lines, Obj, StatusError
+from quorate.sources.cluster.client import ClusterClient, Lines, StatusError
 from quorate.sources.cluster.reflector import Reflector
 
 FRESH, REFUSED = 5.0, 300.0

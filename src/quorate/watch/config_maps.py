@@ -5,8 +5,8 @@ import time
 from collections import deque
 from contextlib import suppress
 
+from quorate.kube import Obj
 from quorate.model.replication import depends_on_config_maps
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.cluster.client import ClusterClient, ClusterError, StatusError
 from quorate.watch.needs import config_maps_of
 from quorate.watch.workload import workload_id

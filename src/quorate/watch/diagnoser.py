@@ -10,7 +10,7 @@ from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import TargetError
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient, ClusterError
 from quorate.sources.cluster.reflector import Reflector
 from quorate.watch.cached_client import CachedClient

@@ -5,7 +5,7 @@ from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
 
-from quorate.kube.indexer import Obj
+from quorate.kube import Obj
 from quorate.monitoring.change_metrics import ChangeMetrics, ends_attaching
 from quorate.monitoring.exporter import Exporter
 from quorate.monitoring.metrics import CONTENT_TYPE, Exposition

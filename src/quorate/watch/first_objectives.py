@@ -4,10 +4,10 @@ from collections.abc import Iterable
 
 from quorate.audit.resources import SETS
 from quorate.errors import ConfigError
+from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.first_file import Candidate
 from quorate.monitoring.slo.objective import Availability
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import UNKNOWN
 from quorate.watch.needs import application_alone, needs_of
 

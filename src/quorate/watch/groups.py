@@ -4,12 +4,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from itertools import takewhile
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.model.events import instant
 from quorate.model.pod_owner import ordinal_of, owner_of
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.workload import workload_id
 
 SETS, DEPLOYMENTS, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"

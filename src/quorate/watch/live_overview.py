@@ -7,8 +7,8 @@ from typing import cast
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.history import History
 from quorate.watch.monitor import Step
 from quorate.watch.overview import Cluster, Entry, EntryKind, Node, Point, Update

@@ -1,10 +1,10 @@
 """The members of a workload as the page shows them."""
 
+from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.kube.node_labels import ZONE
 from quorate.kube.pod import condition, is_ready, is_terminating, phase
 from quorate.model.pod_owner import ordinal_of
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.groups import CLAIMS, Group, own_claims
 from quorate.watch.overview import Node
 from quorate.watch.workload import Member, MemberState, Revisions, Volume

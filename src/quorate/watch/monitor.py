@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.unfinished_change import LABEL
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.clock import Duration, Instant
@@ -18,7 +19,6 @@ from quorate.kube.selectors import selector
 from quorate.model.events import instant
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, Objective
 from quorate.monitoring.slo.windows import LONGEST
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch import groups
 from quorate.watch.entries import entries_between
 from quorate.watch.groups import CLAIMS, DEPLOYMENTS, OWNERS, SETS, Group, parts_of, workloads_of_pod

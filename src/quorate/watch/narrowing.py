@@ -7,8 +7,8 @@ import re
 from collections.abc import Callable, Iterable
 
 from quorate.diagnose.diagnosis import Diagnosis
+from quorate.kube import Obj
 from quorate.model.events import about_of
-from quorate.simulator.runtime.plan import Obj
 
 CROWDED = 200
 """Pods in a namespace from which on this pays."""

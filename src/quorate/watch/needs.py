@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from quorate.kube.pod import Obj
+from quorate.kube import Obj
 from quorate.model.application import Application
 from quorate.model.replication import members_needed
 from quorate.model.workload import Workload, namespace_of, with_template

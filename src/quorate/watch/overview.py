@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal, Protocol
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.workload import Workload
 
 EntryKind = Literal["down", "problem", "member", "alert", "planned", "recovered", "watch"]

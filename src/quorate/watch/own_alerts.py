@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.indexer import Indexer
@@ -10,7 +11,6 @@ from quorate.model.events import instant
 from quorate.monitoring.routing.routes import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Objective
 from quorate.monitoring.slo.windows import windows
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.groups import CLAIMS, Group
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.workload import Alert, AlertSeverity, Member, Problem, Workload

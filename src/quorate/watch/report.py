@@ -5,10 +5,10 @@ from typing import Any, get_args
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.workload import State, Workload
 
 WRONG = ("down", "problem", "degraded")

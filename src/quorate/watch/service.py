@@ -3,11 +3,11 @@
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.pod import condition, is_ready
 from quorate.model.events import instant
 from quorate.model.replication import majority
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.groups import Group
 from quorate.watch.outages import Outages
 

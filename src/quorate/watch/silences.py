@@ -2,9 +2,9 @@
 
 from collections.abc import Collection, Iterable, Mapping
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
 from quorate.monitoring.routing.routes import NEVER_SILENCED
-from quorate.simulator.runtime.plan import Obj
 
 SetKey = tuple[str, str]
 """The namespace and the name of a StatefulSet."""

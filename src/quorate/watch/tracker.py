@@ -5,12 +5,12 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from quorate.diagnose.diagnosis import Diagnosis
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.indexer import Indexer
 from quorate.model.application import Application
 from quorate.model.replication import members_needed
 from quorate.monitoring.slo.objective import Availability, Objective
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch import own_alerts
 from quorate.watch.groups import Group, parts_of
 from quorate.watch.members import members_of, revisions_of

@@ -13,11 +13,11 @@ from quorate.audit.fixing.summary import summary
 from quorate.audit.result import AuditResult
 from quorate.audit.simulator import WorldSimulator
 from quorate.drills.drill import drill_named
+from quorate.kube import Obj
 from quorate.kube.patch.merge import apply_merge_patch
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, Simulated
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, edit, edit_container, merge_three
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.reader import evidence_of, manifests_in
 
 TEXT = "apiVersion: v1\nkind: Service\nmetadata: {name: db}\nspec: {a: 0, b: 0, c: 0}\n"

@@ -14,10 +14,10 @@ from tests.audit.results import budget, finding, result, stateful_set
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
+from quorate.kube import Obj
 from quorate.model.command import KubeconfigOptions
 from quorate.model.fix import Create, Fix, edit, edit_container
 from quorate.model.kubectl import command_for
-from quorate.simulator.runtime.plan import Obj
 from quorate.testing import Cluster
 
 EU = KubeconfigOptions("eu")

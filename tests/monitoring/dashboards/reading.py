@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.monitoring.dashboards import NAMES, dashboard
-from quorate.simulator.runtime.plan import Obj
 
 
 class Query(NamedTuple):

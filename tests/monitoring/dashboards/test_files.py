@@ -16,8 +16,8 @@ from grafana_foundation_sdk.models import dashboardv2 as v2_model
 from tests.monitoring.dashboards.reading import queries_of
 from tools.dashboards.files import files
 
+from quorate.kube import Obj
 from quorate.monitoring.dashboards import NAMES, dashboard
-from quorate.simulator.runtime.plan import Obj
 
 each_dashboard = pytest.mark.parametrize("name", NAMES)
 

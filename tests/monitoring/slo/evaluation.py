@@ -5,11 +5,11 @@ from collections.abc import Mapping, Sequence
 import pytest
 from tests.programs import program
 
+from quorate.kube import Obj
 from quorate.monitoring.promtool import Promtool
 from quorate.monitoring.rule_engine import EngineTask
 from quorate.monitoring.slo.files import objectives_in
 from quorate.monitoring.slo.objective import Objective
-from quorate.simulator.runtime.plan import Obj
 
 needs_promtool = pytest.mark.skipif(program("promtool") is None, reason="no promtool here")
 Answer = dict[str, float]

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.runtime.plan import Obj
 
 
 def drop_disabled_fields(resource: str, new: Obj, old: Obj | None) -> Obj:

@@ -6,9 +6,9 @@ import pytest
 import yaml
 from tests.simulator.apiserver.conftest import ApiClient
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.runtime.plan import Obj
 
 
 def warnings(resource: str, obj: Obj, old: Obj | None) -> list[str]:

@@ -4,9 +4,10 @@ from typing import Any
 
 import pytest
 
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.errors import StatusError
-from quorate.simulator.runtime.plan import Obj, RecordEvent
+from quorate.simulator.runtime.plan import RecordEvent
 from quorate.simulator.runtime.recorder import BURST, EventRecorder
 
 POD: Obj = {

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Clock
 from quorate.kube.indexer import Indexer
 from quorate.kube.ports import Reader
@@ -13,7 +14,7 @@ from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.runtime.controller import Controller, Watch, own_key
 from quorate.simulator.runtime.executor import PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
-from quorate.simulator.runtime.plan import Key, Obj, Patch, Plan, Ref
+from quorate.simulator.runtime.plan import Key, Patch, Plan, Ref
 from quorate.simulator.runtime.rate_limiter import MAX_SYNCS, RATE_WINDOW
 from quorate.simulator.runtime.recorder import EventRecorder
 from quorate.simulator.runtime.runner import ControllerWarning, Runner

@@ -2,8 +2,8 @@
 
 import pytest
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.world import WorldConfig, create_world
 
 RESOURCES = {

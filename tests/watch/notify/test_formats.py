@@ -7,8 +7,8 @@ from email.message import EmailMessage
 import orjson
 from tests.watch.notify.made_up import problem, workload
 
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.notify.formats import mail_headers, slack_message, text_of
 from quorate.watch.notify.tracker import Tracker
 from quorate.watch.workload import Workload

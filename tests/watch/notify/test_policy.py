@@ -8,8 +8,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.watch.notify.made_up import problem, workload
 
+from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.notify.incident import Incident, load_incident
 from quorate.watch.notify.policy import decide
 from quorate.watch.notify.situation import Situation, firing_of

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import DAY, EPOCH, HOUR, MINUTE, Instant
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.overview import Cluster, Entry, Node, Point, Update
 from quorate.watch.workload import DisruptionBudget, ErrorBudget, Member, Problem, Revisions, Volume, Workload
 

@@ -7,13 +7,13 @@ from quorate.audit.alerts.rules import RULES
 from quorate.audit.scope import Scope, rehearse_command
 from quorate.audit.trial import Trial, built_in_drill
 from quorate.drills.ports import RehearsalError
+from quorate.kube import Obj
 from quorate.model.command import Command, Syntax, get
 from quorate.model.finding import Observed, Proof, Simulated, refuted
 from quorate.model.wording import short_duration
 from quorate.monitoring.alerting import rule_groups, rules
 from quorate.monitoring.promql import selectors
 from quorate.rehearse.alerts.report import QUIET_SEVERITIES, Alert
-from quorate.simulator.runtime.plan import Obj
 
 DRILL = "registry-down"
 """It lasts longer than the 15 minutes that the usual rules wait, and no node fails in it."""

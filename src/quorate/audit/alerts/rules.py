@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.monitoring import Delivery, delivery, matcher_holds
 from quorate.audit.scope import Scope
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.finding import Finding, undecided
 from quorate.model.fix import Fix, ObjectRef
 from quorate.monitoring.promql import Selector, selectors
 from quorate.rehearse.alerts.report import QUIET_SEVERITIES
-from quorate.simulator.runtime.plan import Obj
 
 RULES = "prometheusrules.monitoring.coreos.com"
 HEALTH = lazy_regex(

@@ -9,11 +9,11 @@ from quorate.audit.backups.tools import backup_jobs_of, member_claims
 from quorate.audit.resources import CLAIMS
 from quorate.change.backups import taken_at
 from quorate.change.velero import BACKUPS, includes_claims, started_at
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.selectors import matches
 from quorate.model.events import instant
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, source_claim, status_of
-from quorate.simulator.runtime.plan import Obj
 
 BackupKind = Literal["VolumeSnapshot", "Velero", "CronJob", "operator"]
 SCHEDULES = "schedules.velero.io"

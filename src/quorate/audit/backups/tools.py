@@ -8,6 +8,7 @@ from quorate.audit.cron_jobs import pod_template
 from quorate.audit.resources import CLAIMS, CLASSES, CRON_JOBS, DEPLOYMENTS
 from quorate.audit.scope import Scope
 from quorate.change.view import ordinals
+from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe, grep, kubectl
@@ -15,7 +16,6 @@ from quorate.model.finding import NO_FIX
 from quorate.model.fix import Fix, ObjectRef
 from quorate.simulator.controllers.statefulset.names import claim_name
 from quorate.simulator.nodes.csi.snapshotter import names as snapshots
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import configuration_of, image_name
 
 TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"

@@ -10,11 +10,11 @@ from quorate.audit.trial_objects import trial_objects
 from quorate.drills.drill import default_drills
 from quorate.drills.ports import Mapper, RehearsalError
 from quorate.drills.severity import severity, verdict_texts
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, is_at_least
 from quorate.model.fix import ObjectRef
-from quorate.simulator.runtime.plan import Obj
 
 BAD_UPDATE = "bad-update"
 

@@ -9,9 +9,9 @@ from quorate.audit.member_volumes import MemberVolume, own_volumes
 from quorate.audit.placement.spread_rules import domain_word, rules_of
 from quorate.audit.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.audit.scope import scopes_of
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence
-from quorate.simulator.runtime.plan import Obj
 
 Known = tuple[str, ...] | None
 """The different values that the members have; empty if there are none, None if they are not known."""

@@ -8,12 +8,12 @@ from quorate.audit.placement.spread_rules import CONSTRAINTS, MemberGroup, elsew
 from quorate.audit.resources import CLAIMS, NODES, PODS, VOLUMES
 from quorate.audit.scope import Scope
 from quorate.diagnose.placement import matches_affinity, matches_selector
+from quorate.kube import Obj
 from quorate.kube.pod import claim_names, is_finished
 from quorate.kube.selectors import node_selector_matches
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions
 from quorate.model.workload import is_folder_of_node
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.cycle import Cycle
 from quorate.simulator.scheduler.node_table import node_set

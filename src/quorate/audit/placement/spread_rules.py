@@ -9,12 +9,12 @@ from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.audit.scope import Scope
 from quorate.drills.member_sets import selector_of_members, sets_of_members
+from quorate.kube import Obj
 from quorate.kube.node_labels import HOSTNAME
 from quorate.kube.selectors import matches
 from quorate.model.application import Application
 from quorate.model.fix import Edit, edit_pod_spec
 from quorate.model.workload import as_rehearsed
-from quorate.simulator.runtime.plan import Obj
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"

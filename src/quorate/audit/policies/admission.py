@@ -9,8 +9,8 @@ from quorate.audit.policies.terms import expanded
 from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.change.replacement import FROZEN
 from quorate.checks import Check
+from quorate.kube import Obj
 from quorate.model.evidence import is_namespaced
-from quorate.simulator.runtime.plan import Obj
 
 API_VERSION = "admissionregistration.k8s.io/v1"
 LABELS = {"app.kubernetes.io/part-of": "quorate-audit"}

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from quorate.audit.report.owners import Writer
 from quorate.audit.report.places import file_of, is_written
 from quorate.audit.report.report import Report
+from quorate.kube import Obj
 from quorate.model.command import Command, quorate
 from quorate.model.disruption import restarts_pods
 from quorate.model.finding import Finding
 from quorate.model.fix import Edit, Manual, Patch, Wait, one_for_each_object, value_at
 from quorate.model.kubectl import commands_for, compact_yaml
-from quorate.simulator.runtime.plan import Obj
 
 SETTABLE = ("podManagementPolicy", "serviceName")
 """The immutable fields of a StatefulSet that `quorate resize --set` changes."""

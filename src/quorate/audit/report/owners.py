@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from quorate.audit.ignoring import objects_by_ref
 from quorate.audit.scope import Scope
 from quorate.diagnose.external_owners import helm_release, owner_of_object
+from quorate.kube import Obj
 from quorate.model.command import Command, command
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef, Patch
-from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,8 +8,8 @@ from quorate.diagnose.connections.calls import Call, configured_calls
 from quorate.diagnose.connections.correction import correct_setting
 from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.evidence import Obj
 from quorate.model.logs.lines import lasting_lines
 from quorate.model.logs.messages import log_of
 

@@ -7,10 +7,10 @@ from quorate.diagnose.finding import Finding
 from quorate.diagnose.fixing.disruption import scale_down_blocker
 from quorate.diagnose.placement import anti_terms, domains, term_for_own_pods, volume_nodes, volumes_of
 from quorate.diagnose.scheduling import SchedulingFailure, assess, find_unschedulable
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.command import describe, get
 from quorate.model.events import instant
-from quorate.model.evidence import Obj
 from quorate.model.fix import Delete, Fix, Patch, Remedy, Step, scale
 from quorate.model.pod_state import PodState
 

@@ -11,7 +11,8 @@ from quorate.diagnose.connections.ports import ServicePort, ports_of, set_port
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.server_software import PORTS, runs_one_of
 from quorate.diagnose.target import workloads
-from quorate.model.evidence import Evidence, Obj
+from quorate.kube import Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 
 ID = "call-port-wrong"

@@ -14,8 +14,8 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.full_quotas import full_count
 from quorate.diagnose.logged_problems import OBSERVERS
 from quorate.diagnose.steps import expose
+from quorate.kube import Obj
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import ASIDE
 from quorate.software.configuration import image_name

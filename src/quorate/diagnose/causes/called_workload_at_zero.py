@@ -16,10 +16,10 @@ from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.stopped_consumers import full_broker
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Patch, Remedy, scale
 
 ID = "called-workload-at-zero"

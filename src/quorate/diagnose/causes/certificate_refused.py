@@ -9,11 +9,12 @@ from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import assess, explained, logged, state_of_pods
 from quorate.diagnose.refusing_servers import HANDSHAKES, refusing_server
 from quorate.diagnose.secret_makers import maker_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.command import Command, get, kubectl, placeholder
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Step, restart
 from quorate.model.operator_status import complaints
 

@@ -14,11 +14,11 @@ from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.scalings import scaled_up
 from quorate.diagnose.template_changes import latest_changes
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.events import instant
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, Patch, scale
 
 ID = "client-floods"

@@ -6,9 +6,9 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import assess, logged
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.owners import WORKLOADS
 from quorate.model.command import describe, get, kubectl
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, Patch, scale
 from quorate.model.pod_state import state_of
 

@@ -18,7 +18,7 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.logged_tokens import TOKEN, without_token
 from quorate.diagnose.misplaced_files import MisplacedFile, misplaced_file
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update
-from quorate.model.evidence import Obj
+from quorate.kube import Obj
 from quorate.model.fix import Patch
 
 ID = "file-missing"

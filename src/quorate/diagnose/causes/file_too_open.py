@@ -4,8 +4,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, logged, state_of_pods
 from quorate.diagnose.template_changes import latest_changes
+from quorate.kube import Obj
 from quorate.kube.owners import WORKLOADS
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, patch_pod_spec
 
 ID = "file-too-open"

@@ -6,9 +6,9 @@ from quorate.diagnose.placement import volume_affinity_text, volumes_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.scheduling import assess, find_unschedulable, node_names
 from quorate.diagnose.surge import end_old_pod_first, kept_old_pods
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished
 from quorate.model.command import get, grep
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 
 ID = "host-port-taken"

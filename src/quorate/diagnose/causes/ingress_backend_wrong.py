@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from quorate.diagnose.case import Case
 from quorate.diagnose.connections.missing import fitting_service
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.model.command import VALUE, get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Patch
 
 ID = "ingress-backend-wrong"

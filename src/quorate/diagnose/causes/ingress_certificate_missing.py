@@ -5,12 +5,12 @@ import json
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.secret_makers import maker_of, maker_of_another
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import instant
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.operator_status import complaints
 

@@ -7,9 +7,9 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.ingress_nginx import ANNOTATIONS as NGINX
 from quorate.diagnose.ingress_nginx import is_served_by_nginx
 from quorate.diagnose.pods_with_labels import with_labels
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.selectors import of_labels
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Patch, set_annotations
 from quorate.model.logs.messages import log_of
 

@@ -3,9 +3,9 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.crashes import crashes
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.model.command import describe, logs
 from quorate.model.events import instant
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
 

@@ -3,10 +3,11 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.model.command import kubectl
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual
 
 ID = "kubelet-certificate-pending"

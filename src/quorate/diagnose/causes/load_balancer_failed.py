@@ -5,11 +5,11 @@ from quorate.diagnose.components import component_down
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import MINUTE, Instant
 from quorate.model.command import Command, describe, get, grep
 from quorate.model.events import instant
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 from quorate.model.unseen import is_from_text
 

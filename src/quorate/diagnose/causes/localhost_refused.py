@@ -22,10 +22,10 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.server_software import PORTS, WITHOUT_DATA, runs_one_of
 from quorate.diagnose.steps import list_variables
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.suggestions import is_respelt
 from quorate.model.command import get, logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, set_env
 from quorate.model.logs.messages import log_of
 

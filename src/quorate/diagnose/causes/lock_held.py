@@ -21,11 +21,11 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.placement import volumes_of
 from quorate.diagnose.standbys import waits_to_lead
 from quorate.diagnose.workload import pods_of, workload_of
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import claim_names
 from quorate.model.command import get, logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Patch, Step, scale
 from quorate.model.pod_state import state_of
 from quorate.software.configuration import image_name, names_server

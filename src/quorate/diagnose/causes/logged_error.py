@@ -25,10 +25,10 @@ from quorate.diagnose.logged_problems import (
 from quorate.diagnose.node_states import lost_node_in
 from quorate.diagnose.pod_network import several_unreached
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.model.command import logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import PEER_KINDS, LogMessage, log_of
 from quorate.model.logs.quoted_errors import deciding_error

@@ -33,9 +33,9 @@ from quorate.diagnose.secret_makers import maker_of
 from quorate.diagnose.steps import list_variables
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import VALUE, describe, get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart
 from quorate.model.operator_status import complaints
 

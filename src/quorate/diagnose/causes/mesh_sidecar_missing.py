@@ -6,9 +6,9 @@ from quorate.diagnose.case import Case, names
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, patch_template, restart
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say

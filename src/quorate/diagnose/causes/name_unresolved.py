@@ -38,10 +38,10 @@ from quorate.diagnose.service_addresses import dead_address
 from quorate.diagnose.steps import expose
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, workload_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.model.command import VALUE, get, kubectl, placeholder
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart
 from quorate.model.logs.messages import log_of
 from quorate.model.unseen import is_from_text

@@ -4,10 +4,10 @@ import re
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import describe
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, cordon
 
 ID = "node-faulty"

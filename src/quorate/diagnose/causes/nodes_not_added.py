@@ -10,12 +10,12 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.kind_names import kinds_of_custom_resources
 from quorate.diagnose.log_advice import meaning_of
 from quorate.diagnose.scheduling import scheduling_failure
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.quantity import parse
 from quorate.model.command import describe, get
 from quorate.model.events import Event
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState

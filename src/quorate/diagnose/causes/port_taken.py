@@ -18,10 +18,10 @@ from quorate.diagnose.logged_problems import (
     state_of_pods,
     title_of,
 )
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.model.command import logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Delete, Fix, Patch, Step, set_env
 
 ID = "port-taken"

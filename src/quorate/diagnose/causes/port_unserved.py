@@ -27,10 +27,11 @@ from quorate.diagnose.programs import (
 from quorate.diagnose.rollback import undo_command
 from quorate.diagnose.steps import list_variables
 from quorate.diagnose.workload import REVISION_RESOURCES, pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import VALUE, logs
 from quorate.model.events import FORWARD_FAILED, Event
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Patch, patch_container, set_env
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import SERVED, log_of

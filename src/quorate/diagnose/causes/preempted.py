@@ -3,13 +3,13 @@
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import condition
 from quorate.kube.pod_resources import totals
 from quorate.model.command import get
 from quorate.model.events import Event
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 
 ID = "preempted"

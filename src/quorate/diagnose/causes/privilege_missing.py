@@ -9,9 +9,9 @@ from quorate.diagnose.connections.settings import settings_of
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess, explained, logged
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import kubectl, logs, placeholder
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef
 from quorate.software.log_phrases import GENERAL
 

@@ -10,9 +10,9 @@ from quorate.diagnose.connections.listening import servers_of
 from quorate.diagnose.connections.settings import Setting, settings_of
 from quorate.diagnose.finding import Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import LogMessage
 

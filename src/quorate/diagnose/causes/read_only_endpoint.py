@@ -16,10 +16,10 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.logged_problems import LoggedProblem, assess_complaint, logged
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.strings import strings_in
 from quorate.model.command import logs
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, restart, set_env
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say

@@ -9,8 +9,8 @@ from quorate.diagnose.finding import Finding
 from quorate.diagnose.hidden_files import mount_at, source_of
 from quorate.diagnose.rollback import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Patch, Step
 from quorate.model.unseen import is_from_text
 

@@ -10,10 +10,11 @@ from quorate.diagnose.connections.calls import all_callers_of
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.server_software import runs_one_of
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.model.command import kubectl, logs
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, phrases_for

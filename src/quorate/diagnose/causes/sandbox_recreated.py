@@ -2,9 +2,9 @@
 
 from quorate.diagnose.case import Case, names, verb
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.model.command import describe
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 from quorate.model.unseen import UNSEEN_EXIT_CODE
 

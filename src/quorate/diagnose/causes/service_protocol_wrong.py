@@ -5,7 +5,7 @@ from quorate.diagnose.connections.listening import ContainerPort, specs_behind
 from quorate.diagnose.connections.ports import ServicePort, add_complaints, forwarding, set_port
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.server_software import PORTS, runs_one_of
-from quorate.model.evidence import Obj
+from quorate.kube import Obj
 from quorate.model.fix import Fix, Patch
 from quorate.model.unseen import is_from_text
 

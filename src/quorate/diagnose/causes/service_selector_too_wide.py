@@ -8,11 +8,11 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.pods_with_labels import labels_of_pods
 from quorate.diagnose.server_software import has_data
 from quorate.diagnose.workload import pods_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, patch_template
 from quorate.software.configuration import image_name
 

@@ -22,10 +22,10 @@ from quorate.diagnose.read_variables import read_without_value
 from quorate.diagnose.rollback import advice_with_rollback, caused_by_update, undo_command
 from quorate.diagnose.target import workloads
 from quorate.diagnose.template_changes import TemplateChange, latest_changes
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.kube.suggestions import is_respelt, nearest
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Step, patch_container, set_env
 from quorate.model.logs.lines import SECRET
 from quorate.model.logs.messages import log_of

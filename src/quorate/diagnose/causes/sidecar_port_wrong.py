@@ -12,8 +12,8 @@ from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.helper_containers import is_proxy, only_watches
 from quorate.diagnose.probing import LISTENS, OF_SERVER
 from quorate.diagnose.workload import REVISION_RESOURCES
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, patch_template
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, may_say

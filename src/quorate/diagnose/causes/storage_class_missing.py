@@ -12,9 +12,9 @@ from quorate.diagnose.claims import (
     pending_claims,
 )
 from quorate.diagnose.finding import Finding
+from quorate.kube import Obj
 from quorate.kube.claims import default_class, storage_class_name
 from quorate.kube.suggestions import nearest
-from quorate.model.evidence import Obj
 
 ID = "storage-class-missing"
 TITLE = "The storage class does not exist"

@@ -6,9 +6,9 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.claim_class import LIST_CLASSES, change_class
 from quorate.diagnose.claims import CLASSES, assess, concerned_objects, has_class_name, list_names, pending_claims
 from quorate.diagnose.finding import Finding
+from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class
 from quorate.model.command import get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, ObjectRef, set_annotations
 
 ID = "storage-class-unset"

@@ -15,10 +15,10 @@ from quorate.diagnose.scheduling import (
     untolerated_taints,
 )
 from quorate.diagnose.workload import REVISION_RESOURCES
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.command import describe, get, kubectl
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Manual, Step, patch_pod_spec
 from quorate.model.unseen import is_from_text
 

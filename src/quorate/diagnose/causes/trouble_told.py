@@ -3,8 +3,9 @@
 from quorate.diagnose.case import Case
 from quorate.diagnose.finding import Assessment, Finding
 from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.model.command import Command
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.unseen import UNNAMED
 from quorate.sources.kubectl_text.told_troubles import told_trouble

@@ -16,10 +16,10 @@ from quorate.diagnose.logged_problems import (
     title_of,
 )
 from quorate.diagnose.server_software import runs_one_of
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.owners import WORKLOADS
 from quorate.model.command import get, kubectl, placeholder
-from quorate.model.evidence import Obj
 from quorate.model.fix import Delete, Fix, Manual, patch_pod_spec
 from quorate.model.unseen import is_from_text
 

@@ -11,8 +11,8 @@ from quorate.diagnose.placement import (
     volumes_of,
 )
 from quorate.diagnose.scheduling import AFTER_VOLUMES, assess, find_unschedulable, node_names
+from quorate.kube import Obj
 from quorate.model.command import describe, get
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix
 
 ID = "volume-zone"

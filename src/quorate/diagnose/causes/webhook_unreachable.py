@@ -9,10 +9,10 @@ from quorate.diagnose.connections.listening import declared_ports, ready_behind,
 from quorate.diagnose.connections.policies import closed_from_outside
 from quorate.diagnose.connections.ports import ports_of
 from quorate.diagnose.finding import Assessment, Finding
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import command, get, grep, placeholder
 from quorate.model.events import WEBHOOK_FAILED
-from quorate.model.evidence import Obj
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Step
 
 ID = "webhook-unreachable"

@@ -9,7 +9,8 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.connections.calls import calls_of, service_named, workloads_that_call
 from quorate.diagnose.connections.settings import pod_spec
 from quorate.diagnose.logged_problems import LoggedProblem, failing_without_reason, logged
-from quorate.model.evidence import Evidence, Obj
+from quorate.kube import Obj
+from quorate.model.evidence import Evidence
 from quorate.model.logs.messages import ADDRESS
 
 DNS_PORT = 53

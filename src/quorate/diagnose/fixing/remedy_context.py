@@ -5,8 +5,8 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.fixing.steps import RemedyError
+from quorate.kube import Obj
 from quorate.kube.quantity import parse
-from quorate.model.fix import Obj
 from quorate.model.pod_state import PodState
 
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from quorate.drills.steps.arguments import Members
 from quorate.drills.steps.errors import NotApplicableError, StepError
+from quorate.kube import Obj
 from quorate.kube.claims import PROVISIONED_BY, storage_class_name
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError
@@ -13,7 +14,6 @@ from quorate.kube.pod import is_terminating
 from quorate.kube.times import micro_time_text
 from quorate.model.workload import Workload
 from quorate.simulator.nodes.simulated.annotations import KILLED_AT
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.drills.drill_runner import DrillRunner

@@ -7,6 +7,7 @@ from quorate.drills.not_ready_reason import shorten
 from quorate.drills.steps.arguments import Members, Time
 from quorate.drills.steps.errors import StepError
 from quorate.drills.steps.members import begin_empty
+from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting, has_failed_sync
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
@@ -17,7 +18,6 @@ from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import parse_duration
 from quorate.model.wording import join_words, short_duration
 from quorate.simulator.nodes.simulated.node import healthy_conditions, internal_ip
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.drills.drill_runner import DrillRunner

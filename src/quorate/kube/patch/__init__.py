@@ -4,11 +4,10 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.patch.errors import ApplyConflictError, PatchError
 from quorate.kube.patch.merge import apply_merge_patch
-
-Obj = dict[str, Any]
 
 __all__ = ["ApplyConflictError", "PatchError", "apply_patch", "apply_plain_patch"]
 

@@ -6,6 +6,7 @@
 from functools import reduce
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch import typed
@@ -26,8 +27,6 @@ from quorate.kube.patch.managed import (
 from quorate.kube.patch.reset import STRIPPED, reset_fields
 from quorate.kube.patch.shape import Shape, shape_of
 from quorate.kube.schema import Type
-
-Obj = dict[str, Any]
 
 BEFORE_FIRST_APPLY = "before-first-apply"
 """The owner of all existing fields when an object without managedFields is first applied."""

@@ -2,10 +2,9 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch.fieldset import LEAF, SELF, Node, item_key
 from quorate.kube.patch.shape import ABSENT, Shape
-
-Obj = dict[str, Any]
 
 
 def compare(shape: Shape, old: Obj, new: Obj) -> tuple[Node, Node]:

@@ -2,10 +2,9 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch.shape import Shape, shape_of
 from quorate.kube.patch.strategic_lists import DIRECTIVE
-
-Obj = dict[str, Any]
 
 
 def strategic_difference(type: Any, old: Obj, new: Obj) -> Obj:

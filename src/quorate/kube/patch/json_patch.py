@@ -7,11 +7,10 @@ the result here shares all unchanged parts with the object.
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch.errors import PatchError, bad_request, unprocessable
 from quorate.kube.patch.golang import json_kind
 from quorate.kube.patch.merge import same
-
-Obj = dict[str, Any]
 
 MAX_OPERATIONS = 10_000
 """kube-apiserver's own limit for one patch."""

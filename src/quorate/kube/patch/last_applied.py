@@ -3,18 +3,15 @@
 (Kubernetes: apimachinery/pkg/util/managedfields, lastAppliedManager and lastAppliedUpdater.)
 """
 
-from typing import Any
-
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch import typed
 from quorate.kube.patch.compare import compare
 from quorate.kube.patch.fieldset import Node
 from quorate.kube.patch.golang import escape_html
 from quorate.kube.patch.shape import Shape
-
-Obj = dict[str, Any]
 
 ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration"
 LIMIT = 262_144

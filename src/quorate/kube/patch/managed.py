@@ -8,6 +8,7 @@ from copy import deepcopy
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch.compare import compare
@@ -18,8 +19,6 @@ from quorate.kube.patch.shape import Shape, shape_of
 from quorate.kube.patch.transfer import transfer_of
 from quorate.kube.schema import Type
 from quorate.kube.times import parse_time, time_text
-
-Obj = dict[str, Any]
 
 MAX_UPDATERS = 10
 ANCIENT_CHANGES = "ancient-changes"

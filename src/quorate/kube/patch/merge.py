@@ -2,10 +2,9 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch.errors import bad_request
 from quorate.kube.patch.golang import json_kind
-
-Obj = dict[str, Any]
 
 
 def apply_merge_patch(obj: Obj, patch: Any) -> Obj:

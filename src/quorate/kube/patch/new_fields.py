@@ -7,13 +7,12 @@ pods of a template, share one set, which is built once.
 from collections.abc import Hashable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch.compare import by_key, compare
 from quorate.kube.patch.fieldset import Node
 from quorate.kube.patch.reset import STRIPPED
 from quorate.kube.patch.shape import Shape
-
-Obj = dict[str, Any]
 
 MAX_OUTLINES = 512
 _SCALARS = frozenset({str, int, bool})

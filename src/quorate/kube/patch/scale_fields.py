@@ -1,12 +1,9 @@
 """Who owns the replicas, as the scale subresource shows it (Kubernetes: managedfields.ScaleHandler)."""
 
-from typing import Any
-
+from quorate.kube import Obj
 from quorate.kube.patch import fieldset as sets
 from quorate.kube.patch.fieldset import Path
 from quorate.kube.patch.managed import ManagerId, id_of, sort_entries
-
-Obj = dict[str, Any]
 
 SCALE_REPLICAS: Path = ("f:spec", "f:replicas")
 

@@ -6,6 +6,7 @@ Directives in the patch: `$patch: replace|delete` in a map or a list item, `$del
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch.errors import PatchError, bad_request
 from quorate.kube.patch.golang import go_value, json_kind
 from quorate.kube.patch.merge import same, without_nulls
@@ -21,8 +22,6 @@ from quorate.kube.patch.strategic_lists import (
     merge_values,
     normalize_order,
 )
-
-Obj = dict[str, Any]
 
 RETAIN_KEYS = "$retainKeys"
 DELETE_VALUES = "$deleteFromPrimitiveList"

@@ -4,10 +4,9 @@ from collections.abc import Callable
 from functools import cmp_to_key
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch.errors import PatchError
 from quorate.kube.patch.golang import go_value, type_name
-
-Obj = dict[str, Any]
 
 DIRECTIVE = "$patch"
 SET_ORDER = "$setElementOrder"

@@ -5,13 +5,12 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch.compare import by_key
 from quorate.kube.patch.fieldset import EMPTY, LEAF, SELF, Node, element_text, is_member, item_key
 from quorate.kube.patch.golang import go_syntax, go_value, type_name
 from quorate.kube.patch.merge import same
 from quorate.kube.patch.shape import Shape
-
-Obj = dict[str, Any]
 
 
 def validation_errors(shape: Shape, value: Any) -> list[str]:

@@ -5,10 +5,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import takewhile
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.pod import is_ready
-from quorate.model.evidence import Evidence, Obj
+from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import LogLine, parse_lines, searcher
 from quorate.model.logs.recovery_messages import AILING, CONNECTED, NOT, SERVING, THERE, WAITS, WORKS
 from quorate.model.logs.wrapped_errors import innermost

@@ -4,8 +4,8 @@ import json
 from collections.abc import Iterator, Mapping
 from importlib import resources
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.simulator.runtime.plan import Obj
 
 NAMES = ("executive", "on-call", "debug")
 SCHEMAS = ("classic", "v2")

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.monitoring import restore_drills
 from quorate.monitoring.family import Family, ResourceMetrics, Sample, created, info, name_labels, version
-from quorate.simulator.runtime.plan import Obj
 
 RECORD, CHANGE = "quorate-change-", "quorate.dev/change"
 """The record of a running `quorate rollout` or `quorate resize`: its name before that of the set, and its label with the kind."""

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.cron import ScheduleError, parse
 from quorate.kube.times import parse_time
@@ -19,7 +20,6 @@ from quorate.monitoring.family import (
     value_at,
     version,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _active(obj: Obj) -> Iterable[Sample]:

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.monitoring.family import Family, ResourceMetrics, Sample, created, info, name_labels, text
-from quorate.simulator.runtime.plan import Obj
 
 
 def _port(port: Obj) -> tuple[tuple[str, str], ...]:

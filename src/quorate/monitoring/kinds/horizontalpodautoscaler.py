@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.monitoring.family import (
     Family,
     ResourceMetrics,
@@ -17,7 +18,6 @@ from quorate.monitoring.family import (
     optional_number,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 SOURCES = ("resource", "containerResource", "pods", "object", "external")
 FIELDS = (("value", "value"), ("utilization", "averageUtilization"), ("average", "averageValue"))

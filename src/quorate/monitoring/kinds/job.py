@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.monitoring.family import (
     Family,
     ResourceMetrics,
@@ -16,7 +17,6 @@ from quorate.monitoring.family import (
     timestamp,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 REASONS = ("BackoffLimitExceeded", "DeadlineExceeded", "Evicted")
 

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.monitoring.family import Family, ResourceMetrics, Sample, name_labels, text, timestamp
-from quorate.simulator.runtime.plan import Obj
 
 
 def _owner(obj: Obj) -> Iterable[Sample]:

@@ -1,7 +1,7 @@
 """Namespaces."""
 
+from quorate.kube import Obj
 from quorate.monitoring.family import Labels, ResourceMetrics, conditions, created, phases
-from quorate.simulator.runtime.plan import Obj
 
 
 def _identity(obj: Obj) -> Labels:

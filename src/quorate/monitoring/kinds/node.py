@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.monitoring.family import (
     Family,
     ResourceMetrics,
@@ -16,7 +17,6 @@ from quorate.monitoring.family import (
     text,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 ROLE = "node-role.kubernetes.io/"
 

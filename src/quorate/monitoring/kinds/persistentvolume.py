@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.quantity import value
 from quorate.monitoring.family import (
     Family,
@@ -15,7 +16,6 @@ from quorate.monitoring.family import (
     text,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _capacity(obj: Obj) -> Iterable[Sample]:

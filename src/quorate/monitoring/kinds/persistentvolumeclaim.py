@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.quantity import value
 from quorate.monitoring.family import (
@@ -18,7 +19,6 @@ from quorate.monitoring.family import (
     text,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _info(obj: Obj) -> Iterable[Sample]:

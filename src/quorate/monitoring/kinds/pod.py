@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.kube.quantity import value
 from quorate.monitoring.containers import CONTAINERS, INIT_CONTAINERS
 from quorate.monitoring.family import (
@@ -22,7 +23,6 @@ from quorate.monitoring.family import (
     timestamp,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 REASONS = (
     "Evicted",

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.monitoring.family import Family, ResourceMetrics, Sample, created, decimal, name_labels, value_at
-from quorate.simulator.runtime.plan import Obj
 
 
 def _amounts(obj: Obj) -> Iterable[Sample]:

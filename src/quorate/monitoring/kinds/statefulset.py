@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.monitoring.family import (
     Family,
     ResourceMetrics,
@@ -16,7 +17,6 @@ from quorate.monitoring.family import (
     text,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _retention(obj: Obj) -> Iterable[Sample]:

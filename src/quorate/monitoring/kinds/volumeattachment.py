@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.monitoring.family import (
     Family,
     ResourceMetrics,
@@ -13,7 +14,6 @@ from quorate.monitoring.family import (
     sanitize,
     value_at,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _volume(obj: Obj) -> Iterable[Sample]:

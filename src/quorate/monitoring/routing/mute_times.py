@@ -1,7 +1,7 @@
 """Weekly times such as "sat 02:00-04:00 Europe/Berlin", as Alertmanager's time intervals."""
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
-from quorate.simulator.runtime.plan import Obj
 
 DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 FORM = "write it as [DAYS] [HH:MM-HH:MM] [ZONE], e.g. 'sat 02:00-04:00 Europe/Berlin'"

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from copy import deepcopy
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 NEVER_SILENCED = ("QuorateQuorumLost", "QuorateClaimLost", "QuorateMemberOnLostNode", "QuorateVolumeNotAttached")
 """No change that goes as planned raises them, so neither a silence nor a mute time of ours holds them back."""

@@ -1,12 +1,12 @@
 """The alerts of objectives: the budget burns, or it cannot be measured."""
 
+from quorate.kube import Obj
 from quorate.monitoring.alerting import runbook_annotation
 from quorate.monitoring.promql import duration_text
 from quorate.monitoring.recording import WANTED, of_job, quoted
 from quorate.monitoring.slo.measures import ByQuery, ByTime
 from quorate.monitoring.slo.objective import BURN_ALERT, Objective
 from quorate.monitoring.slo.windows import windows
-from quorate.simulator.runtime.plan import Obj
 
 MISSING_ALERT, MISLABELED_ALERT = "QuorateMetricsMissing", "QuorateMetricsMislabeled"
 ALERTS = (BURN_ALERT, MISSING_ALERT, MISLABELED_ALERT)

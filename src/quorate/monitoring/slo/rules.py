@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
 from quorate.monitoring import alerting
 from quorate.monitoring.alerting import JOB, Rule
@@ -12,7 +13,6 @@ from quorate.monitoring.slo.alerts import absence_alerts, burn_alerts, exporter_
 from quorate.monitoring.slo.measures import ByQuery, ByTime, measure_of, samples_of, sets_of
 from quorate.monitoring.slo.objective import DEFAULT, Objective
 from quorate.monitoring.slo.windows import windows
-from quorate.simulator.runtime.plan import Obj
 
 PERIOD_INTERVAL = 2 * MINUTE
 """A whole period is many samples to read. Much longer, and one missed evaluation would leave the series stale (5 minutes)."""

@@ -7,13 +7,13 @@ all, with one range query each, and then evaluates only these rules, with their 
 from collections.abc import Mapping
 from itertools import pairwise
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND
 from quorate.monitoring.promql import duration
 from quorate.monitoring.rule_engine import Engine, EngineTask
 from quorate.rehearse.alerts.report import Alert, AlertReport, DrillKey
 from quorate.rehearse.alerts.rules import AlertRules
 from quorate.rehearse.alerts.sampling import FOLLOWS_CLOCK, INTERVAL, Samples, Value, is_time
-from quorate.simulator.runtime.plan import Obj
 
 STEP = INTERVAL // SECOND
 AGE = 24 * HOUR // SECOND

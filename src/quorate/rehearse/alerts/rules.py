@@ -5,10 +5,10 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.monitoring.promql import Selector, duration, lookback, selectors
 from quorate.rehearse.alerts.sampling import JOB, KUBELET_JOB, KUBELET_METRICS, UP, Scrape, known_metrics
-from quorate.simulator.runtime.plan import Obj
 
 MAX_HISTORY: Duration = 6 * HOUR
 """Healthy time before a drill to which rules can look back. More would take the engine too long."""

@@ -6,12 +6,12 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from quorate.drills.ports import World
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.monitoring.family import Family, ResourceMetrics
 from quorate.monitoring.metrics import all_metrics, format_labels
 from quorate.simulator.nodes.simulated.pages import page
-from quorate.simulator.runtime.plan import Obj
 
 INTERVAL: Duration = 30 * SECOND
 """Between two scrapes, and between two evaluations of the rules."""

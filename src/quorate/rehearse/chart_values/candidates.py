@@ -6,9 +6,8 @@ from functools import lru_cache, reduce
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.rehearse.fixes import merge
-from quorate.simulator.runtime.plan import Obj
 
 MAX_DEPTH = 4
 """How deep a chart's values for one component are nested at most, e.g. server.ha."""

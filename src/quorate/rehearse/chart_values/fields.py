@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.rehearse.fixes import Fix, ManifestChange
-from quorate.simulator.runtime.plan import Obj
 
 Field = tuple[str, str]
 """(name, the container to which it belongs or "")."""

@@ -7,14 +7,13 @@ from functools import lru_cache
 from importlib import resources
 from typing import Any
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.model.manifests import Manifest
 from quorate.rehearse.chart_values.candidates import candidates, merged, nested
 from quorate.rehearse.chart_values.fields import changed_fields
 from quorate.rehearse.chart_values.offer import ChartValues
 from quorate.rehearse.chart_values.release import Release, set_labels
 from quorate.rehearse.fixes import Fix
-from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from quorate.drills.manifest_checks import check_fields
 from quorate.drills.ports import RehearsalError
 from quorate.drills.severity import Outcomes, by_drill, improvement, severity
+from quorate.kube import Obj
 from quorate.model.manifests import Chart, Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.candidates import merged
@@ -17,7 +18,6 @@ from quorate.rehearse.chart_values.release import Release, release_of
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, Manifests
 from quorate.rehearse.fixes import combine, merge
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.reader import ManifestError, with_values
 from quorate.sources.manifests.rendering import helm_arguments
 

@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.rehearse.chart_values.candidates import words_of
-from quorate.simulator.runtime.plan import Obj
 
 LABELS = ("helm.sh/chart", "chart")
 MANAGED_BY = ("app.kubernetes.io/managed-by", "heritage")

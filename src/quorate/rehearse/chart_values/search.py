@@ -4,13 +4,13 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.model.workload import title_of
 from quorate.rehearse.chart_values.candidates import candidates, merged, nested, words_of
 from quorate.rehearse.chart_values.fields import Field, changed_fields
 from quorate.rehearse.chart_values.release import Release
 from quorate.rehearse.fix_evaluation import FixId, FixIds, Manifests
 from quorate.rehearse.fixes import combine
-from quorate.simulator.runtime.plan import Obj
 
 MAX_RENDERS = 4
 """Rendering a chart takes a second, or ten if it makes certificates. The first or second value is nearly always right."""

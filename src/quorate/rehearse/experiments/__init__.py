@@ -6,11 +6,11 @@ from typing import Any
 
 from quorate.drills.drill import Drill
 from quorate.drills.drill_file import parse_steps
+from quorate.kube import Obj
 from quorate.kube.config import Field
 from quorate.model.workload import title_of
 from quorate.rehearse.experiments import chaos_mesh, chaos_toolkit, krkn, litmus
 from quorate.rehearse.experiments.faults import Experiment, steps_of
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 200
 """Experiments run after the drills."""

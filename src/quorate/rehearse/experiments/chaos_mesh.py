@@ -3,10 +3,9 @@
 from dataclasses import replace
 from typing import Any
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import EPOCH, MINUTE, Duration
 from quorate.rehearse.experiments.faults import Experiment, Fault, PodSelector, seconds
-from quorate.simulator.runtime.plan import Obj
 
 GROUP = "chaos-mesh.org/"
 SCHEDULED_RUNS = 3

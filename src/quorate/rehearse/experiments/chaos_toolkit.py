@@ -2,10 +2,9 @@
 
 from typing import Any
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import SECOND
 from quorate.rehearse.experiments.faults import ANY_POD, Experiment, Fault, PodSelector, seconds
-from quorate.simulator.runtime.plan import Obj
 
 EVERY_NODE = (
     "drain_nodes would drain every node of the cluster: "

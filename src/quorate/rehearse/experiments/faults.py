@@ -5,11 +5,11 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.selectors import Selector
 from quorate.kube.times import duration_text, parse_duration
 from quorate.model.workload import namespace_of
-from quorate.simulator.runtime.plan import Obj
 
 StepData = Mapping[str, Any] | str
 """A step as a drill's file has it."""

@@ -4,9 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.rehearse.experiments.faults import ANY_POD, Experiment, Fault, PodSelector, seconds
-from quorate.simulator.runtime.plan import Obj
 
 KEYS = (
     "node_scenarios",

@@ -3,10 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import SECOND
 from quorate.rehearse.experiments.faults import Experiment, Fault, PodSelector, seconds
-from quorate.simulator.runtime.plan import Obj
 
 GROUP = "litmuschaos.io/"
 ON_NODES = ("node-drain", "node-taint", "node-poweroff", "node-restart", "docker-service-kill")

@@ -9,10 +9,10 @@ from shlex import quote
 from typing import Any
 
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.model.application import Application, applications_of
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload, is_rehearsed, title_of
-from quorate.simulator.runtime.plan import Obj
 
 REPLICATE = "replicate"
 """Id of the fix that only values of a chart can make: another member takes over, or has a copy of the data."""

@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 
 from quorate.drills.member_sets import selector_of_members, sets_of_members
+from quorate.kube import Obj
 from quorate.kube.budgets import allowed_evictions
 from quorate.model.application import Application, who_must_serve
 from quorate.model.manifests import Manifest
 from quorate.model.wording import join_words
 from quorate.model.workload import budgets_for, namespace_of, title_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 1
 KINDS = ("StatefulSet", "Deployment")

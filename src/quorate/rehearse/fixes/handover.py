@@ -1,10 +1,10 @@
 """Move the leadership before a member stops, for software whose planned stop costs as much time as a crash."""
 
 from quorate.drills.member_sets import main_container
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 0
 HOOK_SECONDS = 20

@@ -4,11 +4,11 @@ import re
 from collections.abc import Sequence
 
 from quorate.drills.member_sets import main_container
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload, namespace_of
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at, change_pod_spec, snippet_of
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.configuration import image_name
 
 RANK = 4

@@ -1,8 +1,8 @@
 """Stop the old pod of a Deployment before the new one starts, as both cannot work on one volume; and run one pod only."""
 
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.rehearse.fixes import Fix, ManifestChange, application_at, recreate_strategy, snippet_of
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 0
 KINDS = ("Deployment",)

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 
 from quorate.drills.member_sets import selector_of_members, sets_of_members
+from quorate.kube import Obj
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
 from quorate.model.workload import pod_labels, title_of
 from quorate.rehearse.fixes import Fix, application_at, change_pod_spec
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 2
 STEPS = frozenset({"drain", "replace-nodes", "reclaim", "crash", "cut-network", "scale", "random"})

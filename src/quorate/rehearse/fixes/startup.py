@@ -1,9 +1,9 @@
 """Add a startup probe: a liveness probe kills a member that needs longer to start than it tolerates, again and again."""
 
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.workload import title_of
 from quorate.rehearse.fixes import Fix, ManifestChange, change_pod_spec, snippet_of
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 11
 KINDS = ("StatefulSet", "Deployment")

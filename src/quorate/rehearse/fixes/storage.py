@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 
 from quorate.drills.member_sets import main_container
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.images import full_name
 from quorate.kube.lazy_regex import lazy_regex
@@ -19,7 +20,6 @@ from quorate.rehearse.fixes import (
     recreate_strategy,
     snippet_of,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 7
 KINDS = ("StatefulSet", "Deployment")

@@ -1,11 +1,11 @@
 """Let a workload that is restricted to one zone use all zones, so that it survives the loss of that zone."""
 
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Workload
 from quorate.rehearse.fixes import Fix, ManifestChange, change_pod_spec
 from quorate.rehearse.fixes.spread import STEPS as PLACEMENT_STEPS
 from quorate.rehearse.fixes.spread import ZONE
-from quorate.simulator.runtime.plan import Obj
 
 RANK = 3
 STEPS = PLACEMENT_STEPS

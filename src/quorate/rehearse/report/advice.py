@@ -4,13 +4,13 @@ from collections.abc import Iterator, Sequence
 
 from quorate.drills.unavailability import AWAITS_NODE
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
+from quorate.kube import Obj
 from quorate.model.application import Application
 from quorate.model.wording import join_words
 from quorate.rehearse.cautions import NEVER_STARTS
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.fixes import REPLICATE
-from quorate.simulator.runtime.plan import Obj
 from quorate.software.recognition import number_of
 
 MAX_NAMED = 4

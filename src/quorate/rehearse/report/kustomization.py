@@ -2,14 +2,13 @@
 
 from collections.abc import Sequence
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.api_resources import by_kind
 from quorate.kube.patch.difference import strategic_difference
 from quorate.model.manifests import Manifest
 from quorate.rehearse.chart_values.candidates import merged
 from quorate.rehearse.fix_evaluation import ChangedObject, EvaluatedFix
 from quorate.rehearse.fixes import snippet_of
-from quorate.simulator.runtime.plan import Obj
 
 KUSTOMIZATION = "kustomization.yaml"
 MANIFESTS = "manifests.yaml"

@@ -5,11 +5,11 @@ The servers behind them are simulated: one that is available serves its groups w
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import RESTMapper, version_rank
 from quorate.kube.api_services import API_SERVICES, is_available, is_remote
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.http import HttpResponse, json_response
-from quorate.simulator.runtime.plan import Obj
 
 Versions = dict[str, bool]
 """Whether the server of each version is available, the preferred version first."""

@@ -8,6 +8,7 @@ from functools import lru_cache
 from ipaddress import AddressValueError, IPv4Address, IPv4Network
 from typing import TypeVar
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Reader
@@ -25,7 +26,6 @@ from quorate.simulator.apiserver.validation.service import needs_health_check
 from quorate.simulator.apiserver.validation.service_addresses import is_headless
 from quorate.simulator.apiserver.views import get_view
 from quorate.simulator.random_streams import RandomStreams
-from quorate.simulator.runtime.plan import Obj
 
 T = TypeVar("T")
 

@@ -4,9 +4,11 @@ from base64 import b64decode, b64encode
 from dataclasses import replace
 from typing import Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.certificate_request import RESOURCE as SIGNING_REQUESTS
 from quorate.kube.errors import not_found
+from quorate.kube.ports import Subresource
 from quorate.kube.selectors import parse
 from quorate.simulator.apiserver.access.user import user_named
 from quorate.simulator.apiserver.bodies import Body
@@ -15,7 +17,6 @@ from quorate.simulator.apiserver.http import not_served
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.subresources import binding, eviction_request
-from quorate.simulator.runtime.plan import Obj, Subresource
 
 
 class LocalClient:

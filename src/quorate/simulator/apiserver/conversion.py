@@ -8,9 +8,9 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import zero_value
-from quorate.simulator.runtime.plan import Obj
 
 METRICS, CURRENT, CONDITIONS, BEHAVIOR = (
     f"autoscaling.alpha.kubernetes.io/{name}" for name in ("metrics", "current-metrics", "conditions", "behavior")

@@ -1,6 +1,6 @@
 """Copies one field between objects."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 
 def copy_field(into: Obj, field: str, source: Obj) -> None:

@@ -7,6 +7,7 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import DecodeError, decode_type
 from quorate.kube.errors import StatusError, bad_request
@@ -20,7 +21,6 @@ from quorate.simulator.apiserver.request import FieldValidation
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.validation.errors import invalid as invalid_field
 from quorate.simulator.apiserver.validation.errors import status_error
-from quorate.simulator.runtime.plan import Obj
 
 NO_KIND = APIResource("", "", "", "", "", False, "")
 """Errors of patches name no kind."""

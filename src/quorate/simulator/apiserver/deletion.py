@@ -5,6 +5,7 @@
 
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.errors import StatusError, conflict
@@ -12,7 +13,6 @@ from quorate.kube.times import parse_time, time_text
 from quorate.simulator.apiserver.options import invalid_options, propagation_errors
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.runtime.plan import Obj
 
 ORPHAN, FOREGROUND = "orphan", "foregroundDeletion"
 

@@ -6,7 +6,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 _PROJECTIONS = ("clusterTrustBundle", "podCertificate")
 _SPEC_FIELDS = ("workloadRef", "schedulingGroup")

@@ -3,8 +3,8 @@
 from base64 import b64encode
 from hashlib import sha256
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
-from quorate.simulator.runtime.plan import Obj
 
 _PROXY = ("create", "delete", "get", "patch", "update")
 _STREAM = ("create", "get")

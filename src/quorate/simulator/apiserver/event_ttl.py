@@ -2,10 +2,10 @@
 
 from collections import deque
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
 from quorate.simulator.apiserver.store.store import Change, Store
 from quorate.simulator.loop import SimulationLoop, TimerHandle
-from quorate.simulator.runtime.plan import Obj
 
 TTL = HOUR
 

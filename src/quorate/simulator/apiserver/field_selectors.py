@@ -1,9 +1,9 @@
 """Field selectors: the supported fields of each kind, and their paths in stored objects."""
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import bad_request
 from quorate.kube.selectors import parse_fields
-from quorate.simulator.runtime.plan import Obj
 
 FieldTerms = tuple[tuple[str, str, str], ...]
 """(path, "=" or "!=", value)."""

@@ -5,9 +5,9 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid
 from quorate.simulator.apiserver.validation.service_addresses import address_fields, family_of, is_headless
-from quorate.simulator.runtime.plan import Obj
 
 FAMILY = "IPv4"
 SINGLE, PREFER, REQUIRE = "SingleStack", "PreferDualStack", "RequireDualStack"

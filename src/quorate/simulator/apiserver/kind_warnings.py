@@ -6,10 +6,10 @@ Each function takes the new and the old object (None for a create) and returns t
 from base64 import b64decode
 from collections.abc import Iterator
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.simulator.apiserver.address_warnings import cidr_warnings, ip_warnings
 from quorate.simulator.apiserver.pod_warnings import DEPRECATED_LABELS, fractions
-from quorate.simulator.runtime.plan import Obj
 
 _BETA_CLASS = "volume.beta.kubernetes.io/storage-class"
 _HINTS = "service.kubernetes.io/topology-aware-hints"

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.indexer import key_of
@@ -22,7 +23,6 @@ from quorate.simulator.apiserver.bodies import parse_json
 from quorate.simulator.apiserver.field_selectors import FieldFilter, FieldTerms, field_filter, field_terms, field_value
 from quorate.simulator.apiserver.store.store import Store
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, not_supported, status_error
-from quorate.simulator.runtime.plan import Obj
 
 LIST_OPTIONS = APIResource("meta.k8s.io", "v1", "ListOptions", "", "", False, "")
 _INVALID = "invalid continue token: continue key is not valid"

@@ -3,12 +3,12 @@
 (Kubernetes: endpoints/handlers/rest.go, registry/rest/meta.go, registry/generic/registry/store.go.)
 """
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError, bad_request, conflict
 from quorate.kube.patch.golang import quoted
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.validation.errors import invalid, status_error
-from quorate.simulator.runtime.plan import Obj
 
 MODIFIED = "the object has been modified; please apply your changes to the latest version and try again"
 

@@ -1,6 +1,6 @@
 """Drops duplicate owner references (apiserver/pkg/endpoints/handlers, dedupOwnerReferences)."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 _WHY = "API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests"
 

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING, Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.decode import DecodeError
 from quorate.kube.errors import StatusError, bad_request, conflict, not_found
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.decoding import duplicate_warnings
 from quorate.simulator.apiserver.naming import check_name, check_namespace
 from quorate.simulator.apiserver.request import Options, WriteResult
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.server import ApiServer

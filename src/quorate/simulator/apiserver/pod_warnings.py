@@ -5,10 +5,9 @@
 
 from collections.abc import Iterator
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.names import dns1123_label_errors, label_value_errors
 from quorate.simulator.apiserver.address_warnings import ip_warnings
-from quorate.simulator.runtime.plan import Obj
 
 DEPRECATED_LABELS = {
     "beta.kubernetes.io/arch": 'deprecated since v1.14; use "kubernetes.io/arch" instead',

@@ -5,13 +5,14 @@
 
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.copy_field import copy_field
 from quorate.simulator.apiserver.defaults import default, default_status
+from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.random_streams import ALPHANUMERIC, RandomStreams
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -78,17 +79,17 @@ def set_system_fields(request: "AdmissionAttributes", obj: Obj) -> Obj:
     """Set the fields that clients cannot set."""
     resource, old = request.resource, request.old
     if old is None:
-        return request.strategy.prepare_for_create(resource, obj)
+        return strategy_of(request.resource).prepare_for_create(resource, obj)
     meta = _kept_metadata(resource, obj.get("metadata") or {}, old["metadata"])
     obj = {"apiVersion": resource.api_version, "kind": resource.kind, **obj, "metadata": meta}
-    return request.strategy.prepare_for_update(resource, request.subresource, obj, old)
+    return strategy_of(request.resource).prepare_for_update(resource, request.subresource, obj, old)
 
 
 def apply_defaults(request: "AdmissionAttributes", obj: Obj) -> Obj:
     """Set the defaults of the kind, and drop the fields of disabled features."""
     if request.subresource == "status":
         return default_status(request.group_resource, obj)
-    return request.strategy.drop_disabled_fields(default(request.group_resource, obj), request.old)
+    return strategy_of(request.resource).drop_disabled_fields(default(request.group_resource, obj), request.old)
 
 
 def bump_generation(request: "AdmissionAttributes", obj: Obj) -> Obj:
@@ -96,7 +97,7 @@ def bump_generation(request: "AdmissionAttributes", obj: Obj) -> Obj:
     old = request.old
     if old is None or request.subresource == "status" or "generation" not in old["metadata"]:
         return obj
-    if not request.strategy.changes_generation(obj, old):
+    if not strategy_of(request.resource).changes_generation(obj, old):
         return obj
     return {**obj, "metadata": {**obj["metadata"], "generation": old["metadata"]["generation"] + 1}}
 

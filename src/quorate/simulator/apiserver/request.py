@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Literal
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.access.user import ADMIN, User
-from quorate.simulator.runtime.plan import Obj
 
 FieldValidation = Literal["Ignore", "Warn", "Strict"]
 

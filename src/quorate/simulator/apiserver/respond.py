@@ -9,6 +9,7 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.conversion import is_converted, to_served
@@ -19,7 +20,6 @@ from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.table import check_include, table
 from quorate.simulator.apiserver.watching import encode_event
-from quorate.simulator.runtime.plan import Obj
 
 Headers = tuple[tuple[str, str], ...]
 

@@ -6,6 +6,7 @@ A body is decoded, converted to the kind as which its objects are stored (see `c
 
 from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.errors import StatusError, not_found
 from quorate.kube.patch.managed import track
@@ -32,7 +33,6 @@ from quorate.simulator.apiserver.store.store import Store
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.random_streams import RandomStreams
-from quorate.simulator.runtime.plan import Obj
 
 
 class ApiServer:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 
 def node_ports(spec: Obj) -> Iterable[int]:

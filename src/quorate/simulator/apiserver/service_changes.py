@@ -4,9 +4,9 @@
 The functions change copied specs in place.
 """
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.service import externally_accessible
 from quorate.simulator.apiserver.validation.service import needs_health_check
-from quorate.simulator.runtime.plan import Obj
 
 INTERNAL = frozenset({"ClusterIP", "NodePort", "LoadBalancer"})
 

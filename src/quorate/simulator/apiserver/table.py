@@ -5,13 +5,13 @@ from functools import cache
 from importlib import import_module, resources
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.errors import bad_request
 from quorate.kube.schema import describe
 from quorate.simulator.apiserver.columns.custom import custom_printer
 from quorate.simulator.apiserver.columns.printer import NAME, Cells, Column, Printer, name
-from quorate.simulator.runtime.plan import Obj
 
 INCLUDES = ("Metadata", "Object", "None")
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.decode import zero_value
 from quorate.kube.errors import StatusError
@@ -18,7 +19,6 @@ from quorate.simulator.apiserver.listing import (
 )
 from quorate.simulator.apiserver.store.store import Change, Store
 from quorate.simulator.apiserver.watch_index import watch_index
-from quorate.simulator.runtime.plan import Obj
 
 Send = Callable[[bytes], None]
 EncodeEvent = Callable[[str, Obj, bytes], bytes]

@@ -6,6 +6,7 @@ A `StatusError` at any step leaves the store unchanged.
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError, already_exists, conflict
 from quorate.kube.patch.managed import same_managers
@@ -17,9 +18,9 @@ from quorate.simulator.apiserver.conversion import stored_kind
 from quorate.simulator.apiserver.naming import MODIFIED, missing_resource_version, parse_resource_version
 from quorate.simulator.apiserver.owner_references import dedup_owner_references
 from quorate.simulator.apiserver.request import Options, WriteResult
+from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.validation import validate_as
 from quorate.simulator.apiserver.validation.errors import status_error
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.server import ApiServer
@@ -88,7 +89,7 @@ def check_resource_version(request: WriteRequest, obj: Obj) -> Obj:
     resource, name = request.request_kind, old["metadata"]["name"]
     if parse_resource_version(given):
         raise conflict(resource.plural, resource.group, name, MODIFIED)
-    if not (request.strategy.allow_unconditional_update or request.options.internal):
+    if not (strategy_of(request.resource).allow_unconditional_update or request.options.internal):
         raise missing_resource_version(resource, name)
     return obj
 
@@ -107,7 +108,7 @@ def set_identity(request: WriteRequest, obj: Obj) -> Obj:
         return obj
     resource = request.resource
     meta = prepare.new_metadata(resource, request.namespace, obj, request.now, request.rng)
-    if request.strategy.has_generation:
+    if strategy_of(request.resource).has_generation:
         meta["generation"] = 1
     return {"apiVersion": resource.api_version, "kind": resource.kind, **obj, "metadata": meta}
 
@@ -139,7 +140,9 @@ def check_create(request: WriteRequest, obj: Obj) -> Obj:
     """Raise StatusError if no objects of the kind can be created now."""
     if request.old is None:
         name = obj["metadata"]["name"]
-        request.strategy.check_create(request.resource, "" if prepare.has_generated_name(obj, name) else name)
+        strategy_of(request.resource).check_create(
+            request.resource, "" if prepare.has_generated_name(obj, name) else name
+        )
     return obj
 
 
@@ -160,21 +163,21 @@ def check_escalation(request: WriteRequest, obj: Obj) -> Obj:
 
 def complete(request: WriteRequest, obj: Obj) -> Obj:
     """Set the allocated and generated fields of the kind."""
-    if request.subresource == "status" and not request.strategy.completes_status:
+    if request.subresource == "status" and not strategy_of(request.resource).completes_status:
         return obj
-    return request.strategy.complete(request, obj, request.server.store.objects)
+    return strategy_of(request.resource).complete(request, obj, request.server.store.objects)
 
 
 def validate(request: WriteRequest, obj: Obj) -> Obj:
     """Raise StatusError (422) if the object is invalid, and warn about questionable settings."""
     resource, old = request.resource, request.old
-    errors, warnings = request.strategy.validate(resource, request.subresource, obj, old)
+    errors, warnings = strategy_of(request.resource).validate(resource, request.subresource, obj, old)
     if request.request_kind is not resource:
         errors = [*errors, *validate_as(request.request_kind.group_resource, request.resource.group_resource, obj, old)]
     if errors:
         raise status_error(resource, obj["metadata"]["name"], errors)
     if not (request.subresource or request.options.internal):  # clients in this process get no warnings
-        warnings = warnings + request.strategy.warnings(obj, old)
+        warnings = warnings + strategy_of(request.resource).warnings(obj, old)
     if warnings:
         request.warnings += tuple(warnings)
     return obj
@@ -232,7 +235,7 @@ def _commit_update(request: WriteRequest, obj: Obj, old: Obj) -> WriteResult:
     if request.dry_run:
         return WriteResult(200, obj, warnings)
     is_terminating = meta.get("deletionTimestamp") and not meta.get("deletionGracePeriodSeconds")
-    if is_terminating and request.strategy.is_finalized(obj):
+    if is_terminating and strategy_of(request.resource).is_finalized(obj):
         server.store.remove(request.group_resource, request.namespace, meta["name"])
         return WriteResult(200, obj, warnings)
     return WriteResult(200, server.put(request.resource, obj), warnings)

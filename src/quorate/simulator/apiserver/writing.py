@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver import respond
@@ -16,7 +17,6 @@ from quorate.simulator.apiserver.options import delete_options, list_query, writ
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.route import Route
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.runtime.plan import Obj
 
 PATCH_TYPES = {
     "application/json-patch+json": "json",

@@ -5,12 +5,13 @@ The uid in a patch makes it fail on another object of the same name.
 
 from collections.abc import Callable, Iterable
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_of, controller_reference
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector
 from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Key, Obj, Patch, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Key, Patch, Ref
 
 
 def claim_objects(

@@ -4,9 +4,9 @@ from functools import lru_cache
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.identity_cache import IdentityCache
 from quorate.kube.json_bytes import trimmed
-from quorate.simulator.runtime.plan import Obj
 
 _SAFE = "bcdfghjklmnpqrstvwxz2456789"
 _START, _PRIME = 2166136261, 16777619

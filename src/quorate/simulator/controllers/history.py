@@ -5,8 +5,9 @@ A revision's data is the patch that restores the template.
 
 from collections.abc import Iterable, Sequence
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_reference
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Delete, Obj, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Delete, Ref
 
 REVISIONS = "controllerrevisions.apps"
 

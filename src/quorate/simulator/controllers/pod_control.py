@@ -2,9 +2,10 @@
 
 from collections.abc import Mapping
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_references
 from quorate.simulator.controllers.slowstart import IGNORE_NAMESPACE_TERMINATING
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, ActionEvents, Create, Delete, Obj, RecordEvent, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, ActionEvents, Create, Delete, RecordEvent, Ref
 
 
 def pod_metadata(owner: Obj, template: Obj, labels: Mapping[str, str]) -> Obj:

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.plan import Obj
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 

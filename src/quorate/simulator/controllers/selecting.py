@@ -2,10 +2,11 @@
 
 from collections.abc import Collection, Iterable
 
+from quorate.kube import Obj
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Requirement, Selector
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 Pair = tuple[str, str, str]
 """(namespace, label, value)"""

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import Obj
 
 SERVICES = "services"
 ENDPOINT_SLICES = "endpointslices.discovery.k8s.io"

@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.dns.indexes import BY_SERVICE, ENDPOINT_SLICES, SERVICES, cluster_addresses
 from quorate.simulator.dns.records import ZONE, Record
-from quorate.simulator.runtime.plan import Obj
 
 Port = tuple[str, str, int]
 """(name, protocol in lower case, number)."""

@@ -4,13 +4,13 @@ This happens if the finalizers that protect the volume are removed before it is 
 volume; new pods cannot mount it. When the fault ends, the volume is created again, and the claim becomes Bound.
 """
 
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.kube.server_fields import SERVER_FIELDS
 from quorate.simulator.faults.injection.fault import FaultError, subject, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import writer
 from quorate.simulator.random_streams import RandomStreams
-from quorate.simulator.runtime.plan import Obj
 
 PARAMETERS = (
     subject("claim", "name of the PersistentVolumeClaim, e.g. data-db-0"),

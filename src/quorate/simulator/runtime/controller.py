@@ -4,10 +4,11 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any, Literal, Protocol
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.simulator.backoff import Backoff
-from quorate.simulator.runtime.plan import Key, Obj, Plan
+from quorate.simulator.runtime.plan import Key, Plan
 
 Keys = Callable[[Reader, Obj | None, Obj | None], Iterable[Key]]
 

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from typing import Any, assert_never
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Writer
@@ -14,7 +15,6 @@ from quorate.simulator.runtime.plan import (
     Delete,
     Evict,
     IssueToken,
-    Obj,
     Patch,
     Plan,
     RecordEvent,

@@ -5,10 +5,10 @@ from collections.abc import Callable
 from heapq import heappop, heappush
 from typing import Any, Protocol
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer
 from quorate.simulator.loop import SimulationLoop
-from quorate.simulator.runtime.plan import Obj
 
 
 class Commit(Protocol):

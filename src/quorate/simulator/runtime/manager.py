@@ -2,12 +2,12 @@
 
 from collections.abc import Callable
 
+from quorate.kube import Obj
 from quorate.kube.ports import Writer
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.runtime.controller import Controller, Keys
 from quorate.simulator.runtime.executor import PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.runtime.recorder import EventRecorder
 from quorate.simulator.runtime.runner import Runner
 

@@ -12,13 +12,12 @@ from collections.abc import Hashable
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.ports import Subresource
 
-Obj = dict[str, Any]
-"""An API object as parsed JSON. Committed objects are never changed in place."""
 Key = tuple[str, str]
 """(namespace, name); namespace is "" for cluster-scoped objects. The items of a controller's work queue."""
-Subresource = Literal["", "status", "scale", "resize", "finalize", "approval"]
 
 
 @dataclass(frozen=True, slots=True)

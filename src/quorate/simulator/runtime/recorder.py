@@ -7,11 +7,12 @@ from collections import OrderedDict
 from functools import lru_cache
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Writer
 from quorate.kube.times import micro_time_text, time_text
-from quorate.simulator.runtime.plan import Obj, RecordEvent
+from quorate.simulator.runtime.plan import RecordEvent
 
 BURST, REFILL = 25, 300 * SECOND
 """An object may have 25 events of one source, then one more every five minutes."""

@@ -6,6 +6,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.simulator.apiserver.admission.webhook_client import WebhookPending
@@ -13,7 +14,7 @@ from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.runtime.controller import Controller, Keys
 from quorate.simulator.runtime.executor import PlanExecutor
 from quorate.simulator.runtime.informer import SharedInformer
-from quorate.simulator.runtime.plan import NOTHING, Key, Obj
+from quorate.simulator.runtime.plan import NOTHING, Key
 from quorate.simulator.runtime.rate_limiter import RateLimiter
 from quorate.simulator.runtime.work_queue import WorkQueue
 

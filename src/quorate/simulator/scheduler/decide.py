@@ -1,7 +1,6 @@
 """One scheduling attempt for one pod: bind it, assume it while its volumes are bound, or report why it is unschedulable."""
 
-from typing import Any
-
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.conditions import new_condition, updated_pod_condition
 from quorate.kube.pod import condition
@@ -35,8 +34,6 @@ from quorate.simulator.scheduler.volumes.binding import (
     binding_status,
 )
 from quorate.simulator.scheduler.volumes.matching import PodVolumes
-
-Obj = dict[str, Any]
 
 FLUSH_INTERVAL: Duration = 5 * MINUTE
 """An unschedulable pod is retried after this time even if nothing has changed."""

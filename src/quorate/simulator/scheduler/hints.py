@@ -6,6 +6,7 @@ The tables are by plugin: a hint runs only for pods that its plugin rejected.
 from collections.abc import Callable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.pod_resources import amounts
 from quorate.simulator.scheduler import reasons
 from quorate.simulator.scheduler.filters import node_affinity, node_unschedulable, taint_toleration
@@ -14,8 +15,6 @@ from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.spread import constraints
 from quorate.simulator.scheduler.view import ClusterView
-
-Obj = dict[str, Any]
 
 
 def _info(node: Obj) -> NodeInfo:

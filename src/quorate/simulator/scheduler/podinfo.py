@@ -1,15 +1,12 @@
 """A pod as the scheduler sees it, parsed once and again only if its spec or labels change."""
 
-from typing import Any
-
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.pod import claim_names, condition, is_finished, is_terminating
 from quorate.simulator.runtime.plan import Key
 from quorate.simulator.scheduler.requests import requests_of
 from quorate.simulator.scheduler.terms import Term, affinity_term
-
-Obj = dict[str, Any]
 
 SCHEDULER = "default-scheduler"
 

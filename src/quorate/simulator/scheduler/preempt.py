@@ -1,9 +1,9 @@
 """Preemption: which pods of lower priority to evict so that this one fits (Kubernetes: DefaultPreemption)."""
 
 from dataclasses import dataclass
-from typing import Any
 from zlib import crc32
 
+from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
@@ -13,8 +13,6 @@ from quorate.simulator.scheduler.filter_status import FilterStatus
 from quorate.simulator.scheduler.message import histogram
 from quorate.simulator.scheduler.nodeinfo import NodeInfo
 from quorate.simulator.scheduler.podinfo import PodInfo, nominated_node
-
-Obj = dict[str, Any]
 
 BUDGETS = "poddisruptionbudgets.policy"
 MIN_CANDIDATES = 100

@@ -6,6 +6,7 @@
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader
@@ -18,8 +19,6 @@ from quorate.simulator.scheduler.spread import service_labels
 from quorate.simulator.scheduler.unschedulable_plugins import ANY, CLAIMS, unschedulable_plugins
 from quorate.simulator.scheduler.view import ClusterView, same_node
 from quorate.simulator.scheduler.volumes.matching import unclaimed_class, volume_claim
-
-Obj = dict[str, Any]
 
 
 def priority(reader: Reader, key: Key) -> int:

@@ -1,13 +1,13 @@
 """What a pod takes of its node. Pods that take the same share one `Requests`."""
 
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.pod_resources import host_ports, pod_requests, scoring_requests
 
-Obj = dict[str, Any]
 Port = tuple[str, str, int]
 """(address, protocol, port)"""
 

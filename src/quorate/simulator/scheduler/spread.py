@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.json_bytes import trimmed
 from quorate.kube.node_labels import HOSTNAME, ZONE
 from quorate.kube.owners import controller_of
@@ -14,8 +14,6 @@ from quorate.kube.selectors import EVERYTHING, Requirement, selector
 from quorate.kube.taints import untolerated
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.terms import Term, narrowed
-
-Obj = dict[str, Any]
 
 OWNERS = {
     "ReplicaSet": "replicasets.apps",

@@ -6,9 +6,9 @@ from typing import Any, Generic, TypeVar
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.selectors import Requirement, Selector, selector
 
-Obj = dict[str, Any]
 Labels = Mapping[str, str]
 NamespaceLabels = Callable[[str], Labels]
 """Returns the labels of a namespace."""

@@ -4,12 +4,10 @@ All copies of a world share the condition, and it survives a restart.
 """
 
 from functools import lru_cache
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.pod import condition
 from quorate.simulator.scheduler import reasons
-
-Obj = dict[str, Any]
 
 ANY = "*"
 """A pod that no plugin rejected (there were no nodes, or an error occurred): any event may help it."""

@@ -3,8 +3,7 @@
 `version` grows with every change that could affect a scheduling decision.
 """
 
-from typing import Any
-
+from quorate.kube import Obj
 from quorate.kube.claims import SELECTED_NODE, annotation, is_fully_bound
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_finished
@@ -23,8 +22,6 @@ from quorate.simulator.scheduler.podinfo import (
 from quorate.simulator.scheduler.term_counts import AssignedPods, PodCountCache, PodCounts, TermIndex
 from quorate.simulator.scheduler.terms import Labels, Term
 from quorate.simulator.scheduler.unschedulable_plugins import NO_PLUGINS, unschedulable_plugins
-
-Obj = dict[str, Any]
 
 VERSIONED = ("persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io", "csinodes.storage.k8s.io")
 

@@ -14,8 +14,8 @@ from urllib.parse import urlsplit
 import httptools
 import orjson
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.server.webhook_trust import check_name, trust, verification_error
 
 MAX_RESPONSE_BYTES = 3 * 1024 * 1024

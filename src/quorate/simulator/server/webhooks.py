@@ -12,12 +12,12 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.simulator.apiserver.admission.dynamic.functions import ALLOWED, WebhookFunctions
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError, WebhookPending
 from quorate.simulator.loop import SimulationLoop
 from quorate.simulator.random_streams import RandomStreams
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.server.webhook_post import post
 
 RESPONSE_TTL = 30.0

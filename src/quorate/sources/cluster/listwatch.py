@@ -7,9 +7,9 @@ from typing import Any
 import orjson
 import urllib3
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND, Instant, wall_microseconds
-from quorate.kube.indexer import Obj
 from quorate.kube.times import parse_time
 from quorate.sources.cluster.api_connection import CONNECT_TIMEOUT, READ_TIMEOUT, ClusterError
 from quorate.sources.cluster.client import ClusterClient, StatusError, path_of

@@ -5,8 +5,9 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import Indexer, Obj
+from quorate.kube.indexer import Indexer
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import claim_names, is_ready, phase
 from quorate.model.evidence import (

@@ -10,9 +10,9 @@ from collections.abc import Callable, Container, Iterable
 from dataclasses import dataclass, field
 from typing import TypeVar
 
-from quorate.kube import api_resources
+from quorate.kube import Obj, api_resources
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
-from quorate.kube.indexer import Indexer, Obj, key_of
+from quorate.kube.indexer import Indexer, key_of
 from quorate.simulator.backoff import Backoff
 from quorate.sources.cluster.client import ClusterClient, ClusterError
 from quorate.sources.cluster.listwatch import METADATA_ONLY, ListWatch, StatusError, WatchStream

@@ -11,9 +11,8 @@ from typing import Any
 
 import orjson
 
-from quorate.kube import api_resources, yaml_documents
+from quorate.kube import Obj, api_resources, yaml_documents
 from quorate.kube.go_yaml import YamlError
-from quorate.kube.indexer import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.unseen import LINE_BREAK
 from quorate.sources.dump.files import Logs

@@ -13,9 +13,8 @@ from itertools import chain, islice
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import api_resources, yaml_documents
+from quorate.kube import Obj, api_resources, yaml_documents
 from quorate.kube.clock import Instant
-from quorate.kube.indexer import Obj
 from quorate.model.evidence import Evidence, collect
 from quorate.model.evidence_time import NOW_HINT, dump_time, latest_time
 from quorate.model.measurements import ClaimKey, VolumeStats, stats_of_summary

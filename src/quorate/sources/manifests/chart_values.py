@@ -6,10 +6,9 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.manifests import Chart
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.rendering import show_values
 
 VALUE = lazy_regex(r"\.Values\.([\w.]*\w)")

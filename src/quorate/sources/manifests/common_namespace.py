@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 
 from quorate.drills.requirements import until_malformed
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.references import referenced_objects
-from quorate.simulator.runtime.plan import Obj
 
 
 def in_common_namespace(manifests: Sequence[Manifest]) -> tuple[tuple[Manifest, ...], tuple[str, ...]]:

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.errors import QuorateError
-from quorate.kube import yaml_documents
+from quorate.kube import Obj, yaml_documents
 from quorate.kube.api_resources import built_in_resources, resource_of
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.indexer import Indexer
@@ -20,7 +20,6 @@ from quorate.model.evidence import Evidence, is_namespaced
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import HELM_HOOK, Chart, Manifest, is_helm_test, latest, name_of
 from quorate.model.retired_versions import read_as_successors
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.manifests.common_namespace import in_common_namespace
 from quorate.sources.manifests.folders import SUFFIXES, ChoiceError, choose_environment, contents_of, is_kustomization
 from quorate.sources.manifests.rendering import RenderError, build_kustomization, render_chart

@@ -5,9 +5,9 @@ import re
 from pathlib import Path
 from shlex import quote
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources
 from quorate.model.manifests import Chart
-from quorate.simulator.runtime.plan import Obj
 
 KUBERNETES_VERSION = "1.36.0"
 """What charts see as .Capabilities.KubeVersion: the version that the rehearsal simulates."""

@@ -9,8 +9,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from importlib import resources
 
-from quorate.kube import yaml_documents
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj, yaml_documents
 from quorate.watch.alert_tests.rule import AlertRule
 from quorate.watch.alert_tests.series import accepts, metric_of
 

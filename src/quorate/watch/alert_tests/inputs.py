@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from quorate.kube import Obj
 from quorate.monitoring.rule_engine import EngineTask
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.alert_tests.built_in import Names, renamed
 from quorate.watch.alert_tests.drills import HEALTHY
 from quorate.watch.alert_tests.play import PlayedDrill

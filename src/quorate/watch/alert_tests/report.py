@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 from quorate.watch.alert_tests.drills import HEALTHY, AlertDrill
 from quorate.watch.alert_tests.evaluation import Firing
 from quorate.watch.alert_tests.suite import Result

@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.monitoring.promql import Selector, duration, lookback, selectors, windows
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.alert_tests.series import SCRAPE, accepts
 
 HOUR = 3600

@@ -10,12 +10,12 @@ from pathlib import Path
 from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.ports import RehearsalError
 from quorate.errors import ConfigError
+from quorate.kube import Obj
 from quorate.model.manifests import Manifest
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.monitoring.slo.rules import all_groups
 from quorate.rehearse.rehearsing import prepare
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.rule_files import RuleFileError, read_rules
 from quorate.system.parallel import ParallelMap, WorkerError
 from quorate.watch.alert_tests import built_in, expectations, unit_tests

@@ -5,11 +5,11 @@ from typing import TYPE_CHECKING, Any, Protocol, cast
 from quorate.drills.not_ready_reason import not_ready_reason
 from quorate.drills.steps import conditions, waits
 from quorate.drills.steps.errors import NotApplicableError, StepError
+from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.server_fields import SERVER_FIELDS
 from quorate.model.workload import REHEARSED, claims_of
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.drills.drill_runner import DrillRunner

@@ -5,9 +5,8 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.monitoring.rule_engine import Engine, EngineTask, FiringAlert
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.alert_tests.drills import ONE_UNREADY, ROLLOUT
 from quorate.watch.alert_tests.inputs import Case, engine_task
 from quorate.watch.alert_tests.rule import AlertRule, alert_rules, groups_of

@@ -10,6 +10,7 @@ from quorate.audit.backups.status import newest_backup
 from quorate.audit.member_volumes import own_volumes
 from quorate.audit.resources import CLAIMS, PODS, VOLUMES
 from quorate.audit.scope import scopes_of
+from quorate.kube import Obj
 from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND
 from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
@@ -17,7 +18,6 @@ from quorate.model.evidence import Evidence
 from quorate.monitoring.family import seconds, text
 from quorate.monitoring.indicators import INDICATORS, Indicator
 from quorate.monitoring.restore_drills import DRILL_PREFIX, HISTORY, newest_results
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.indicators.measurement import Measurement, Value, worst_first
 
 REVISIONS = "controllerrevisions.apps"

@@ -7,8 +7,8 @@ from collections.abc import Callable, Sequence
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant, wall_microseconds
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.notify.destinations import Destination
 from quorate.watch.notify.formats import key_of, mail_headers, slack_message, text_of
 from quorate.watch.notify.incident import has_lasted

@@ -3,7 +3,7 @@
 import hashlib
 from collections.abc import Sequence
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 from quorate.watch.notify.layout import Section, layout_of
 
 MAX_SUBJECT, MAX_REFERENCES = 200, 20

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.simulator.runtime.plan import Obj
 
 MAX_GROUPS, MAX_ALERTS = 6, 5
 """Of a digest, the groups that have details; of a notification, the alerts that are listed."""

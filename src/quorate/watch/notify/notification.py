@@ -2,10 +2,10 @@
 
 from urllib.parse import quote, urlsplit
 
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.notify.incident import Message, Thread
 from quorate.watch.notify.situation import FiringAlert, Situation
 from quorate.watch.notify.subjects import FOREIGN

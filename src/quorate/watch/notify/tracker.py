@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.diagnose import alerts as labelled
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.notify.incident import Incident, has_lasted, is_open
 from quorate.watch.notify.notification import notification_of
 from quorate.watch.notify.policy import decide

@@ -1,7 +1,7 @@
 """A made-up incident, for trying a destination."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.notify.incident import Message, Report, Thread
 from quorate.watch.notify.notification import notification_of
 from quorate.watch.notify.situation import FiringAlert, Situation

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.simulator.runtime.plan import Obj
 from quorate.system.child_process import ChildError, ChildProcess
 from quorate.watch.what_if import Answer, Question, QuestionError
 

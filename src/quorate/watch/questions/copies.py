@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 
+from quorate.kube import Obj
 from quorate.kube.attachments import CSI_DRIVERS
 from quorate.kube.budgets import Budget, has_failed_sync, is_observed
 from quorate.kube.clock import SECOND, Duration
@@ -15,7 +16,6 @@ from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.classes import csi_driver
 from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.questions.owners import (
     BUDGETS,
     REVISION,

@@ -3,11 +3,11 @@
 from collections.abc import Callable, Iterator
 from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration
 from quorate.kube.pod import is_terminating
 from quorate.model.pod_owner import REPLICATED
 from quorate.model.wording import join_words, short_duration
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.questions.owners import name_of, node_of
 from quorate.watch.questions.play import PLAYED, Play, Record
 from quorate.watch.questions.software import cautions

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from statistics import median_low
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating
 from quorate.kube.times import parse_time
@@ -12,7 +13,6 @@ from quorate.model.application import Application
 from quorate.model.pod_owner import REPLICATED, owner_of
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.needs import application_alone, stand_in
 from quorate.watch.workload import workload_id
 

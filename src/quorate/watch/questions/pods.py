@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.pod import is_terminating, phase
 from quorate.kube.pod_resources import host_ports, pod_requests
@@ -9,7 +10,6 @@ from quorate.kube.times import duration_text, time_text
 from quorate.simulator.nodes.csi.driver import FAULT, stable_uid
 from quorate.simulator.nodes.simulated import hooks
 from quorate.simulator.nodes.simulated.annotations import PREFIX, behaviour
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.questions.owners import key_of, node_of, object_labels
 
 OWNER = "quorate.dev/copy-of"

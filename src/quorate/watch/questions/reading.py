@@ -5,9 +5,9 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.model.replication import depends_on_config_maps
-from quorate.simulator.runtime.plan import Obj
 from quorate.sources.cluster.client import ClusterClient, StatusError
 from quorate.sources.dump import reader as dump
 from quorate.watch.questions.asking import OF_NAMESPACES, RESOURCES

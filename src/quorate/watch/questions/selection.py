@@ -4,11 +4,11 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_terminating
 from quorate.kube.pod_resources import host_ports
 from quorate.kube.selectors import selector
 from quorate.model.workload import claims_of
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.questions.owners import (
     BUDGETS,
     WITH_THEIR_NODE,

@@ -3,9 +3,9 @@
 from dataclasses import asdict
 from textwrap import fill
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.wording import short_duration
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.what_if import Answer, Effect
 
 SHOWN = 20

@@ -2,13 +2,13 @@
 
 from collections.abc import Container
 
+from quorate.kube import Obj
 from quorate.kube.attachments import CSI_DRIVERS, driver_of, must_attach
 from quorate.kube.claims import BIND_COMPLETED
 from quorate.kube.node_labels import ZONE
 from quorate.kube.selectors import node_selector_matches
 from quorate.model.workload import claims_of
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
-from quorate.simulator.runtime.plan import Obj
 from quorate.watch.questions.owners import LiveCluster, key_of, name_of, node_of, object_labels
 from quorate.watch.questions.pods import uid_of
 

@@ -8,13 +8,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 from tests.simulator.apiserver.conftest import ApiClient, deployment, pod
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.bodies import Body
 from quorate.simulator.apiserver.client import LocalClient
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.runtime.plan import Obj
 
 POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
 BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io"

@@ -8,9 +8,9 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import default, default_status
 from quorate.simulator.apiserver.defaults.images import pull_policy
-from quorate.simulator.runtime.plan import Obj
 
 
 def pod(spec: str, **metadata: Any) -> Obj:

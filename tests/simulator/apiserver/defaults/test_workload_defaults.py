@@ -6,11 +6,11 @@ from pkgutil import iter_modules
 import pytest
 import yaml
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.simulator.apiserver import validation
 from quorate.simulator.apiserver.defaults import DEFAULTS, default
 from quorate.simulator.apiserver.defaults.copy_on_write import POINTER, ZERO, defaulter
-from quorate.simulator.runtime.plan import Obj
 
 POD = {
     "containers": [

@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import default
 from quorate.simulator.apiserver.validation import validate
-from quorate.simulator.runtime.plan import Obj
 
 LABEL = (
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an "

@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import default
 from quorate.simulator.apiserver.validation import validate_status_update, validate_subresource_update, validate_update
-from quorate.simulator.runtime.plan import Obj
 
 META = {"name": "p", "namespace": "d", "uid": "u", "resourceVersion": "1", "creationTimestamp": "2026-01-01T00:00:00Z"}
 RUNNING = """{containers: [{name: c, image: "i:1"}], initContainers: [{name: n, image: "n:1"}], activeDeadlineSeconds: 20,

@@ -5,10 +5,10 @@ from typing import Any
 import pytest
 import yaml
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import default
 from quorate.simulator.apiserver.strategies.registry import STRATEGIES
 from quorate.simulator.apiserver.validation import validate, validate_status_update, validate_update
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "statefulsets.apps"
 LABEL = (

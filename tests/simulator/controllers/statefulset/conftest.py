@@ -9,11 +9,11 @@ import pytest
 from quorate.kube.clock import EPOCH, SECOND, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import Indexer
-from quorate.kube.ports import Writer
+from quorate.kube.ports import Subresource, Writer
 from quorate.kube.times import time_text
 from quorate.simulator.controllers.statefulset import CONTROLLERS
 from quorate.simulator.runtime.executor import PlanExecutor
-from quorate.simulator.runtime.plan import Action, Create, Delete, Patch, Plan, RecordEvent, Ref, Subresource, Update
+from quorate.simulator.runtime.plan import Action, Create, Delete, Patch, Plan, RecordEvent, Ref, Update
 from quorate.simulator.runtime.recorder import EventRecorder
 
 Obj = dict[str, Any]

@@ -6,7 +6,7 @@ from urllib.parse import quote
 
 from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import Outcome
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.model.application import Application
 from quorate.model.wording import short_duration
 from quorate.rehearse.engine import Report
@@ -17,7 +17,6 @@ from quorate.rehearse.report.page.document import badge, copyable, document, tab
 from quorate.rehearse.report.page.markup import Markup, join, tag
 from quorate.rehearse.report.page.picture import Marker, alert_marks, picture, short_time, step_marks
 from quorate.rehearse.story import Alert, story
-from quorate.simulator.runtime.plan import Obj
 
 Alerts = Mapping[tuple[str, str], Sequence[Alert]]
 """(workload, drill) -> the alerts that fire."""

@@ -3,9 +3,8 @@
 from functools import lru_cache
 from pathlib import Path
 
-from quorate.kube import go_yaml
+from quorate.kube import Obj, go_yaml
 from quorate.simulator.apiserver.access.rbac import CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, GROUP
-from quorate.simulator.runtime.plan import Obj
 
 API = f"{GROUP}/v1"
 READ = ["get", "list", "watch"]

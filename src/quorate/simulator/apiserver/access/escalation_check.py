@@ -6,6 +6,7 @@ pkg/registry/rbac/validation/rule.go, pkg/registry/rbac/escalation_check.go.)
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.errors import forbidden, not_found
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.authorizer import Authorizer
@@ -19,7 +20,6 @@ from quorate.simulator.apiserver.access.rules import (
 )
 from quorate.simulator.apiserver.access.user import User
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 NEEDS_CLUSTER_ADMIN = "must have cluster-admin privileges to use the aggregationRule"
 

@@ -6,11 +6,11 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.access.attributes import Attributes
 from quorate.simulator.apiserver.access.rules import rule_allows
 from quorate.simulator.apiserver.access.user import User, split_service_account
-from quorate.simulator.runtime.plan import Obj
 
 GROUP = "rbac.authorization.k8s.io"
 ROLES, CLUSTER_ROLES = f"roles.{GROUP}", f"clusterroles.{GROUP}"

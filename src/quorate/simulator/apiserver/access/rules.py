@@ -6,9 +6,9 @@ pkg/registry/rbac/validation/policy_compact.go.)
 
 from collections.abc import Iterable, Sequence
 
+from quorate.kube import Obj
 from quorate.kube.patch.golang import quoted
 from quorate.simulator.apiserver.access.attributes import Attributes
-from quorate.simulator.runtime.plan import Obj
 
 FULL_AUTHORITY: list[Obj] = [
     {"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"]},

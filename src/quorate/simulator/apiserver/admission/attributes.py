@@ -3,14 +3,12 @@
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Literal
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.simulator.apiserver.access.user import User
 from quorate.simulator.apiserver.request import Options
-from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.apiserver.strategies.strategy import Strategy
 from quorate.simulator.random_streams import RandomStreams
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.access.authorizer import Authorizer
@@ -46,7 +44,6 @@ class AdmissionAttributes:
         "request_kind",
         "resource",
         "rng",
-        "strategy",
         "subresource",
         "user",
         "warnings",
@@ -73,7 +70,6 @@ class AdmissionAttributes:
     ) -> None:
         self.operation, self.resource, self.subresource = operation, resource, subresource
         self.group_resource = resource.group_resource
-        self.strategy: Strategy = strategy_of(resource)
         self.namespace, self.name = namespace, name
         self.obj, self.old = obj, old
         self.user, self.now, self.rng = user, now, rng

@@ -1,9 +1,9 @@
 """Sets the newest default class on an Ingress without a class (Kubernetes: DefaultIngressClass)."""
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 CLASSES = "ingressclasses.networking.k8s.io"
 IS_DEFAULT = "ingressclass.kubernetes.io/is-default-class"

@@ -1,10 +1,10 @@
 """Sets the default StorageClass on a claim without a class (Kubernetes: DefaultStorageClass)."""
 
+from quorate.kube import Obj
 from quorate.kube.claims import default_class, has_class
 from quorate.kube.identity_cache import by_identity
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 CLASSES = "storageclasses.storage.k8s.io"
 

@@ -1,9 +1,9 @@
 """Lets pods tolerate an unready or unreachable node for five minutes by default (Kubernetes: DefaultTolerationSeconds)."""
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.kube.taints import applies_to
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 SECONDS = 300
 NODE_TAINTS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")

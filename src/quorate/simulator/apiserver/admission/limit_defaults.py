@@ -1,8 +1,8 @@
 """Sets default requests and limits from the namespace's LimitRanges on containers (Kubernetes: LimitRanger)."""
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 ANNOTATION = "kubernetes.io/limit-ranger"
 

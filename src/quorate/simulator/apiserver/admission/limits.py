@@ -1,11 +1,11 @@
 """Enforces the minima, maxima and ratios of the namespace's LimitRanges (Kubernetes: LimitRanger)."""
 
+from quorate.kube import Obj
 from quorate.kube.pod_resources import ResourceList, totals
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import canonical, compare, is_zero, parse
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
-from quorate.simulator.runtime.plan import Obj
 
 
 def check(attributes: AdmissionAttributes, reader: Reader) -> None:

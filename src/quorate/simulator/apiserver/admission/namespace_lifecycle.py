@@ -3,11 +3,11 @@
 (Kubernetes: NamespaceLifecycle.)
 """
 
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError, not_found
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden, new_forbidden_early
-from quorate.simulator.runtime.plan import Obj
 
 IMMORTAL = frozenset({"default", "kube-system", "kube-public"})
 

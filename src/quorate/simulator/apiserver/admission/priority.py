@@ -1,10 +1,10 @@
 """Sets a pod's priority from its PriorityClass (Kubernetes: Priority)."""
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.kube.priorities import SYSTEM_CLUSTER_CRITICAL, SYSTEM_NODE_CRITICAL
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden, new_forbidden_early
-from quorate.simulator.runtime.plan import Obj
 
 CLASSES = "priorityclasses.scheduling.k8s.io"
 PREEMPTS = "PreemptLowerPriority"

@@ -6,6 +6,7 @@ stored objects. As in Kubernetes, the enforced `hard` amounts are those of the s
 from the spec.
 """
 
+from quorate.kube import Obj
 from quorate.kube.pod_resources import ResourceList
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import add, canonical, compare, subtract
@@ -21,7 +22,6 @@ from quorate.kube.quota_usage import TRACKED_RESOURCES, QuotaUsage, total_usage
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
 from quorate.simulator.apiserver.views import get_view
-from quorate.simulator.runtime.plan import Obj
 
 
 def check(attributes: AdmissionAttributes, reader: Reader) -> None:

@@ -1,9 +1,9 @@
 """Sets a pod's overhead, node selector and tolerations from its RuntimeClass (Kubernetes: RuntimeClass)."""
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden, new_forbidden_early
-from quorate.simulator.runtime.plan import Obj
 
 CLASSES = "runtimeclasses.node.k8s.io"
 _OVERHEAD_DIFFERS = "Pod's Overhead doesn't match RuntimeClass's defined Overhead"

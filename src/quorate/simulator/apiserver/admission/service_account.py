@@ -4,10 +4,10 @@ No token is mounted, because simulated containers use none. The default account 
 only other accounts are checked.
 """
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
-from quorate.simulator.runtime.plan import Obj
 
 DEFAULT = "default"
 MIRROR_POD = "kubernetes.io/config.mirror"

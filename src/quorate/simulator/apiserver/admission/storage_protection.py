@@ -3,10 +3,10 @@
 The protection controllers remove them once the object is unused.
 """
 
+from quorate.kube import Obj
 from quorate.kube.claims import CLAIM_PROTECTION, VOLUME_PROTECTION
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 FINALIZERS = {
     "persistentvolumeclaims": CLAIM_PROTECTION,

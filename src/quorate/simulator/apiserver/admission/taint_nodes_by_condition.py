@@ -1,8 +1,8 @@
 """Taints new nodes as not ready, so that they get no pods yet (Kubernetes: TaintNodesByCondition)."""
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 NOT_READY = "node.kubernetes.io/not-ready"
 

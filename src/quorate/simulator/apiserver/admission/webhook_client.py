@@ -5,9 +5,9 @@ A simulated world answers them with functions (`apiserver.admission`); `quorate 
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Protocol
 
-Obj = dict[str, Any]
+from quorate.kube import Obj
 
 
 @dataclass(frozen=True, slots=True)

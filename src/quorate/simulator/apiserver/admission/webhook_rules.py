@@ -3,12 +3,12 @@
 from collections.abc import Iterable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.chain import Plugin
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER, AnnotateRule, DenyRule, WebhookRule
-from quorate.simulator.runtime.plan import Obj
 
 QUOTA = "ResourceQuota"
 """Runs last, because it counts only admitted objects."""

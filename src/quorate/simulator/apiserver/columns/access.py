@@ -1,5 +1,6 @@
 """Role bindings, certificates, admission, API priority and fairness, API services, device claims."""
 
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND, Instant
 from quorate.simulator.apiserver.columns.printer import (
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.columns.printer import (
     spec,
     status,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _binding(obj: Obj, now: Instant) -> Cells:

@@ -1,5 +1,6 @@
 """Nodes, namespaces, events, leases, quotas, Secrets, ConfigMaps and other core kinds."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import condition
 from quorate.simulator.apiserver.columns.printer import (
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.columns.printer import (
     spec,
     status,
 )
-from quorate.simulator.runtime.plan import Obj
 
 _ROLE = "node-role.kubernetes.io/"
 

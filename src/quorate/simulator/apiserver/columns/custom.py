@@ -5,12 +5,12 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import Instant
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.columns.jsonpath import first
 from quorate.simulator.apiserver.columns.printer import AGE, NAME, Cells, Column, Printer, name
-from quorate.simulator.runtime.plan import Obj
 
 _AGE = {"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp", "description": AGE.description}
 

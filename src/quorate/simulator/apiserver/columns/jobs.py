@@ -1,5 +1,6 @@
 """Jobs and CronJobs."""
 
+from quorate.kube import Obj
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import Instant
 from quorate.kube.times import parse_time
@@ -20,7 +21,6 @@ from quorate.simulator.apiserver.columns.printer import (
     spec,
     status,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _job(obj: Obj, now: Instant) -> Cells:

@@ -1,5 +1,6 @@
 """Pods: READY, STATUS and RESTARTS, computed from the container statuses (Kubernetes: printPod)."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.columns.printer import (
@@ -18,7 +19,6 @@ from quorate.simulator.apiserver.columns.printer import (
     spec,
     status,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _pod(pod: Obj, now: Instant) -> Cells:

@@ -7,11 +7,10 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import Instant
 from quorate.kube.times import parse_time
-from quorate.simulator.runtime.plan import Obj
 
 Cells = list[Any]
 

@@ -1,5 +1,6 @@
 """Services, endpoints, ingresses, network policies and IP addresses."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
@@ -15,7 +16,6 @@ from quorate.simulator.apiserver.columns.printer import (
     spec,
     status,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _service(obj: Obj, now: Instant) -> Cells:

@@ -1,5 +1,6 @@
 """PersistentVolumes, claims, storage classes and CSI kinds."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
@@ -13,7 +14,6 @@ from quorate.simulator.apiserver.columns.printer import (
     spec,
     status,
 )
-from quorate.simulator.runtime.plan import Obj
 
 _MODES = {"ReadWriteOnce": "RWO", "ReadOnlyMany": "ROX", "ReadWriteMany": "RWX", "ReadWriteOncePod": "RWOP"}
 _CLASS = "volume.beta.kubernetes.io/storage-class"

@@ -1,6 +1,6 @@
 """StatefulSets, Deployments, ReplicaSets, DaemonSets, disruption budgets and autoscalers."""
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.simulator.apiserver.columns.printer import (
@@ -19,7 +19,6 @@ from quorate.simulator.apiserver.columns.printer import (
     spec,
     status,
 )
-from quorate.simulator.runtime.plan import Obj
 
 
 def _replicas(obj: Obj) -> int:

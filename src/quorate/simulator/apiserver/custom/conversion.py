@@ -1,8 +1,8 @@
 """Validation of spec.conversion of a CustomResourceDefinition (Kubernetes: apiextensions' validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, not_supported, required
 from quorate.simulator.apiserver.validation.webhook_configurations import client_errors, review_versions
-from quorate.simulator.runtime.plan import Obj
 
 STRATEGIES = ("None", "Webhook")
 _CLIENT, _VERSIONS = "spec.conversion.webhookClientConfig", "spec.conversion.conversionReviewVersions"

@@ -5,6 +5,7 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import set_condition
@@ -13,7 +14,6 @@ from quorate.kube.times import time_text
 from quorate.simulator.apiserver.custom.schema_decoding import decode_schemas
 from quorate.simulator.apiserver.custom.version import CLEANUP_FINALIZER, storage_version
 from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.runtime.plan import Obj
 
 
 def decode_error(resource: APIResource, error: DecodeError) -> DecodeError:

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from typing import Any
 from urllib.parse import urlsplit
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1035_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.custom import schema_validation, structural
 from quorate.simulator.apiserver.custom.conversion import conversion_errors
@@ -25,7 +26,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
     too_many,
 )
-from quorate.simulator.runtime.plan import Obj
 
 APPROVED_ANNOTATION = "api-approved.kubernetes.io"
 MAX_SELECTABLE_FIELDS = 8

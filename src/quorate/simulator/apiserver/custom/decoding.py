@@ -5,9 +5,9 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.decode import Decoded, DecodeError, decode_type
 from quorate.kube.schema import type_named
-from quorate.simulator.runtime.plan import Obj
 
 META = ("apiVersion", "kind", "metadata")
 _OBJECT_META = type_named("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta")

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 _NAMED = ("properties", "patternProperties", "definitions", "dependencies")
 _LISTED = ("allOf", "anyOf", "oneOf")

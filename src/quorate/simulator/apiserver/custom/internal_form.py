@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 _SCHEMA: tuple[tuple[str, str, Any], ...] = (
     ("ID", "id", ""),

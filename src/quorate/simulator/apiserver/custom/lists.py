@@ -5,10 +5,10 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1035_label_errors
 from quorate.simulator.apiserver.custom.metadata import validate_embedded
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, invalid, required
-from quorate.simulator.runtime.plan import Obj
 
 
 def duplicate_errors(schema: Obj, value: Any, path: str = "") -> list[FieldError]:

@@ -2,11 +2,11 @@
 
 from collections.abc import Callable, Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation import meta as rules
 from quorate.simulator.apiserver.validation import texts
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_negative, required
-from quorate.simulator.runtime.plan import Obj
 
 GENERIC_RESOURCE = "events"
 """A built-in resource whose metadata has only the generic rules for updates, as custom resources have."""

@@ -2,11 +2,11 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.simulator.apiserver.custom import lists, metadata, value_validation
 from quorate.simulator.apiserver.custom.version import CustomResourceVersion
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid
-from quorate.simulator.runtime.plan import Obj
 
 MAX_REPLICAS = 2**31 - 1
 BLOCKING_CAUSES = frozenset(

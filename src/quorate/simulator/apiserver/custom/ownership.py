@@ -8,8 +8,8 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.schema import ANY, Field, Type, type_named
-from quorate.simulator.runtime.plan import Obj
 
 _META = type_named("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta")
 _SCALARS = {"string": "string", "integer": "int64", "number": "double", "boolean": "bool"}

@@ -2,7 +2,7 @@
 
 import re
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 _TOKENS = re.compile(r"'(?:[^'\\]|\\.)*'|[.\[\]]|[^.\[\]']+")
 _ESCAPES = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v", "'": "'", "\\": "\\"}

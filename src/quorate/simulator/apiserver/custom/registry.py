@@ -2,11 +2,11 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper, by_resource
 from quorate.kube.indexer import Indexer, key_of
 from quorate.simulator.apiserver.custom.version import CRDS, served_resources, storage_resource
 from quorate.simulator.apiserver.store.store import Change
-from quorate.simulator.runtime.plan import Obj
 
 
 class CustomResources:

@@ -1,9 +1,9 @@
 """Limits for the estimated cost of CEL rules (Kubernetes: apiextensions/validation)."""
 
+from quorate.kube import Obj
 from quorate.kube.cel.sizes import MAX_UINT64
 from quorate.simulator.apiserver.custom.rule_sizes import max_cardinality
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden
-from quorate.simulator.runtime.plan import Obj
 
 MAX_RULE_COST, MAX_SCHEMA_COST = 10_000_000, 100_000_000
 MAX_NAMED_RULES = 4

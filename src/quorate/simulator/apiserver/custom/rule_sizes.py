@@ -1,6 +1,6 @@
 """Size and number of values that a schema allows in one request (Kubernetes: apiserver/pkg/cel/common/schemas.go)."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 MAX_REQUEST_BYTES = 3 * 1024 * 1024
 """The maximum size of a request."""

@@ -7,13 +7,13 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.cel.selection import escaped
 from quorate.kube.cel.times import parse_duration, parse_timestamp
 from quorate.kube.cel.types import BOOL, BYTES, DOUBLE, DURATION, DYN, INT, STRING, TIMESTAMP, Type, list_of, map_of
 from quorate.kube.cel.values import Duration, MapList, SetList, Timestamp
 from quorate.kube.string_formats import is_base64
 from quorate.simulator.apiserver.custom.rule_sizes import max_items, max_length, max_properties
-from quorate.simulator.runtime.plan import Obj
 
 META: Obj = {"type": "object", "properties": {"name": {"type": "string"}, "generateName": {"type": "string"}}}
 _TEXT: Obj = {"type": "string"}

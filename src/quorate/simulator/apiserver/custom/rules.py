@@ -6,6 +6,7 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.cel.program import CelError, CompileError, Program, compile_text
 from quorate.kube.cel.types import BOOL, STRING, Type, optional_of
 from quorate.kube.cel.values import NONE, Optional
@@ -13,7 +14,6 @@ from quorate.simulator.apiserver.custom.paths import normal_path
 from quorate.simulator.apiserver.custom.rule_types import Convert, converter, type_of
 from quorate.simulator.apiserver.custom.value_validation import ABSENT, NIL_PATH, ItemCorrelation, json_equal
 from quorate.simulator.apiserver.validation.errors import Cause, FieldError, invalid
-from quorate.simulator.runtime.plan import Obj
 
 MAX_MESSAGE_BYTES = 5 * 1024
 

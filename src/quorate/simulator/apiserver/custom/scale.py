@@ -5,10 +5,10 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError, bad_request
 from quorate.simulator.apiserver.custom.object_validation import nested_field, nested_int
-from quorate.simulator.runtime.plan import Obj
 
 UNSET = -(2**31)
 """Replicas of a Scale whose object has none; only used within a write of the scale."""

@@ -6,10 +6,10 @@ without a warning; a wrong type raises DecodeError.
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.decode import DecodeError, decode_type
 from quorate.kube.patch.golang import json_kind
 from quorate.kube.schema import type_named
-from quorate.simulator.runtime.plan import Obj
 
 SCHEMA = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps"
 _LISTS, _MAPS = ("allOf", "oneOf", "anyOf"), ("properties", "patternProperties", "definitions")

@@ -8,6 +8,7 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.custom import decoding, lists, value_validation
 from quorate.simulator.apiserver.custom.internal_form import internal_rule
 from quorate.simulator.apiserver.custom.paths import normal_path
@@ -20,7 +21,6 @@ from quorate.simulator.apiserver.custom.rule_costs import (
     total_cost,
 )
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid, not_supported, required
-from quorate.simulator.runtime.plan import Obj
 
 TYPES = ("array", "boolean", "integer", "number", "object", "string")
 REASONS = ("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired")

@@ -7,6 +7,7 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.decode import Decoded, DecodeError
 from quorate.kube.errors import StatusError, bad_request, forbidden
@@ -19,7 +20,6 @@ from quorate.simulator.apiserver.custom.crd_strategy import decode_error
 from quorate.simulator.apiserver.custom.version import CustomResourceVersion
 from quorate.simulator.apiserver.strategies.strategy import Strategy
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.runtime.plan import Obj
 
 STATUS_METADATA = ("managedFields", "resourceVersion")
 """The only metadata that a write to the status of a custom object may set."""

@@ -4,9 +4,9 @@ oneOf and not only restrict values (Kubernetes: schema/validation.go, schema/com
 
 from typing import Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.go_regexp import compile_regexp
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid, required
-from quorate.simulator.runtime.plan import Obj
 
 Level = Literal["root", "item", "field"]
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import orjson
 
-from quorate.kube import string_formats
+from quorate.kube import Obj, string_formats
 from quorate.kube.go_regexp import compile_regexp
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -18,7 +18,6 @@ from quorate.simulator.apiserver.validation.errors import (
     too_long,
     too_many,
 )
-from quorate.simulator.runtime.plan import Obj
 
 ABSENT: Any = object()
 """Marks a missing old value."""

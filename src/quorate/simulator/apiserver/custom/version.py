@@ -5,9 +5,9 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.pod import condition
-from quorate.simulator.runtime.plan import Obj
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"

@@ -6,11 +6,11 @@ Most are data: a path and its default. Functions are for defaults that depend on
 from collections.abc import Callable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults import core, pod, service, workloads
 from quorate.simulator.apiserver.defaults.copy_on_write import POINTER, ZERO, defaulter
 from quorate.simulator.apiserver.defaults.pod_spec import default_template
 from quorate.simulator.apiserver.defaults.volumes import default_claim_spec
-from quorate.simulator.runtime.plan import Obj
 
 _CPU = {"type": "Resource", "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 80}}}
 _FOUR_PODS = {"type": "Pods", "value": 4, "periodSeconds": 15}

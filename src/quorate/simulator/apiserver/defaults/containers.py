@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.contents import skipping_unchanged
 from quorate.simulator.apiserver.defaults.copy_on_write import ZERO, defaulter, map_items, round_resources
 from quorate.simulator.apiserver.defaults.images import pull_policy
-from quorate.simulator.runtime.plan import Obj
 
 _HANDLER = {"httpGet.path": "/", "httpGet.scheme": "HTTP", "grpc.service": ""}
 _default_probe = defaulter(

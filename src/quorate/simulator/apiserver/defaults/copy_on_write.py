@@ -4,8 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from quorate.kube import quantity
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj, quantity
 
 UNSET: tuple[Any, ...] = (None, "")
 POINTER: tuple[Any, ...] = (None,)

@@ -2,9 +2,9 @@
 
 from base64 import b64encode
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.copy_on_write import ZERO, defaulter, map_field_items, with_defaults
 from quorate.simulator.apiserver.defaults.volumes import default_claim_spec
-from quorate.simulator.runtime.plan import Obj
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 RBAC_GROUP = "rbac.authorization.k8s.io"

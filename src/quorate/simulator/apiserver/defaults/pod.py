@@ -3,10 +3,10 @@
 They are kept out of templates so that a new default does not change every workload's template, and roll its pods.
 """
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.copy_on_write import map_field_items
 from quorate.simulator.apiserver.defaults.pod_resources import default_pod_resources
 from quorate.simulator.apiserver.defaults.pod_spec import default_pod_spec, without_init_annotations
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "pods"
 

@@ -1,8 +1,7 @@
 """Defaults of the resources of a pod as a whole (Kubernetes: the PodLevelResources part of SetDefaults_Pod)."""
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.simulator.apiserver.defaults.copy_on_write import round_resources
-from quorate.simulator.runtime.plan import Obj
 
 
 def default_pod_resources(spec: Obj) -> Obj:

@@ -1,9 +1,9 @@
 """Defaults of a pod's spec, of its own or in a template (Kubernetes: SetDefaults_PodSpec)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.containers import default_containers
 from quorate.simulator.apiserver.defaults.copy_on_write import map_field, map_field_items, round_quantities
 from quorate.simulator.apiserver.defaults.volumes import default_volume
-from quorate.simulator.runtime.plan import Obj
 
 _TEXTS = {"dnsPolicy": "ClusterFirst", "restartPolicy": "Always", "schedulerName": "default-scheduler"}
 INIT_CONTAINER_ANNOTATIONS = frozenset(

@@ -3,8 +3,8 @@
 Addresses, families and node ports are not defaults: they come from `allocation`.
 """
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.copy_on_write import map_field_items
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "services"
 AFFINITY_SECONDS = 10800

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.copy_on_write import defaulter, map_field, round_resources, with_defaults
 from quorate.simulator.apiserver.defaults.images import pull_policy
-from quorate.simulator.runtime.plan import Obj
 
 FILE_MODE = 0o644
 TOKEN_SECONDS = 3600

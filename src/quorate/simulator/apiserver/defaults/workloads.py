@@ -1,8 +1,8 @@
 """Defaults of workloads that depend on other fields (Kubernetes: pkg/apis/apps/v1/defaults, pkg/apis/batch/v1/defaults)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.defaults.copy_on_write import map_field, with_defaults
 from quorate.simulator.apiserver.defaults.pod_spec import default_template
-from quorate.simulator.runtime.plan import Obj
 
 UNLIMITED = (1 << 31) - 1
 

@@ -10,12 +10,12 @@ from hashlib import sha512
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube import api_resources as built_in
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.schema import kubernetes_version
 from quorate.simulator.apiserver.openapi.paths import paths_of, swagger_paths_of
 from quorate.simulator.apiserver.openapi.schemas import schemas_of
-from quorate.simulator.runtime.plan import Obj
 
 SchemaOf = Callable[[APIResource], Obj | None]
 """The openAPIV3Schema of a custom kind; None when it has none."""

@@ -5,6 +5,7 @@ kubectl reads here which resources accept strategic merge patches: custom resour
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.schema import parameter_descriptions
 from quorate.simulator.apiserver.discovery import subresource_kind
@@ -17,7 +18,6 @@ from quorate.simulator.apiserver.openapi.schemas import (
     type_name,
 )
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.runtime.plan import Obj
 
 _TEXT, _FLAG, _NUMBER = "string", "boolean", "integer"
 _WRITE = {"dryRun": _TEXT, "fieldManager": _TEXT, "fieldValidation": _TEXT}

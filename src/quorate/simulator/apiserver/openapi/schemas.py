@@ -3,10 +3,10 @@
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.schema import Field, Type, description, list_description, type_named
 from quorate.simulator.apiserver.discovery import subresource_kind
-from quorate.simulator.runtime.plan import Obj
 
 _META = "io.k8s.apimachinery.pkg.apis.meta.v1."
 _OBJECT_META, _LIST_META = _META + "ObjectMeta", _META + "ListMeta"

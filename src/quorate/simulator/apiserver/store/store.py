@@ -6,7 +6,8 @@ from typing import Literal
 
 import orjson
 
-from quorate.kube.errors import Obj, StatusError
+from quorate.kube import Obj
+from quorate.kube.errors import StatusError
 from quorate.kube.indexer import Indexer, key_of
 from quorate.kube.json_bytes import trimmed
 

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
@@ -9,7 +10,6 @@ from quorate.kube.times import time_text
 from quorate.simulator.apiserver.allocation import allocate
 from quorate.simulator.apiserver.copy_field import copy_field
 from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.pod import is_finished, qos_class
 from quorate.kube.ports import Reader
@@ -16,7 +17,6 @@ from quorate.simulator.apiserver.strategies.pod_fields import (
     scheduling_gated_status,
 )
 from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes

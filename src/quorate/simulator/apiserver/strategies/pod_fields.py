@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"

@@ -2,11 +2,11 @@
 
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.ports import Reader
 from quorate.kube.times import time_text
 from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.kube.decode import Decoded, decode
@@ -17,7 +18,6 @@ from quorate.simulator.apiserver import validation
 from quorate.simulator.apiserver.copy_field import copy_field
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes

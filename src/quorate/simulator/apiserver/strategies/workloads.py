@@ -3,12 +3,12 @@
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.disabled_fields import drop_max_unavailable, drop_pod_fields
 from quorate.simulator.apiserver.pod_warnings import name_warnings, template_warnings
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.strategies.strategy import Strategy
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes

@@ -2,6 +2,7 @@
 
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.errors import StatusError, bad_request, conflict, not_found
 from quorate.kube.times import time_text
@@ -10,7 +11,6 @@ from quorate.simulator.apiserver.naming import check_namespace, precondition_con
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.validation.errors import FieldError, not_supported, required, summary
-from quorate.simulator.runtime.plan import Obj
 
 BINDING = APIResource("", "v1", "Binding", "bindings", "binding", True, "io.k8s.api.core.v1.Binding")
 

@@ -8,12 +8,12 @@ Simulated nodes run no processes, so these return errors. The proxy can read the
 
 from collections.abc import Callable
 
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError, bad_request, not_found
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
 from quorate.simulator.apiserver.route import Route
 from quorate.simulator.apiserver.server import ApiServer
-from quorate.simulator.runtime.plan import Obj
 
 ReadPage = Callable[[Reader, Obj, str, str], str | None]
 """(reader, pod or node, port or "", path) -> text; None if there is no such page. Raises StatusError if the port is closed."""

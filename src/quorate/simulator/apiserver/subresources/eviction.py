@@ -10,10 +10,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.budgets import budgets_selecting, is_observed, lets_unready_go
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import set_condition
-from quorate.kube.errors import Obj, StatusError, bad_request, forbidden
+from quorate.kube.errors import StatusError, bad_request, forbidden
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import time_text
 

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import not_found
 from quorate.simulator.apiserver.deletion import precondition_error
@@ -9,7 +10,6 @@ from quorate.simulator.apiserver.options import dry_run_errors, invalid_options
 from quorate.simulator.apiserver.request import Options
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.subresources import eviction
-from quorate.simulator.runtime.plan import Obj
 
 EVICTION = APIResource("policy", "v1", "Eviction", "evictions", "eviction", True, "io.k8s.api.policy.v1.Eviction")
 OLD_API_VERSION = "policy/v1beta1"

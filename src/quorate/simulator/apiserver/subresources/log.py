@@ -6,6 +6,7 @@
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError, bad_request, not_found
@@ -15,7 +16,6 @@ from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.store.store import Change, Store
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
 from quorate.simulator.loop import SimulationLoop, TimerHandle
-from quorate.simulator.runtime.plan import Obj
 
 ReadLog = Callable[[Obj, str, dict[str, str], int], Iterable[str]]
 """(pod, container, query, now) -> lines, oldest first. Raises StatusError (400)."""

@@ -3,6 +3,7 @@
 (Kubernetes: pkg/registry/{authentication,authorization}, pkg/apis/authorization/validation.)
 """
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import bad_request
 from quorate.kube.times import time_text
@@ -22,7 +23,6 @@ from quorate.simulator.apiserver.route import Route
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.subresources import binding
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
-from quorate.simulator.runtime.plan import Obj
 
 ALL_RULES: Obj = {
     "resourceRules": [{"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"]}],

@@ -1,5 +1,6 @@
 """The scale subresource: the replicas of any workload as an autoscaling/v1 Scale."""
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import bad_request, conflict, not_found
 from quorate.kube.patch import PatchError
@@ -16,7 +17,6 @@ from quorate.simulator.apiserver.request import Options, WriteResult
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 from quorate.simulator.apiserver.validation.errors import invalid, status_error
-from quorate.simulator.runtime.plan import Obj
 
 _NAMED = dict.fromkeys(("deployments.apps", "replicasets.apps", "replicationcontrollers"), "/scale")
 """Kinds whose 404 names the subresource when a Scale is read. For StatefulSets it names the object, as it does for writes."""

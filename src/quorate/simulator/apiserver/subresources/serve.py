@@ -3,6 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.patch import PatchError, apply_plain_patch
 from quorate.simulator.apiserver import reading, respond, writing
 from quorate.simulator.apiserver.bodies import object_body, patch_body
@@ -18,7 +19,6 @@ from quorate.simulator.apiserver.subresources.connect import ReadPage
 from quorate.simulator.apiserver.subresources.eviction_request import EVICTION
 from quorate.simulator.apiserver.subresources.log import LogRequest, ReadLog, read_log
 from quorate.simulator.apiserver.watching import WatchRequest
-from quorate.simulator.runtime.plan import Obj
 
 OBJECT_SUBRESOURCES = frozenset({"status", "finalize", "ephemeralcontainers", "resize", "approval"})
 """Subresources that are read and written as the object itself."""

@@ -3,6 +3,7 @@
 (Kubernetes: pkg/registry/core/serviceaccount/storage/token.go, pkg/serviceaccount/claims.go.)
 """
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError, bad_request, not_found
@@ -18,7 +19,6 @@ from quorate.simulator.apiserver.options import write_options
 from quorate.simulator.apiserver.route import Route
 from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
-from quorate.simulator.runtime.plan import Obj
 
 REQUEST = APIResource(
     "authentication.k8s.io",

@@ -7,10 +7,10 @@ errors, and `validate_status_update(new, old)`. Modules without RESOURCE hold sh
 from collections.abc import Callable
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.rule_modules import RuleModules
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.runtime.plan import Obj
 
 RULES = RuleModules(__name__)
 """Modules by resource, e.g. "statefulsets.apps"."""

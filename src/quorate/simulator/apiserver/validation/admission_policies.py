@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1035_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.admission_rules import (
     FAILURE_POLICIES,
@@ -21,7 +22,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.selectors import label_selector
 from quorate.simulator.apiserver.validation.texts import path_segment_errors
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.kube.cel.types import Type

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -15,7 +16,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.selectors import label_selector
 from quorate.simulator.apiserver.validation.texts import path_segment_errors
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.kube.cel.types import Type

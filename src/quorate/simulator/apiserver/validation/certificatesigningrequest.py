@@ -2,6 +2,7 @@
 
 from base64 import b64decode
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.diff import diff_text
 from quorate.simulator.apiserver.validation.errors import (
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
     too_long,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "certificatesigningrequests.certificates.k8s.io"
 LEGACY = "kubernetes.io/legacy-unknown"

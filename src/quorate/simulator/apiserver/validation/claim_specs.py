@@ -3,6 +3,7 @@
 (Kubernetes: pkg/apis/core/validation, ValidatePersistentVolumeClaimSpec.)
 """
 
+from quorate.kube import Obj
 from quorate.kube.contents import skipping_valid
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import (
@@ -15,7 +16,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.quantities import positive
 from quorate.simulator.apiserver.validation.selectors import label_selector
-from quorate.simulator.runtime.plan import Obj
 
 ACCESS_MODES = ("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod")
 VOLUME_MODES = ("Block", "Filesystem")

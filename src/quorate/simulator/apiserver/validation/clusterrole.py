@@ -1,9 +1,9 @@
 """Validation of ClusterRole (Kubernetes: pkg/apis/rbac/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation import rbac_rules
 from quorate.simulator.apiserver.validation.errors import FieldError, required
 from quorate.simulator.apiserver.validation.selectors import label_selector
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "clusterroles.rbac.authorization.k8s.io"
 

@@ -1,8 +1,8 @@
 """Validation of ClusterRoleBinding (Kubernetes: pkg/apis/rbac/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation import rbac_rules
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "clusterrolebindings.rbac.authorization.k8s.io"
 KINDS = ("ClusterRole",)

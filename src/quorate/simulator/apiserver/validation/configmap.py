@@ -1,5 +1,6 @@
 """Validation of ConfigMap (core/validation, ValidateConfigMap)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.data_keys import (
     MAX_BYTES,
     encoded_bytes,
@@ -8,7 +9,6 @@ from quorate.simulator.apiserver.validation.data_keys import (
     text_bytes,
 )
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, too_long
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "configmaps"
 

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors
 from quorate.simulator.apiserver.validation import env, probes, resources
 from quorate.simulator.apiserver.validation.errors import (
@@ -19,7 +20,6 @@ from quorate.simulator.apiserver.validation.mounts import devices, mounts
 from quorate.simulator.apiserver.validation.security import container_context
 from quorate.simulator.apiserver.validation.texts import port_errors, port_name_errors
 from quorate.simulator.apiserver.validation.volume_sources import PULL_POLICIES, pull_policy
-from quorate.simulator.runtime.plan import Obj
 
 PROTOCOLS = ["SCTP", "TCP", "UDP"]
 RESTART_POLICIES = ["Always", "Never", "OnFailure"]

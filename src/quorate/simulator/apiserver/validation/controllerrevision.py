@@ -1,7 +1,7 @@
 """Validation of ControllerRevision (apps/validation): `data` never changes, `revision` may."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, not_negative, required
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "controllerrevisions.apps"
 

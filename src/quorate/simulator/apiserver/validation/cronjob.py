@@ -2,11 +2,11 @@
 
 import re
 
+from quorate.kube import Obj
 from quorate.kube.cron import schedule_error, zone
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, not_negative, not_supported, required
 from quorate.simulator.apiserver.validation.job import job_spec
 from quorate.simulator.apiserver.validation.selectors import internal_selector
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "cronjobs.batch"
 POLICIES = ["Allow", "Forbid", "Replace"]

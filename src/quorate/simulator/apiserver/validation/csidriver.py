@@ -1,8 +1,8 @@
 """Validation of CSIDriver (Kubernetes: pkg/apis/storage/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, not_supported, required
 from quorate.simulator.apiserver.validation.volume_sources import driver_name
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "csidrivers.storage.k8s.io"
 LIFECYCLES = ("Ephemeral", "Persistent")

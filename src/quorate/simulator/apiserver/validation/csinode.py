@@ -1,9 +1,9 @@
 """Validation of CSINode (Kubernetes: pkg/apis/storage/validation)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, each_invalid, invalid, required
 from quorate.simulator.apiserver.validation.volume_sources import driver_name
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "csinodes.storage.k8s.io"
 

@@ -1,10 +1,10 @@
 """Validation of CSIStorageCapacity (Kubernetes: pkg/apis/storage/validation)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors
 from quorate.kube.quantity import canonical, compare
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, immutable, invalid
 from quorate.simulator.apiserver.validation.selectors import label_selector
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "csistoragecapacities.storage.k8s.io"
 

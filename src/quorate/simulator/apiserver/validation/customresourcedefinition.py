@@ -1,7 +1,7 @@
 """Validation of CustomResourceDefinition (Kubernetes: pkg/apis/apiextensions/validation), in `custom/crd_validation.py`."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "customresourcedefinitions.apiextensions.k8s.io"
 

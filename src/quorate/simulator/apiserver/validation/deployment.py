@@ -1,5 +1,6 @@
 """Validation of Deployment (apps/validation, ValidateDeploymentSpec)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid, not_negative, required
 from quorate.simulator.apiserver.validation.percents import at_most_100_percent, int_or_percent, is_zero
 from quorate.simulator.apiserver.validation.workloads import (
@@ -12,7 +13,6 @@ from quorate.simulator.apiserver.validation.workloads import (
     unchanged_selector,
     unsupported_strategy,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "deployments.apps"
 _STATUS = ("replicas", "updatedReplicas", "readyReplicas", "availableReplicas")

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -16,7 +17,6 @@ from quorate.simulator.apiserver.validation.errors import (
     too_many,
 )
 from quorate.simulator.apiserver.validation.volume_sources import driver_name
-from quorate.simulator.runtime.plan import Obj
 
 MAX_ITEMS, MAX_ALTERNATIVES = 32, 8
 MAX_EXPRESSION_LENGTH, MAX_COST = 10 * 1024, 1_000_000

@@ -1,8 +1,8 @@
 """Validation of DeviceClass (Kubernetes: pkg/apis/resource/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.device_requests import configurations, selectors
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "deviceclasses.resource.k8s.io"
 

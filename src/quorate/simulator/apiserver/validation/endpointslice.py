@@ -3,6 +3,7 @@
 from functools import lru_cache
 from ipaddress import ip_address
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -16,7 +17,6 @@ from quorate.simulator.apiserver.validation.errors import (
 from quorate.simulator.apiserver.validation.meta import labels
 from quorate.simulator.apiserver.validation.service_ports import PROTOCOLS
 from quorate.simulator.apiserver.validation.texts import IPV4, port_errors
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "endpointslices.discovery.k8s.io"
 ADDRESS_TYPES = ("FQDN", "IPv4", "IPv6")

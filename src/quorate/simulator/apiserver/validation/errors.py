@@ -6,8 +6,9 @@ from typing import Any, Literal
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
-from quorate.kube.errors import Obj, StatusError
+from quorate.kube.errors import StatusError
 
 Cause = Literal[
     "FieldValueRequired",

@@ -1,9 +1,9 @@
 """Validation of Event (core/validation, legacyValidateEvent)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.simulator.apiserver.validation import event_v1
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, required
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "events"
 _MAX_LENGTH = 128

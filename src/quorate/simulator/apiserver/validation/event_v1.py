@@ -3,8 +3,8 @@
 Fields have their core/v1 names, as events are stored.
 """
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, invalid, required
-from quorate.simulator.runtime.plan import Obj
 
 _UNSET = ("firstTimestamp", "lastTimestamp", "count", "source")
 _IMMUTABLE = (

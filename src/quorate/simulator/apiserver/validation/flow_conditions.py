@@ -1,7 +1,7 @@
 """Conditions of FlowSchemas and PriorityLevelConfigurations (Kubernetes: pkg/apis/flowcontrol/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, required
-from quorate.simulator.runtime.plan import Obj
 
 
 def validate(obj: Obj) -> list[FieldError]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation import flow_conditions
 from quorate.simulator.apiserver.validation.errors import (
@@ -12,7 +13,6 @@ from quorate.simulator.apiserver.validation.errors import (
     not_supported,
     required,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "flowschemas.flowcontrol.apiserver.k8s.io"
 MAX_PRECEDENCE = 10_000

@@ -1,5 +1,6 @@
 """Validation of HorizontalPodAutoscaler (autoscaling/validation, validateHorizontalPodAutoscalerSpec)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors
 from quorate.kube.quantity import canonical, parse
 from quorate.simulator.apiserver.validation.errors import (
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.validation.quantities import quantity_not_negat
 from quorate.simulator.apiserver.validation.resource_names import container_resource_name
 from quorate.simulator.apiserver.validation.texts import path_segment_errors
 from quorate.simulator.apiserver.validation.workloads import not_negative_counts
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "horizontalpodautoscalers.autoscaling"
 METRICS = ["ContainerResource", "External", "Object", "Pods", "Resource"]

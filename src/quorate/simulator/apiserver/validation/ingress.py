@@ -3,6 +3,7 @@
 import ipaddress
 import re
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
 from quorate.simulator.apiserver.validation.texts import (
@@ -12,7 +13,6 @@ from quorate.simulator.apiserver.validation.texts import (
     port_errors,
     port_name_errors,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "ingresses.networking.k8s.io"
 CLASS = "kubernetes.io/ingress.class"

@@ -2,6 +2,7 @@
 
 import re
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.validation.errors import (
     too_long,
 )
 from quorate.simulator.apiserver.validation.ingress import reference
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "ingressclasses.networking.k8s.io"
 MAX_CONTROLLER_LENGTH = 250

@@ -6,7 +6,7 @@ tables below lack are printed under capitalized names, without unset ones.
 
 from typing import Any
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 Table = tuple[tuple[str, Any, Any], ...]
 """(Go name, zero value, table of the nested struct or None)."""

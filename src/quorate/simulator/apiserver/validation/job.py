@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.copy_field import copy_field
@@ -31,7 +32,6 @@ from quorate.simulator.apiserver.validation.selectors import (
     label_selector,
 )
 from quorate.simulator.apiserver.validation.workloads import labels_match, unchanged, unchanged_selector
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "jobs.batch"
 _NUMBERS = (

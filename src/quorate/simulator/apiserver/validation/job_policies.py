@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.validation.errors import (
     too_many,
     without_value,
 )
-from quorate.simulator.runtime.plan import Obj
 
 ACTIONS = ["Count", "FailIndex", "FailJob", "Ignore"]
 OPERATORS = ["In", "NotIn"]

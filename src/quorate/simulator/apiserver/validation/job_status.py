@@ -5,6 +5,7 @@ A rule applies only if the write changes its fields: statuses from older servers
 
 from collections.abc import Callable
 
+from quorate.kube import Obj
 from quorate.kube.times import parse_time
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -15,7 +16,6 @@ from quorate.simulator.apiserver.validation.errors import (
     without_value,
 )
 from quorate.simulator.apiserver.validation.job_policies import count_indexes
-from quorate.simulator.runtime.plan import Obj
 
 _COUNTERS = ("active", "succeeded", "failed", "ready", "terminating")
 _TERMINAL = ("Failed", "Complete", "FailureTarget")

@@ -1,7 +1,7 @@
 """Validation of Lease (coordination/validation, ValidateLeaseSpec)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, not_negative, not_supported, required
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "leases.coordination.k8s.io"
 

@@ -1,5 +1,6 @@
 """Validation of LimitRange (Kubernetes: pkg/apis/core/validation, ValidateLimitRange)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.kube.quantity import canonical, compare, parse
 from quorate.simulator.apiserver.validation.errors import (
@@ -12,7 +13,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.quantities import is_extended
 from quorate.simulator.apiserver.validation.resource_names import container_resource_name, resource_name
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "limitranges"
 TYPES = frozenset({"Pod", "Container", "PersistentVolumeClaim"})

@@ -7,6 +7,7 @@ its response. So does this module.
 import ipaddress
 from collections.abc import Callable, Mapping, Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, label_value_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation import texts
 from quorate.simulator.apiserver.validation.errors import (
@@ -19,7 +20,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
     too_long,
 )
-from quorate.simulator.runtime.plan import Obj
 
 MAX_ANNOTATION_BYTES = 256 * 1024
 STANDARD_FINALIZERS = frozenset({"kubernetes", "orphan", "foregroundDeletion"})

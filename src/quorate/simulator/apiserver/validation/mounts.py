@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     forbidden,
@@ -11,7 +12,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
 )
 from quorate.simulator.apiserver.validation.paths import descending_path
-from quorate.simulator.runtime.plan import Obj
 
 _PROPAGATIONS = ["Bidirectional", "HostToContainer", "None"]
 _RECURSIONS = ["Disabled", "Enabled", "IfPossible"]

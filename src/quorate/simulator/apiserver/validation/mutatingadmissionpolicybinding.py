@@ -1,8 +1,8 @@
 """Validation of MutatingAdmissionPolicyBinding (Kubernetes: pkg/apis/admissionregistration/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.admission_policies import binding
 from quorate.simulator.apiserver.validation.errors import FieldError
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "mutatingadmissionpolicybindings.admissionregistration.k8s.io"
 

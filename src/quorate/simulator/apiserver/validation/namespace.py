@@ -1,9 +1,9 @@
 """Validation of Namespace (core/validation, ValidateNamespace)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "namespaces"
 

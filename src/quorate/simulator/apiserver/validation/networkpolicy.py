@@ -3,6 +3,7 @@
 import ipaddress
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     each_invalid,
@@ -13,7 +14,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.selectors import label_selector
 from quorate.simulator.apiserver.validation.texts import cidr_errors, port_errors, port_name_errors
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "networkpolicies.networking.k8s.io"
 PROTOCOLS = ("TCP", "UDP", "SCTP")

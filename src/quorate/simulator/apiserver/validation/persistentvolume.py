@@ -3,6 +3,7 @@
 (Kubernetes: pkg/apis/core/validation, ValidatePersistentVolume and ValidatePersistentVolumeUpdate.)
 """
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.claim_specs import access_modes, class_name, volume_mode
 from quorate.simulator.apiserver.validation.diff import diff_text
 from quorate.simulator.apiserver.validation.errors import (
@@ -16,7 +17,6 @@ from quorate.simulator.apiserver.validation.errors import (
 from quorate.simulator.apiserver.validation.paths import no_backsteps
 from quorate.simulator.apiserver.validation.quantities import positive
 from quorate.simulator.apiserver.validation.volume_sources import driver_name, host_path, nfs
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "persistentvolumes"
 RECLAIM = ("Delete", "Recycle", "Retain")

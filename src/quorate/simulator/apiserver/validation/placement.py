@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, label_value_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import (
@@ -13,7 +14,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
 )
 from quorate.simulator.apiserver.validation.selectors import label_selector, operator_and_values
-from quorate.simulator.runtime.plan import Obj
 
 EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"

@@ -1,5 +1,6 @@
 """Validation of Pod (core/validation, ValidatePodCreate and its siblings)."""
 
+from quorate.kube import Obj
 from quorate.kube.contents import skipping_valid
 from quorate.simulator.apiserver.validation.containers import image_whitespace
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden
@@ -12,7 +13,6 @@ from quorate.simulator.apiserver.validation.pod_resize import resize_changes
 from quorate.simulator.apiserver.validation.pod_spec import pod_spec
 from quorate.simulator.apiserver.validation.pod_status import status_changes
 from quorate.simulator.apiserver.validation.pod_update import ephemeral_changes, spec_changes
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "pods"
 _ANNOTATIONS = "metadata.annotations"

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid
 from quorate.simulator.apiserver.validation.paths import descending_path
-from quorate.simulator.runtime.plan import Obj
 
 MIRROR = "kubernetes.io/config.mirror"
 DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"

@@ -1,10 +1,10 @@
 """Writes to a Pod's resize subresource: cpu and memory in place (core/validation, ValidatePodResize)."""
 
+from quorate.kube import Obj
 from quorate.kube.pod import qos_class
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid
 from quorate.simulator.apiserver.validation.pod_annotations import MIRROR
 from quorate.simulator.apiserver.validation.pod_update import semantic_equal
-from quorate.simulator.runtime.plan import Obj
 
 _RESIZABLE = ("cpu", "memory")
 

@@ -2,11 +2,10 @@
 
 from collections.abc import Collection
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.simulator.apiserver.defaults.pod_resources import aggregate_resources
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid
 from quorate.simulator.apiserver.validation.resources import pod_resource_name, requirements
-from quorate.simulator.runtime.plan import Obj
 
 
 def pod_resources(path: str, spec: Obj, claims: Collection[str]) -> list[FieldError]:

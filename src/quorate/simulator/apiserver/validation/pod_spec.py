@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation import containers, meta, resources, security
 from quorate.simulator.apiserver.validation.errors import (
@@ -18,7 +19,6 @@ from quorate.simulator.apiserver.validation.pod_resources import pod_resources
 from quorate.simulator.apiserver.validation.spread import spread_constraints
 from quorate.simulator.apiserver.validation.texts import MAX_INT32, at_most, between, ip_errors, search_domain_errors
 from quorate.simulator.apiserver.validation.volumes import volumes
-from quorate.simulator.runtime.plan import Obj
 
 RESTART_POLICIES = ["Always", "OnFailure", "Never"]
 DNS_POLICIES = ["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"]

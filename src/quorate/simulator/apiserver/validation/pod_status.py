@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from ipaddress import ip_address
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -13,7 +14,6 @@ from quorate.simulator.apiserver.validation.errors import (
     invalid,
 )
 from quorate.simulator.apiserver.validation.texts import ip_errors
-from quorate.simulator.runtime.plan import Obj
 
 _STATUSES = ("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses")
 _CONDITIONS = frozenset({"PodScheduled", "PodReadyToStartContainers", "Initialized", "ContainersReady", "Ready"})

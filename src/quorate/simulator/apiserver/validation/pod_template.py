@@ -1,11 +1,11 @@
 """Validation of a pod template (core/validation, ValidatePodTemplateSpec)."""
 
+from quorate.kube import Obj
 from quorate.kube.contents import skipping_valid
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden
 from quorate.simulator.apiserver.validation.pod_annotations import matching_profiles, pod_annotations
 from quorate.simulator.apiserver.validation.pod_spec import pod_spec
-from quorate.simulator.runtime.plan import Obj
 
 _template_spec = skipping_valid(pod_spec)
 

@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.copy_field import copy_field
 from quorate.simulator.apiserver.validation.diff import diff_text
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid, required
 from quorate.simulator.apiserver.validation.placement import REQUIRED, tolerations
 from quorate.simulator.apiserver.validation.pod_annotations import MIRROR
 from quorate.simulator.apiserver.validation.texts import MAX_INT32, between
-from quorate.simulator.runtime.plan import Obj
 
 MUTABLE_FIELDS = (
     "`spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only "

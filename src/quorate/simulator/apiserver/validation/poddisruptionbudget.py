@@ -1,9 +1,9 @@
 """Validation of PodDisruptionBudget (policy/validation). The spec is mutable since 1.15."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, not_negative, not_supported
 from quorate.simulator.apiserver.validation.percents import at_most_100_percent, int_or_percent
 from quorate.simulator.apiserver.validation.selectors import internal_selector, label_selector
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "poddisruptionbudgets.policy"
 POLICIES = ["AlwaysAllow", "IfHealthyBudget"]

@@ -1,8 +1,8 @@
 """Validation of PodTemplate (Kubernetes: pkg/apis/core/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError
 from quorate.simulator.apiserver.validation.pod_template import pod_template
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "podtemplates"
 

@@ -2,9 +2,9 @@
 
 import math
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation import flow_conditions
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid, not_supported, required
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io"
 TYPES = ("Exempt", "Limited")

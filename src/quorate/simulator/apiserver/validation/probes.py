@@ -1,5 +1,6 @@
 """Validation of probes and lifecycle handlers (core/validation, validateProbe and validateHandler)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     each_invalid,
@@ -10,7 +11,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
 )
 from quorate.simulator.apiserver.validation.texts import header_name_errors, port_errors, port_name_errors
-from quorate.simulator.runtime.plan import Obj
 
 PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
 _NUMBERS = ("initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")

@@ -1,9 +1,9 @@
 """Validation of projected volume sources: paths and file modes (core/validation, validateProjectionSources)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.env import FILE_FIELDS, field_ref, resource_ref
 from quorate.simulator.apiserver.validation.errors import FieldError, forbidden, invalid, required
 from quorate.simulator.apiserver.validation.paths import local_path
-from quorate.simulator.runtime.plan import Obj
 
 _MODE = "must be a number between 0 and 0777 (octal), both inclusive"
 _TWICE = "conflicting duplicate paths"

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation import texts
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, invalid, not_supported, required
-from quorate.simulator.runtime.plan import Obj
 
 GROUP = "rbac.authorization.k8s.io"
 SUBJECTS = ("ServiceAccount", "User", "Group")

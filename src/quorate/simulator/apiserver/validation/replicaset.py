@@ -1,5 +1,6 @@
 """Validation of ReplicaSet (apps/validation, ValidateReplicaSetSpec)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, not_negative
 from quorate.simulator.apiserver.validation.workloads import (
     has_plausible_counts,
@@ -9,7 +10,6 @@ from quorate.simulator.apiserver.validation.workloads import (
     selector,
     unchanged_selector,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "replicasets.apps"
 _STATUS = ("replicas", "fullyLabeledReplicas", "readyReplicas", "availableReplicas")

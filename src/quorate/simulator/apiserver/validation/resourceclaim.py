@@ -1,8 +1,8 @@
 """Validation of ResourceClaim, whose spec is immutable (Kubernetes: pkg/apis/resource/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.device_requests import claim_spec
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "resourceclaims.resource.k8s.io"
 

@@ -1,9 +1,9 @@
 """Validation of ResourceQuota (Kubernetes: pkg/apis/core/validation, ValidateResourceQuota)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, immutable, invalid, required
 from quorate.simulator.apiserver.validation.quantities import resource_amount
 from quorate.simulator.apiserver.validation.resource_names import is_quota_name, quota_name
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "resourcequotas"
 _COMPUTE = frozenset({"cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"})

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Sequence
 from functools import lru_cache
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.names import dns1123_label_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -17,7 +17,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.quantities import resource_amount
 from quorate.simulator.apiserver.validation.resource_names import container_resource_name, resource_name
-from quorate.simulator.runtime.plan import Obj
 
 HUGE_PAGES = "hugepages-"
 POD_RESOURCES = ["cpu", HUGE_PAGES, "memory"]

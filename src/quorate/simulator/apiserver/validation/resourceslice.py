@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, label_value_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation.device_requests import each, label
 from quorate.simulator.apiserver.validation.errors import (
@@ -18,7 +19,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.placement import node_selector
 from quorate.simulator.apiserver.validation.volume_sources import driver_name
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "resourceslices.resource.k8s.io"
 

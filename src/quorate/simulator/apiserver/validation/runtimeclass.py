@@ -1,11 +1,11 @@
 """Validation of RuntimeClass (Kubernetes: pkg/apis/node/validation)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, immutable
 from quorate.simulator.apiserver.validation.placement import tolerations
 from quorate.simulator.apiserver.validation.resources import requirements
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "runtimeclasses.node.k8s.io"
 

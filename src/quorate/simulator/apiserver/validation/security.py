@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -17,7 +18,6 @@ from quorate.simulator.apiserver.validation.internal_template import go_name
 from quorate.simulator.apiserver.validation.paths import descending_path
 from quorate.simulator.apiserver.validation.pod_annotations import containers_of
 from quorate.simulator.apiserver.validation.texts import id_errors
-from quorate.simulator.runtime.plan import Obj
 
 _SYSCTL = lazy_regex(r"([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?")
 _SYSCTL_RULE = f"must have at most 253 characters and match regex ^{_SYSCTL.pattern}$"

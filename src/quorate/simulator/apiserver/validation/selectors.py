@@ -1,9 +1,9 @@
 """Validation of label selectors (apimachinery/pkg/apis/meta/v1/validation, ValidateLabelSelector)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import label_value_errors
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, required
-from quorate.simulator.runtime.plan import Obj
 
 OPERATORS = ("In", "NotIn", "Exists", "DoesNotExist")
 

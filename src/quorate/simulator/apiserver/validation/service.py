@@ -1,5 +1,6 @@
 """Validation of Service (Kubernetes: pkg/apis/core/validation, ValidateService and ValidateServiceUpdate)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_subdomain_errors, qualified_name_errors
 from quorate.simulator.apiserver.defaults.service import INSIDE, externally_accessible
 from quorate.simulator.apiserver.validation import service_addresses, service_ports
@@ -15,7 +16,6 @@ from quorate.simulator.apiserver.validation.errors import (
 from quorate.simulator.apiserver.validation.meta import labels
 from quorate.simulator.apiserver.validation.service_addresses import is_headless
 from quorate.simulator.apiserver.validation.texts import cidr_errors, ip_errors, port_errors
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "services"
 TYPES = ("ClusterIP", "ExternalName", "LoadBalancer", "NodePort")

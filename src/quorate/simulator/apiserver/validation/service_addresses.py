@@ -6,6 +6,7 @@ The allocation of cluster IPs calls `address_fields` too, as it needs valid addr
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
     duplicate,
@@ -15,7 +16,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
 )
 from quorate.simulator.apiserver.validation.texts import ip_errors
-from quorate.simulator.runtime.plan import Obj
 
 FAMILIES = ("IPv4", "IPv6")
 POLICIES = ("PreferDualStack", "RequireDualStack", "SingleStack")

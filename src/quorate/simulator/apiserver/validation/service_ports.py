@@ -1,5 +1,6 @@
 """Validation of the ports of a Service (Kubernetes: pkg/apis/core/validation, validateServicePort and ValidateService)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -10,7 +11,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
 )
 from quorate.simulator.apiserver.validation.texts import port_errors, port_name_errors
-from quorate.simulator.runtime.plan import Obj
 
 PROTOCOLS = ("SCTP", "TCP", "UDP")
 

@@ -2,10 +2,10 @@
 
 import ipaddress
 
+from quorate.kube import Obj
 from quorate.kube.string_formats import is_cidr
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, immutable, invalid, required
 from quorate.simulator.apiserver.validation.texts import cidr_errors
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "servicecidrs.networking.k8s.io"
 

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, invalid, not_supported, required
 from quorate.simulator.apiserver.validation.placement import label_keys
 from quorate.simulator.apiserver.validation.selectors import label_selector
-from quorate.simulator.runtime.plan import Obj
 
 ACTIONS = ["DoNotSchedule", "ScheduleAnyway"]
 _POLICIES = ["Honor", "Ignore"]

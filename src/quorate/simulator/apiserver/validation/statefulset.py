@@ -1,5 +1,6 @@
 """Validation of StatefulSet (apps/validation, ValidateStatefulSetSpec)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors
 from quorate.simulator.apiserver.validation.claim_specs import claim_spec
 from quorate.simulator.apiserver.validation.errors import (
@@ -24,7 +25,6 @@ from quorate.simulator.apiserver.validation.workloads import (
     restart_always,
     selector,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "statefulsets.apps"
 RETENTION = ["Retain", "Delete"]

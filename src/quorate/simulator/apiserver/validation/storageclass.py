@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -12,7 +13,6 @@ from quorate.simulator.apiserver.validation.errors import (
     not_supported,
     required,
 )
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "storageclasses.storage.k8s.io"
 RECLAIM = ("Delete", "Retain")

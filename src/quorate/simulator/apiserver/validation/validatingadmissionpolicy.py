@@ -1,10 +1,10 @@
 """Validation of ValidatingAdmissionPolicy (Kubernetes: pkg/apis/admissionregistration/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.admission_policies import common_fields, expression_types, variables
 from quorate.simulator.apiserver.validation.admission_rules import expression
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, invalid, not_supported, required
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "validatingadmissionpolicies.admissionregistration.k8s.io"
 REASONS = ("Forbidden", "Invalid", "RequestEntityTooLarge")

@@ -1,8 +1,8 @@
 """Validation of ValidatingAdmissionPolicyBinding (Kubernetes: pkg/apis/admissionregistration/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.admission_policies import binding
 from quorate.simulator.apiserver.validation.errors import FieldError, duplicate, invalid, not_supported, required
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "validatingadmissionpolicybindings.admissionregistration.k8s.io"
 ACTIONS = ("Audit", "Deny", "Warn")

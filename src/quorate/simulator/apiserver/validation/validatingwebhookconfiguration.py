@@ -1,8 +1,8 @@
 """Validation of ValidatingWebhookConfiguration (Kubernetes: pkg/apis/admissionregistration/validation)."""
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.validation.errors import FieldError
 from quorate.simulator.apiserver.validation.webhook_configurations import webhooks
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "validatingwebhookconfigurations.admissionregistration.k8s.io"
 

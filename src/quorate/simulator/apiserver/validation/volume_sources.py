@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation import meta
@@ -21,7 +21,6 @@ from quorate.simulator.apiserver.validation.errors import (
 from quorate.simulator.apiserver.validation.paths import descending_path, no_backsteps
 from quorate.simulator.apiserver.validation.projected import downward, file_mode, key_to_path, projected
 from quorate.simulator.apiserver.validation.texts import between
-from quorate.simulator.runtime.plan import Obj
 
 Rule = Callable[[str, Obj], list[FieldError]]
 """(path of the volume, volume) -> errors of its source."""

@@ -1,8 +1,8 @@
 """Validation of VolumeAttributesClass (Kubernetes: pkg/apis/storage/validation)."""
 
+from quorate.kube import Obj
 from quorate.kube.names import qualified_name_errors
 from quorate.simulator.apiserver.validation.errors import FieldError, each_invalid, forbidden, invalid, required
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCE = "volumeattributesclasses.storage.k8s.io"
 

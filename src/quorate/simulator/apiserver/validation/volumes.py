@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -12,7 +13,6 @@ from quorate.simulator.apiserver.validation.errors import (
     required,
 )
 from quorate.simulator.apiserver.validation.volume_sources import SOURCES
-from quorate.simulator.runtime.plan import Obj
 
 _ORDER = {name: i for i, name in enumerate(SOURCES)}
 _MESSAGE_NAMES = {"cephfs": "cephFS", "downwardAPI": "downwarAPI"}

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 from urllib.parse import urlsplit
 
+from quorate.kube import Obj
 from quorate.kube.names import dns1035_label_errors, dns1123_subdomain_errors
 from quorate.simulator.apiserver.validation.admission_rules import (
     FAILURE_POLICIES,
@@ -21,7 +22,6 @@ from quorate.simulator.apiserver.validation.errors import (
 )
 from quorate.simulator.apiserver.validation.selectors import label_selector
 from quorate.simulator.apiserver.validation.texts import port_errors
-from quorate.simulator.runtime.plan import Obj
 
 REVIEW_VERSIONS = ("v1", "v1beta1")
 SIDE_EFFECTS = ("None", "NoneOnDryRun")

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.validation.errors import (
     FieldError,
@@ -19,7 +20,6 @@ from quorate.simulator.apiserver.validation.selectors import (
     internal_selector,
     label_selector,
 )
-from quorate.simulator.runtime.plan import Obj
 
 NO_MATCH = "`selector` does not match template `labels`"
 

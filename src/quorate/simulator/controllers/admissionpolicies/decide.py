@@ -1,9 +1,10 @@
 """Report a policy's observed generation and the type errors of its expressions."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.controllers.admissionpolicies.snapshot import POLICIES
 from quorate.simulator.controllers.admissionpolicies.type_checking import type_checking_warnings
-from quorate.simulator.runtime.plan import NOTHING, Obj, Patch, Plan, Ref
+from quorate.simulator.runtime.plan import NOTHING, Patch, Plan, Ref
 
 
 def decide(policy: Obj, _: Instant) -> Plan:

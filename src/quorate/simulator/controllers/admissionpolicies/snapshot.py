@@ -3,8 +3,9 @@
 from collections.abc import Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
 

@@ -6,8 +6,8 @@ Only built-in kinds are checked, not custom resources.
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, built_in_resources, by_kind
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:
     from quorate.kube.cel.types import Type

@@ -1,10 +1,11 @@
 """Check an APIService's Service, its port and its endpoints, then the server itself; report it as the condition Available."""
 
+from quorate.kube import Obj
 from quorate.kube.api_services import API_SERVICES
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.conditions import find_condition, set_condition
 from quorate.simulator.controllers.apiservices.snapshot import Snapshot
-from quorate.simulator.runtime.plan import NOTHING, Obj, Plan, Update
+from quorate.simulator.runtime.plan import NOTHING, Plan, Update
 
 RESYNC = 30 * SECOND
 """While the server does not answer, it is asked again after this time at the latest."""

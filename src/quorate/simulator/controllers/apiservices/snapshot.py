@@ -4,9 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_services import API_SERVICES
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 SERVICES = "services"
 SLICES = "endpointslices.discovery.k8s.io"

@@ -2,23 +2,14 @@
 
 from dataclasses import dataclass, field
 
+from quorate.kube import Obj
 from quorate.kube.attachments import VOLUME_ATTACHMENTS, allows_multi_attach, attachment_name, is_attached, node_of
 from quorate.kube.clock import MINUTE, Duration, Instant
 from quorate.kube.pod import is_ready
 from quorate.kube.taints import is_out_of_service
 from quorate.simulator.controllers.attachdetach import events
 from quorate.simulator.controllers.attachdetach.snapshot import Memory, NodeTime, Snapshot
-from quorate.simulator.runtime.plan import (
-    IGNORE_EXISTING,
-    IGNORE_NOT_FOUND,
-    NOTHING,
-    Action,
-    Create,
-    Delete,
-    Obj,
-    Plan,
-    Ref,
-)
+from quorate.simulator.runtime.plan import IGNORE_EXISTING, IGNORE_NOT_FOUND, NOTHING, Action, Create, Delete, Plan, Ref
 
 MAX_UNMOUNT_WAIT: Duration = 6 * MINUTE
 """How long to wait for an unready node to unmount an unused volume (maxWaitForUnmountDuration)."""

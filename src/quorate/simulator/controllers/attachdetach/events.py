@@ -2,7 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 
-from quorate.simulator.runtime.plan import Obj, RecordEvent
+from quorate.kube import Obj
+from quorate.simulator.runtime.plan import RecordEvent
 
 
 def attached_events(volume: str, pods: Sequence[Obj]) -> list[RecordEvent]:

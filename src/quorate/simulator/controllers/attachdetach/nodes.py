@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.attachments import (
     ATTACHMENTS_BY_NODE,
     VOLUME_ATTACHMENTS,
@@ -17,7 +18,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.attachdetach.snapshot import VOLUMES
 from quorate.simulator.runtime.controller import Watch
-from quorate.simulator.runtime.plan import NOTHING, Key, Obj, Patch, Plan, Ref
+from quorate.simulator.runtime.plan import NOTHING, Key, Patch, Plan, Ref
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.attachments import (
     ATTACHMENTS_BY_NODE,
     ATTACHMENTS_BY_VOLUME,
@@ -20,7 +21,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 VOLUMES, CLAIMS = "persistentvolumes", "persistentvolumeclaims"
 

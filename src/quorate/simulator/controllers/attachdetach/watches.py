@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.attachments import ATTACHMENTS_BY_NODE, VOLUME_ATTACHMENTS, volume_of
 from quorate.kube.pod import claim_names, is_ready
 from quorate.kube.ports import Reader
 from quorate.kube.taints import is_out_of_service
 from quorate.simulator.controllers.attachdetach.snapshot import CLAIMS, needs_volumes
 from quorate.simulator.runtime.controller import Watch
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

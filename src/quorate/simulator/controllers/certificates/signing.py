@@ -6,11 +6,12 @@ A request that breaks the rules of its signer gets the condition Failed.
 from collections.abc import Callable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.certificate_request import RESOURCE, CertificateRequest, request_of
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, NOTHING, Key, Obj, Plan, SignCertificate, Update
+from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, NOTHING, Key, Plan, SignCertificate, Update
 
 NODES, NODE_PREFIX = "system:nodes", "system:node:"
 SIGNING, ENCIPHERMENT, CLIENT, SERVER = "digital signature", "key encipherment", "client auth", "server auth"

@@ -1,8 +1,9 @@
 """Give an aggregated role the rules of all its source roles, each once."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.controllers.clusterroles.snapshot import ROLES, Snapshot
-from quorate.simulator.runtime.plan import NOTHING, Obj, Plan, Update
+from quorate.simulator.runtime.plan import NOTHING, Plan, Update
 
 
 def decide(snapshot: Snapshot, _: Instant) -> Plan:

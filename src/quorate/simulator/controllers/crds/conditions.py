@@ -1,9 +1,8 @@
 """Conditions of CustomResourceDefinitions (Kubernetes: apiextensions-apiserver's apihelpers)."""
 
-from quorate.kube import conditions
+from quorate.kube import Obj, conditions
 from quorate.kube.clock import Instant
 from quorate.kube.pod import condition
-from quorate.simulator.runtime.plan import Obj
 
 
 def is_condition_true(definition: Obj, type: str) -> bool:

@@ -1,5 +1,6 @@
 """Sync one definition (Kubernetes: apiextensions-apiserver's naming, establishing and finalizing controllers)."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.pod import condition
 from quorate.simulator.controllers.crds.conditions import is_condition_true, set_condition
@@ -11,7 +12,7 @@ from quorate.simulator.controllers.crds.snapshot import (
     is_deleting_instances,
     resource_of,
 )
-from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, NOTHING, Delete, Obj, Patch, Plan, Ref, Update
+from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, NOTHING, Delete, Patch, Plan, Ref, Update
 
 DELETION_TIMEOUT = MINUTE
 """How long the deletion of instances may take before the Terminating condition reports a timeout."""

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.controllers.crds.conditions import is_condition_true, set_condition
-from quorate.simulator.runtime.plan import Obj
 
 AcceptedNames = tuple[Obj, str, str]
 """(accepted names, reason and message of the last conflict); "" without a conflict."""

@@ -4,9 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.resources import CRDS
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io"
 

@@ -6,7 +6,7 @@ record the Job created last -> clean up finished Jobs -> update the active Jobs 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from quorate.kube import cron
+from quorate.kube import Obj, cron
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.cron import ConstantDelaySchedule, Schedule, ScheduleError
 from quorate.kube.owners import is_controlled_by
@@ -17,7 +17,7 @@ from quorate.simulator.controllers.cronjob.names import CRON_JOBS, job_name, rfc
 from quorate.simulator.controllers.cronjob.schedule import NeverDueError
 from quorate.simulator.controllers.cronjob.snapshot import CreatedJob, Memory, Snapshot
 from quorate.simulator.controllers.job.names import finished
-from quorate.simulator.runtime.plan import Action, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, Plan, RecordEvent, Update
 
 
 @dataclass(slots=True)

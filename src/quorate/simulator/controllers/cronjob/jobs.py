@@ -2,11 +2,12 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_reference
 from quorate.simulator.controllers.cronjob.names import JOBS, SCHEDULED_TIMESTAMP, job_name, local_text, time_zone
 from quorate.simulator.controllers.slowstart import IGNORE_NAMESPACE_TERMINATING
-from quorate.simulator.runtime.plan import ActionEvents, Create, Delete, Obj, RecordEvent, Ref
+from quorate.simulator.runtime.plan import ActionEvents, Create, Delete, RecordEvent, Ref
 
 
 def create(cron_job: Obj, scheduled: Instant) -> Create:

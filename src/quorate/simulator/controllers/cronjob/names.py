@@ -2,9 +2,9 @@
 
 from datetime import UTC, datetime
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.cron import zone
-from quorate.simulator.runtime.plan import Obj
 
 CRON_JOBS, JOBS = "cronjobs.batch", "jobs.batch"
 SCHEDULED_TIMESTAMP = "batch.kubernetes.io/cronjob-scheduled-timestamp"

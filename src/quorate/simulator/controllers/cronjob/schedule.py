@@ -2,10 +2,10 @@
 
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.cron import ConstantDelaySchedule, Schedule
 from quorate.kube.times import parse_time
-from quorate.simulator.runtime.plan import Obj
 
 SCHEDULE_DELTA = 100 * MILLISECOND
 """Delay of a sync after the scheduled time, so that it is never early (nextScheduleDelta)."""

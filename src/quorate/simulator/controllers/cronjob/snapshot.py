@@ -5,12 +5,13 @@ from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.cronjob.names import CRON_JOBS, JOBS
 from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 BY_OWNER_NAME = "cronjob-name"
 

@@ -3,13 +3,14 @@
 from collections.abc import Iterable, Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.pod import is_available, is_ready, is_terminating, phase
 from quorate.simulator.backoff import Backoff
 from quorate.simulator.controllers.daemonset.names import template_labels
 from quorate.simulator.controllers.daemonset.node_pods import NodePods
 from quorate.simulator.controllers.daemonset.snapshot import FailedNode, Memory
-from quorate.simulator.runtime.plan import Obj, RecordEvent
+from quorate.simulator.runtime.plan import RecordEvent
 
 BACKOFF = Backoff(SECOND, 15 * MINUTE)
 

@@ -1,6 +1,6 @@
 """Resources, labels and annotations of the DaemonSet controller."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 DAEMONSETS, PODS, NODES = "daemonsets.apps", "pods", "nodes"
 HASH_LABEL = "controller-revision-hash"

@@ -3,13 +3,12 @@
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished, is_ready, is_terminating
 from quorate.simulator.controllers.daemonset.names import DAEMONSETS, NODES, PODS, TemplateLabels, template_labels
 from quorate.simulator.controllers.daemonset.placement import NOWHERE, RUNS, Placement, should_run_on, tolerations
 from quorate.simulator.controllers.daemonset.pods import age, target_node
-from quorate.simulator.runtime.plan import Obj
 
 
 class NodePods(NamedTuple):

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.selectors import node_selector_matches, of_labels
 from quorate.kube.taints import untolerated
-from quorate.simulator.runtime.plan import Obj
 
 _PREFIX = "node.kubernetes.io/"
 _DAEMON_TOLERATIONS = (

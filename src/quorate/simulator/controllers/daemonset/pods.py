@@ -2,10 +2,11 @@
 
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.simulator.controllers.daemonset.names import GENERATION_LABEL, HASH_LABEL, template_generation
 from quorate.simulator.controllers.daemonset.placement import tolerations
 from quorate.simulator.controllers.pod_control import create_pod, pod_metadata
-from quorate.simulator.runtime.plan import Create, Obj
+from quorate.simulator.runtime.plan import Create
 
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _FIELD = "metadata.name"

@@ -3,11 +3,12 @@
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.simulator.controllers import history
 from quorate.simulator.controllers.daemonset.names import DAEMONSETS, HASH_LABEL, PODS
 from quorate.simulator.controllers.hashing import template_hash
 from quorate.simulator.controllers.history import REVISIONS, template_patch
-from quorate.simulator.runtime.plan import Action, Create, Obj, Patch, Ref, Update
+from quorate.simulator.runtime.plan import Action, Create, Patch, Ref, Update
 
 
 class History(NamedTuple):

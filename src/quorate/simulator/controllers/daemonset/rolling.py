@@ -4,12 +4,12 @@ from collections.abc import Sequence
 from heapq import nsmallest
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.int_or_percent import scaled_value
 from quorate.kube.pod import is_available, is_terminating
 from quorate.simulator.controllers.daemonset.names import is_updated, template_generation, template_labels
 from quorate.simulator.controllers.daemonset.node_pods import DaemonSetNodes, NodePods
-from quorate.simulator.runtime.plan import Obj
 
 
 class SyncContext(NamedTuple):

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
@@ -14,7 +14,7 @@ from quorate.simulator.controllers.daemonset.node_pods import DaemonSetIndex, Da
 from quorate.simulator.controllers.daemonset.revisions import revision_name
 from quorate.simulator.controllers.history import REVISIONS
 from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 ORPHAN_REVISIONS = "daemonset-orphan-revisions"
 

@@ -1,9 +1,10 @@
 """A DaemonSet's status, which counts nodes, not pods (Kubernetes: updateDaemonSetStatus)."""
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_ready
 from quorate.simulator.controllers.daemonset.names import DAEMONSETS, is_updated, template_generation
 from quorate.simulator.controllers.daemonset.rolling import SyncContext
-from quorate.simulator.runtime.plan import Obj, Update
+from quorate.simulator.runtime.plan import Update
 
 _ALWAYS = ("currentNumberScheduled", "numberMisscheduled", "desiredNumberScheduled", "numberReady")
 _OPTIONAL = ("updatedNumberScheduled", "numberAvailable", "numberUnavailable")

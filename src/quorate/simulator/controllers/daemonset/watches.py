@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from functools import partial
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector
@@ -14,7 +14,7 @@ from quorate.simulator.controllers.daemonset.placement import NOWHERE
 from quorate.simulator.controllers.history import REVISIONS
 from quorate.simulator.controllers.selecting import Selectors, selecting_keys
 from quorate.simulator.runtime.controller import Watch, own_key
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 class DaemonSetSelectors(Selectors):

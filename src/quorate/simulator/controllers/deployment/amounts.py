@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.int_or_percent import scaled_value
 from quorate.simulator.controllers.deployment.annotations import max_replicas_of
-from quorate.simulator.runtime.plan import Obj
 
 
 def replicas_of(workload: Obj) -> int:

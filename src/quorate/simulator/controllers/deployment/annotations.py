@@ -6,7 +6,7 @@
 from collections.abc import Sequence
 from functools import lru_cache
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 REVISION = "deployment.kubernetes.io/revision"
 HISTORY = "deployment.kubernetes.io/revision-history"

@@ -6,10 +6,10 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import find_condition, new_condition
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import Obj
 
 PROGRESSING, AVAILABLE, FAILURE = "Progressing", "Available", "ReplicaFailure"
 NO_DEADLINE = 2**31 - 1

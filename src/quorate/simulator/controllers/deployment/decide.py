@@ -9,7 +9,7 @@ of that sync fail with a conflict, and the sync is retried. Here the sync ends a
 
 from collections.abc import Sequence
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import condition, is_terminating
@@ -38,7 +38,6 @@ from quorate.simulator.runtime.plan import (
     ActionEvents,
     Create,
     Delete,
-    Obj,
     Plan,
     RecordEvent,
     Ref,

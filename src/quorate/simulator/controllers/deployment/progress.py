@@ -5,6 +5,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Instant
 from quorate.kube.conditions import find_condition
 from quorate.kube.pod import condition
@@ -12,7 +13,6 @@ from quorate.kube.times import parse_time
 from quorate.simulator.controllers.deployment import conditions
 from quorate.simulator.controllers.deployment.amounts import replicas_of
 from quorate.simulator.controllers.deployment.conditions import FAILURE, PROGRESSING, Condition, has_progress_deadline
-from quorate.simulator.runtime.plan import Obj
 
 AVAILABLE_REASON, UPDATED_REASON, TIMED_OUT = "NewReplicaSetAvailable", "ReplicaSetUpdated", "ProgressDeadlineExceeded"
 CREATED_REASON, FOUND_REASON, NOT_CREATED_REASON = "NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetCreateError"

@@ -2,10 +2,11 @@
 
 from collections.abc import Mapping, Sequence
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished
 from quorate.simulator.controllers.deployment.replicasets import active
 from quorate.simulator.controllers.deployment.scaling import scale_replica_set
-from quorate.simulator.runtime.plan import Action, Obj
+from quorate.simulator.runtime.plan import Action
 
 
 def scale_down_old(deployment: Obj, old: Sequence[Obj]) -> list[Action]:

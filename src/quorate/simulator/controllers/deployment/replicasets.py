@@ -5,11 +5,11 @@
 
 from collections.abc import Iterable, Sequence
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_reference
 from quorate.simulator.controllers.deployment import annotations
 from quorate.simulator.controllers.deployment.amounts import max_surge, new_replicas, replicas_of
 from quorate.simulator.controllers.hashing import template_hash
-from quorate.simulator.runtime.plan import Obj
 
 HASH_LABEL = "pod-template-hash"
 

@@ -5,6 +5,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.simulator.controllers.deployment.amounts import (
     available_replicas_of,
     max_unavailable,
@@ -14,7 +15,7 @@ from quorate.simulator.controllers.deployment.amounts import (
 )
 from quorate.simulator.controllers.deployment.replicasets import active, oldest_first
 from quorate.simulator.controllers.deployment.scaling import scale_replica_set
-from quorate.simulator.runtime.plan import Action, Obj
+from quorate.simulator.runtime.plan import Action
 
 
 def reconcile_new_replica_set(deployment: Obj, replica_sets: Sequence[Obj], new: Obj) -> list[Action]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from quorate.kube import Obj
 from quorate.simulator.controllers.deployment import annotations
 from quorate.simulator.controllers.deployment.amounts import (
     is_rolling,
@@ -16,7 +17,7 @@ from quorate.simulator.controllers.deployment.replicasets import (
     is_saturated,
     oldest_first,
 )
-from quorate.simulator.runtime.plan import Action, ActionEvents, Obj, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, ActionEvents, RecordEvent, Update
 
 REPLICA_SETS = "replicasets.apps"
 

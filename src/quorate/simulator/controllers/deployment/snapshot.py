@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.adoption import orphan_namespace
 from quorate.simulator.controllers.deployment.amounts import is_rolling
 from quorate.simulator.controllers.deployment.replicasets import new_replica_set_name
 from quorate.simulator.controllers.deployment.status import DEPLOYMENTS
 from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 REPLICA_SETS, PODS = "replicasets.apps", "pods"
 ORPHANS = "deployment-orphan-replicasets"

@@ -2,10 +2,11 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.controllers.deployment.amounts import max_unavailable, replicas_of
 from quorate.simulator.controllers.deployment.conditions import AVAILABLE, Condition, set_condition
-from quorate.simulator.runtime.plan import Obj, Update
+from quorate.simulator.runtime.plan import Update
 
 DEPLOYMENTS = "deployments.apps"
 _AVAILABLE = Condition(AVAILABLE, "True", "MinimumReplicasAvailable", "Deployment has minimum availability.")

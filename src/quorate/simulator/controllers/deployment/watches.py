@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.adoption import concerned_keys, owner_of
@@ -10,7 +10,7 @@ from quorate.simulator.controllers.deployment.amounts import is_rolling
 from quorate.simulator.controllers.deployment.snapshot import PODS, REPLICA_SETS
 from quorate.simulator.controllers.deployment.status import DEPLOYMENTS
 from quorate.simulator.runtime.controller import Watch, own_key
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 def of_replica_set(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, expected_and_desired, is_healthy, needs_scale
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import key_of
@@ -15,7 +16,7 @@ from quorate.simulator.controllers.disruption.scale import UnknownScaleError, ex
 from quorate.simulator.controllers.disruption.status import failed_status, new_status
 from quorate.simulator.controllers.selecting import PodsByLabel, Selectors, selected_pods, selecting_keys
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, Key, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, Key, Plan, RecordEvent, Update
 
 DELETION_TIMEOUT = 2 * MINUTE
 """How long an evicted pod counts as disrupted if its deletion does not start (DeletionTimeout)."""

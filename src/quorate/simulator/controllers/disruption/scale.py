@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_of
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.resources import Resource, resource_of
-from quorate.simulator.runtime.plan import Obj
 
 Scale = tuple[str, int]
 """(uid of the workload, its replicas)."""

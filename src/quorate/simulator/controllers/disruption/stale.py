@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.conditions import set_condition
 from quorate.kube.pod import condition, is_finished, is_terminating
@@ -11,7 +12,7 @@ from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
 from quorate.simulator.controllers.disruption.budget import COMPONENT, BudgetSelectors
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, Key, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, Key, Plan, RecordEvent, Update
 
 STALE_DISRUPTION_TIMEOUT = 2 * MINUTE
 

@@ -1,10 +1,10 @@
 """The new status of a budget."""
 
+from quorate.kube import Obj
 from quorate.kube.budgets import disruptions_allowed
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import set_condition
 from quorate.kube.pod import condition
-from quorate.simulator.runtime.plan import Obj
 
 
 def new_status(

@@ -1,5 +1,6 @@
 """The slices of a service (Kubernetes: pkg/controller/endpointslice, staging endpointslice/reconciler)."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.owners import controller_reference, is_controlled_by
 from quorate.kube.pod import condition
@@ -20,7 +21,7 @@ from quorate.simulator.controllers.endpointslices.snapshot import (
     Snapshot,
     ports_of,
 )
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Create, Delete, Obj, Plan, RecordEvent, Ref, Update
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Create, Delete, Plan, RecordEvent, Ref, Update
 
 HEADLESS = "service.kubernetes.io/headless"
 LAST_CHANGE_TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time"

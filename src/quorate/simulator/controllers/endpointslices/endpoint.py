@@ -2,8 +2,8 @@
 
 from collections.abc import Mapping
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished, is_ready, is_terminating
-from quorate.simulator.runtime.plan import Obj
 
 Port = tuple[str, int, str, str]
 """(name, number, protocol, application protocol or "")"""

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_ready, is_terminating
@@ -13,7 +14,7 @@ from quorate.simulator.controllers.endpointslices.endpoint import Port, ServiceP
 from quorate.simulator.controllers.endpointslices.snapshot import needs_endpoints, pod_changed
 from quorate.simulator.controllers.selecting import selected_pods
 from quorate.simulator.runtime.controller import Watch
-from quorate.simulator.runtime.plan import NOTHING, Create, Delete, Key, Obj, Plan, Ref, Update
+from quorate.simulator.runtime.plan import NOTHING, Create, Delete, Key, Plan, Ref, Update
 
 HEADLESS = "service.kubernetes.io/headless"
 MANAGED_BY = "endpoints.kubernetes.io/managed-by"

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_reference
@@ -21,7 +22,7 @@ from quorate.simulator.controllers.endpointslices.snapshot import (
     services_of_slice,
 )
 from quorate.simulator.runtime.controller import Index, Watch
-from quorate.simulator.runtime.plan import Action, Create, Key, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, Create, Key, Plan, RecordEvent, Update
 
 MANAGER = "endpointslicemirroring-controller.k8s.io"
 COMPONENT = "endpoint-slice-mirroring-controller"

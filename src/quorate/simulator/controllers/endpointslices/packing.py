@@ -1,6 +1,6 @@
 """Distribute endpoints over slices with as few updates as possible (Kubernetes: reconcileByPortMapping)."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 MAX_ENDPOINTS = 100
 """--max-endpoints-per-slice"""

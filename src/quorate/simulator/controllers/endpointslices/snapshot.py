@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.indexer import key_of
 from quorate.kube.node_labels import ZONE
 from quorate.kube.pod import is_finished, is_ready
@@ -13,7 +14,7 @@ from quorate.kube.selectors import Selector, of_labels
 from quorate.simulator.controllers.endpointslices.endpoint import Ports
 from quorate.simulator.controllers.selecting import Selectors, selected_pods
 from quorate.simulator.runtime.controller import Index, Watch
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 SLICES = "endpointslices.discovery.k8s.io"
 SERVICE_NAME = "kubernetes.io/service-name"

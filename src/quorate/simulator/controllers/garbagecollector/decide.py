@@ -2,6 +2,7 @@
 
 from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.simulator.backoff import Backoff
 from quorate.simulator.controllers.garbagecollector.snapshot import (
@@ -11,7 +12,7 @@ from quorate.simulator.controllers.garbagecollector.snapshot import (
     Snapshot,
     is_deleting_with,
 )
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, NOTHING, Action, Delete, Obj, Patch, Plan, RecordEvent, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, NOTHING, Action, Delete, Patch, Plan, RecordEvent, Ref
 
 UNKNOWN_OWNER_BACKOFF = Backoff(SECOND)
 

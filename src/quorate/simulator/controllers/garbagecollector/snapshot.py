@@ -4,9 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.resources import resource_of
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 FOREGROUND, ORPHAN = "foregroundDeletion", "orphan"
 

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.conditions import set_condition
 from quorate.kube.times import time_text
@@ -11,7 +12,7 @@ from quorate.simulator.controllers.horizontalpodautoscaler import limits, metric
 from quorate.simulator.controllers.horizontalpodautoscaler.limits import ScalingHistory, TimedValue
 from quorate.simulator.controllers.horizontalpodautoscaler.metrics import InvalidMetric
 from quorate.simulator.controllers.horizontalpodautoscaler.snapshot import AUTOSCALERS, Memory, Snapshot
-from quorate.simulator.runtime.plan import Action, ActionEvents, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, ActionEvents, Plan, RecordEvent, Update
 
 PERIOD: Duration = 15 * SECOND
 """--horizontal-pod-autoscaler-sync-period. Also the delay before the first sync."""

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from math import ceil
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.simulator.runtime.plan import Obj
 
 DOWNSCALE_WINDOW: Duration = 5 * MINUTE
 """--horizontal-pod-autoscaler-downscale-stabilization."""

@@ -3,12 +3,11 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.clock import Instant
 from quorate.kube.selectors import go_text
 from quorate.simulator.controllers.horizontalpodautoscaler.replicas import Proposal, Tolerance, by_utilization, by_value
 from quorate.simulator.controllers.horizontalpodautoscaler.usage import MetricsError
-from quorate.simulator.runtime.plan import Obj
 
 _NO_CUSTOM = "unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered"
 

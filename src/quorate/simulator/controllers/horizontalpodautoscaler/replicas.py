@@ -5,12 +5,11 @@ from dataclasses import dataclass
 from math import ceil
 from typing import NamedTuple
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.simulator.controllers.horizontalpodautoscaler.usage import WINDOW, MetricsError, Usage, of_pods
-from quorate.simulator.runtime.plan import Obj
 
 CPU_INITIALIZATION_PERIOD: Duration = 5 * MINUTE
 """--horizontal-pod-autoscaler-cpu-initialization-period: until then CPU samples of unready pods are ignored."""

@@ -4,14 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector
 from quorate.simulator.controllers.horizontalpodautoscaler.limits import ScalingHistory
 from quorate.simulator.controllers.resources import Resource, resource_of
 from quorate.simulator.controllers.selecting import selected_pods
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
 

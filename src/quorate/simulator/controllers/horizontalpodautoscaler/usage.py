@@ -9,10 +9,9 @@ Without any such annotation on the pods, the metrics API is not served, as if no
 
 from collections.abc import Sequence
 
-from quorate.kube import quantity
+from quorate.kube import Obj, quantity
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import phase
-from quorate.simulator.runtime.plan import Obj
 
 PREFIX = "sim.quorate.dev/"
 WINDOW: Duration = 15 * SECOND

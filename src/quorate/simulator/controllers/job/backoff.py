@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.kube.pod import condition
 from quorate.kube.times import parse_time
 from quorate.simulator.backoff import Backoff
 from quorate.simulator.controllers.job.names import FAILURES, IGNORED_FAILURES, failure_count
-from quorate.simulator.runtime.plan import Obj
 
 BACKOFF = Backoff(10 * SECOND, 10 * MINUTE)
 

@@ -2,10 +2,9 @@
 
 from collections.abc import Sequence
 
-from quorate.kube import conditions
+from quorate.kube import Obj, conditions
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import Obj
 
 TARGET, MET = "FailureTarget", "SuccessCriteriaMet"
 FAILED, COMPLETE, SUSPENDED = "Failed", "Complete", "Suspended"

@@ -9,7 +9,7 @@ at once.
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import time_text
@@ -23,7 +23,7 @@ from quorate.simulator.controllers.job.snapshot import Memory, Snapshot
 from quorate.simulator.controllers.job.sync_context import SyncContext
 from quorate.simulator.controllers.job.tracking import StatusStep, track_job_status
 from quorate.simulator.controllers.pod_control import delete_pod
-from quorate.simulator.runtime.plan import Action, ActionEvents, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, ActionEvents, Plan, RecordEvent, Update
 
 SYNC_BATCH_PERIOD = SECOND
 _COMPLETION_MODES = ("NonIndexed", "Indexed")

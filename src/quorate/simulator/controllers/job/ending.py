@@ -1,12 +1,12 @@
 """Whether a Job has succeeded or failed, and why (Kubernetes: syncJob)."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import parse_time
 from quorate.simulator.controllers.job import failure, success
 from quorate.simulator.controllers.job.conditions import FAILED, MET, TARGET, find_true_condition, new_condition
 from quorate.simulator.controllers.job.names import is_indexed, is_suspended
 from quorate.simulator.controllers.job.sync_context import SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 COMPLETIONS_REACHED = ("CompletionsReached", "Reached expected number of succeeded pods")
 

@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_terminating, phase
 from quorate.simulator.controllers.job.names import FAILURES, failure_count
-from quorate.simulator.runtime.plan import Obj
 
 
 class PolicyMatch(NamedTuple):

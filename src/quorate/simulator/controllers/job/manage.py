@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import islice
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.pod import is_ready
 from quorate.simulator.controllers.job import backoff, pods
@@ -11,7 +12,7 @@ from quorate.simulator.controllers.job.failure import only_replace_failed_pods
 from quorate.simulator.controllers.job.indexes import Indexes, of
 from quorate.simulator.controllers.job.names import index_of, is_indexed, is_per_index, is_suspended
 from quorate.simulator.controllers.job.sync_context import SyncContext
-from quorate.simulator.runtime.plan import Action, Create, Obj
+from quorate.simulator.runtime.plan import Action, Create
 
 MAX_PODS_PER_SYNC = 500
 """Maximum number of pods that one sync creates or deletes (MaxPodCreateDeletePerSync)."""

@@ -1,6 +1,6 @@
 """Names, labels and annotations of a Job's pods, and properties of a Job's spec."""
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 JOBS, PODS = "jobs.batch", "pods"
 OWN_CONTROLLER = "kubernetes.io/job-controller"

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.ports import Reader
@@ -11,7 +12,7 @@ from quorate.simulator.controllers.job.names import JOBS, PODS, finished, is_man
 from quorate.simulator.controllers.job.pods import remove_tracking_finalizer
 from quorate.simulator.controllers.job.watches import ORPHAN_WATCHES
 from quorate.simulator.runtime.controller import Controller
-from quorate.simulator.runtime.plan import Key, Obj, Plan
+from quorate.simulator.runtime.plan import Key, Plan
 
 
 @dataclass(frozen=True, slots=True)

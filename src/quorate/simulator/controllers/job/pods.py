@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_references
 from quorate.kube.pod import condition, is_ready, phase
 from quorate.simulator.controllers.job.failure import match_pod_failure_policy
@@ -18,7 +19,7 @@ from quorate.simulator.controllers.job.names import (
     pod_prefix,
 )
 from quorate.simulator.controllers.pod_control import create_pod, delete_pod
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Create, Obj, Patch, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Create, Patch, Ref
 
 _PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}
 

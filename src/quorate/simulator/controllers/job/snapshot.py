@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.adoption import orphan_pods
 from quorate.simulator.controllers.job.backoff import BackoffRecord
 from quorate.simulator.controllers.job.names import JOBS, PODS, finished, is_managed_externally
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 class Memory(NamedTuple):

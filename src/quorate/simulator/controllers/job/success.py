@@ -1,7 +1,7 @@
 """The successPolicy of Indexed Jobs (Kubernetes: job/success_policy.go)."""
 
+from quorate.kube import Obj
 from quorate.simulator.controllers.job.indexes import Indexes, parse
-from quorate.simulator.runtime.plan import Obj
 
 
 def match_success_policy(job: Obj, succeeded: Indexes) -> str | None:

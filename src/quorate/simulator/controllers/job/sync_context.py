@@ -2,13 +2,13 @@
 
 from collections.abc import Callable, Iterable, Sequence
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished, is_ready, is_terminating, phase
 from quorate.simulator.controllers.job import backoff, indexes
 from quorate.simulator.controllers.job.backoff import BackoffRecord
 from quorate.simulator.controllers.job.failure import fails_index, has_failed, match_pod_failure_policy
 from quorate.simulator.controllers.job.indexes import Indexes
 from quorate.simulator.controllers.job.names import index_of, is_indexed, is_per_index, is_tracked
-from quorate.simulator.runtime.plan import Obj
 
 
 class SyncContext:

@@ -7,6 +7,7 @@ restarted controller can continue after any of these steps. Succeeded indexes ar
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_terminating, phase
 from quorate.simulator.controllers.job.conditions import (
@@ -22,7 +23,6 @@ from quorate.simulator.controllers.job.failure import has_failed, match_pod_fail
 from quorate.simulator.controllers.job.indexes import of
 from quorate.simulator.controllers.job.names import index_of, is_indexed, is_per_index, is_tracked
 from quorate.simulator.controllers.job.sync_context import SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 MAX_UNCOUNTED_PODS = 500
 """Maximum number of uids in uncountedTerminatedPods, to limit the size of the status."""

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from functools import partial
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
@@ -13,7 +13,7 @@ from quorate.simulator.controllers.adoption import concerned_keys, owner_of
 from quorate.simulator.controllers.job.names import JOBS, PODS, finished, is_tracked
 from quorate.simulator.controllers.selecting import Selectors, selecting_keys
 from quorate.simulator.runtime.controller import Watch, own_key
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 class JobSelectors(Selectors):

@@ -5,10 +5,11 @@ from dataclasses import dataclass, replace
 from hashlib import sha256
 from typing import Any, Final
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text
-from quorate.simulator.runtime.plan import Action, Create, Key, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, Create, Key, Plan, RecordEvent, Update
 
 LEASES, NAMESPACE = "leases.coordination.k8s.io", "kube-system"
 RETRY_PERIOD: Final[Duration] = 2 * SECOND

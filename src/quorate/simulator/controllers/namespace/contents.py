@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.resources import CRDS
-from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

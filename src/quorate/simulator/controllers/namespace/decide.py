@@ -4,13 +4,14 @@ The controller watches only namespaces. It waits after a change, since requests 
 objects remain, it retries when they should be deleted.
 """
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration, Instant
 from quorate.kube.pod import is_finished
 from quorate.kube.times import parse_time
 from quorate.simulator.controllers.namespace.contents import ResourceObjects
 from quorate.simulator.controllers.namespace.snapshot import FINALIZER, Memory, Snapshot
 from quorate.simulator.controllers.namespace.status import status
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Delete, Obj, Plan, Ref, Update
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Delete, Plan, Ref, Update
 
 DELETION_GRACE_PERIOD = 5 * SECOND
 """Delay between a change of the namespace and the deletion of its objects (namespaceDeletionGracePeriod)."""

@@ -3,11 +3,12 @@
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_services import API_SERVICES, stale_versions
 from quorate.kube.clock import Instant
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.namespace.contents import ResourceObjects, namespace_contents
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 FINALIZER = "kubernetes"
 

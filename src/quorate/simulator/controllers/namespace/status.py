@@ -1,9 +1,9 @@
 """The conditions of a terminating namespace (Kubernetes: pkg/controller/namespace/deletion/status_condition_utils)."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import new_condition
 from quorate.simulator.controllers.namespace.contents import ResourceObjects
-from quorate.simulator.runtime.plan import Obj
 
 _REMOVED = ("False", "ContentRemoved", "All content successfully removed")
 _NO_FAILURE: dict[str, tuple[str, str, str]] = {

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_ready
 from quorate.kube.ports import Reader
@@ -20,7 +21,7 @@ from quorate.simulator.controllers.nodes.taints import (
     taints_of,
 )
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, ActionEvents, Key, Obj, Patch, Plan, RecordEvent, Ref, Update
+from quorate.simulator.runtime.plan import Action, ActionEvents, Key, Patch, Plan, RecordEvent, Ref, Update
 
 COMPONENT = "node-controller"
 RECONCILED_LABELS = (("kubernetes.io/os", "beta.kubernetes.io/os"), ("kubernetes.io/arch", "beta.kubernetes.io/arch"))

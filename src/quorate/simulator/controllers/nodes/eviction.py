@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.conditions import updated_pod_condition
 from quorate.kube.indexer import key_of
@@ -15,7 +16,7 @@ from quorate.kube.ports import Reader
 from quorate.kube.taints import tolerates
 from quorate.simulator.controllers.nodes.taints import no_execute
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Delete, Key, Obj, Patch, Plan, RecordEvent, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Delete, Key, Patch, Plan, RecordEvent, Ref
 
 NAME = "taint-eviction-controller"
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, MINUTE, Duration, Instant
 from quorate.kube.conditions import new_condition
 from quorate.kube.node_labels import REGION, ZONE
@@ -26,7 +27,7 @@ from quorate.simulator.controllers.nodes.taints import (
     taint_patch,
 )
 from quorate.simulator.controllers.nodes.zones import Zone, handle_disruption
-from quorate.simulator.runtime.plan import Action, Key, Obj, Plan, RecordEvent, Update
+from quorate.simulator.runtime.plan import Action, Key, Plan, RecordEvent, Update
 
 LEASES, LEASE_NAMESPACE = "leases.coordination.k8s.io", "kube-node-lease"
 STARTUP_GRACE = MINUTE

@@ -4,12 +4,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.podgc.removal import USER, mark_failed_and_delete, next_sync
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, Key, Obj, Plan
+from quorate.simulator.runtime.plan import Action, Key, Plan
 
 THRESHOLD = 12_500
 """--terminated-pod-gc-threshold."""

@@ -4,13 +4,14 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.taints import is_out_of_service
 from quorate.simulator.controllers.podgc.removal import PERIOD, USER, mark_failed_and_delete, next_sync
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, Key, Obj, Plan
+from quorate.simulator.runtime.plan import Action, Key, Plan
 
 QUARANTINE: Duration = 40 * SECOND
 """How long a missing node may take to appear (quarantineTime)."""

@@ -1,9 +1,10 @@
 """Mark a pod as Failed and delete it without a grace period (markFailedAndDeletePod)."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.conditions import updated_pod_condition
 from quorate.kube.pod import is_finished
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Delete, Obj, Patch, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, Delete, Patch, Ref
 
 USER = "system:serviceaccount:kube-system:pod-garbage-collector"
 PERIOD: Duration = 20 * SECOND

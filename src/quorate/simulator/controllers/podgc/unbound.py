@@ -4,13 +4,14 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.podgc.removal import PERIOD, USER, mark_failed_and_delete, next_sync
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Key, Obj, Plan
+from quorate.simulator.runtime.plan import Key, Plan
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,6 +5,7 @@ adopt and release pods -> create missing or delete surplus pods -> status
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_finished, is_terminating, next_available
 from quorate.simulator.controllers import slowstart
@@ -12,7 +13,7 @@ from quorate.simulator.controllers.adoption import claim_objects
 from quorate.simulator.controllers.pod_control import create_pod, delete_pod, pod_metadata
 from quorate.simulator.controllers.replicaset import ranking, status
 from quorate.simulator.controllers.replicaset.snapshot import PODS, Snapshot, is_active
-from quorate.simulator.runtime.plan import Batch, Create, Obj, Plan
+from quorate.simulator.runtime.plan import Batch, Create, Plan
 
 BURST = 500
 """Maximum number of pods that one sync creates or deletes (BurstReplicas)."""

@@ -2,9 +2,8 @@
 
 from dataclasses import dataclass
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.selectors import Selector
-from quorate.simulator.runtime.plan import Obj
 
 
 @dataclass(frozen=True, slots=True)

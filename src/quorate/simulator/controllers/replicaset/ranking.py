@@ -10,10 +10,10 @@ from collections.abc import Iterable, Sequence
 from functools import cmp_to_key, partial
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import condition, is_finished, is_ready, is_terminating, phase
 from quorate.kube.times import parse_time
-from quorate.simulator.runtime.plan import Obj
 
 DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 _PHASES = {"Pending": 0, "Unknown": 1, "Running": 2}

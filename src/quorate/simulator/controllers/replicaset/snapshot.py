@@ -4,12 +4,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.adoption import orphan_pods
 from quorate.simulator.controllers.replicaset.kinds import WorkloadKind
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 PODS = "pods"
 

@@ -2,11 +2,12 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.conditions import new_condition
 from quorate.kube.pod import condition, is_available, is_ready
 from quorate.simulator.controllers.replicaset.kinds import WorkloadKind
-from quorate.simulator.runtime.plan import Obj, Update
+from quorate.simulator.runtime.plan import Update
 
 FAILURE = "ReplicaFailure"
 _COMPARED = ("replicas", "observedGeneration", "fullyLabeledReplicas", "readyReplicas", "availableReplicas")

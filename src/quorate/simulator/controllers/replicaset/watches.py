@@ -3,13 +3,14 @@
 from collections.abc import Iterable
 from functools import partial
 
+from quorate.kube import Obj
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.adoption import concerned_keys, index_value, orphan_labels
 from quorate.simulator.controllers.replicaset.kinds import WorkloadKind
 from quorate.simulator.controllers.replicaset.snapshot import PODS
 from quorate.simulator.runtime.controller import Index, Watch, own_key
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 BY_LABEL = "by-selected-label"
 

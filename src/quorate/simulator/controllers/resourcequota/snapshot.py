@@ -4,12 +4,13 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.pod import is_finished
 from quorate.kube.pod_resources import ResourceList
 from quorate.kube.ports import Reader
 from quorate.kube.quota import COUNTED_BY_NAME, matches_scopes, matching_resources, scopes_of
 from quorate.kube.quota_usage import TRACKED_RESOURCES, QuotaUsage, UsageTotals, total_usage
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 @dataclass(frozen=True, slots=True)

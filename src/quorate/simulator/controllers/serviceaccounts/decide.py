@@ -3,9 +3,10 @@
 (Kubernetes: pkg/controller/serviceaccount and pkg/controller/certificates/rootcacertpublisher.)
 """
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.controllers.serviceaccounts.snapshot import DEFAULT_ACCOUNT, ROOT_CA_CONFIG_MAP, Snapshot
-from quorate.simulator.runtime.plan import NOTHING, ActionEvents, Create, Obj, Plan, Update
+from quorate.simulator.runtime.plan import NOTHING, ActionEvents, Create, Plan, Update
 
 _IGNORE_EXISTING_OR_MISSING = ActionEvents(ignore=frozenset({"AlreadyExists", "NotFound"}))
 _DESCRIPTION = (

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.ports import Reader
@@ -19,7 +20,6 @@ from quorate.simulator.runtime.plan import (
     Delete,
     IssueToken,
     Key,
-    Obj,
     Plan,
     Ref,
     Update,

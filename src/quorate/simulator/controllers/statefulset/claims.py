@@ -7,9 +7,10 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.simulator.controllers.statefulset import events
 from quorate.simulator.controllers.statefulset.names import CLAIMS, claim_name
-from quorate.simulator.runtime.plan import Action, Create, Obj, Update
+from quorate.simulator.runtime.plan import Action, Create, Update
 
 
 class Policy(NamedTuple):

@@ -9,7 +9,7 @@ steps update the status, even if a request for a pod fails.
 from collections.abc import Sequence
 from functools import partial
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.clock import Instant
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_available, is_terminating, next_available
@@ -21,7 +21,7 @@ from quorate.simulator.controllers.statefulset.pods import Replica, desired_ordi
 from quorate.simulator.controllers.statefulset.replicas import SyncContext, delete
 from quorate.simulator.controllers.statefulset.revisions import History
 from quorate.simulator.controllers.statefulset.snapshot import Snapshot, belongs_to
-from quorate.simulator.runtime.plan import NOTHING, Action, Batch, Obj, Plan
+from quorate.simulator.runtime.plan import NOTHING, Action, Batch, Plan
 
 
 def decide(snapshot: Snapshot, now: Instant) -> Plan:

@@ -2,7 +2,8 @@
 
 from typing import Literal
 
-from quorate.simulator.runtime.plan import ActionEvents, Obj, RecordEvent
+from quorate.kube import Obj
+from quorate.simulator.runtime.plan import ActionEvents, RecordEvent
 
 Verb = Literal["Create", "Update", "Delete"]
 _NOTHING: frozenset[str] = frozenset()

@@ -7,12 +7,13 @@ of 1, 2, 4, ... and stops after a batch with an error.
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.simulator.controllers import slowstart
 from quorate.simulator.controllers.statefulset import claims, events
 from quorate.simulator.controllers.statefulset.claims import ClaimOwners
 from quorate.simulator.controllers.statefulset.names import PODS
 from quorate.simulator.controllers.statefulset.pods import Replica, identity_matches, storage_matches, updated_pod
-from quorate.simulator.runtime.plan import Action, Batch, Create, Delete, Obj, Ref, Update
+from quorate.simulator.runtime.plan import Action, Batch, Create, Delete, Ref, Update
 
 _CONFLICT = frozenset({"Conflict"})
 _NOT_FOUND = frozenset({"NotFound"})

@@ -9,10 +9,11 @@ from typing import NamedTuple
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.simulator.controllers import history
 from quorate.simulator.controllers.hashing import fnv1, safe_encode
 from quorate.simulator.controllers.history import REVISIONS, template_patch
-from quorate.simulator.runtime.plan import Action, Create, Obj, Update
+from quorate.simulator.runtime.plan import Action, Create, Update
 
 HASH_LABEL = "controller.kubernetes.io/hash"
 _MAX_PREFIX_LENGTH = 223

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from quorate.kube import Obj
 from quorate.kube.int_or_percent import scaled_value
 from quorate.simulator.controllers.statefulset.pods import Replica
-from quorate.simulator.runtime.plan import Obj
 
 
 def partition_of(stateful_set: Obj) -> int | None:

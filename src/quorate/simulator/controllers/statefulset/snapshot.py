@@ -6,7 +6,7 @@ Orphans are found by index, so that the cost of a sync does not depend on the ot
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
@@ -25,7 +25,7 @@ from quorate.simulator.controllers.statefulset.names import (
 from quorate.simulator.controllers.statefulset.pods import Replica, desired_ordinals, replica_from_pod
 from quorate.simulator.controllers.statefulset.revisions import RevisionName, has_template, new_revision_name
 from quorate.simulator.runtime.controller import Index
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 CLAIMS_BY_PREFIX = "statefulset-claims"
 ORPHAN_PODS, ORPHAN_REVISIONS = "statefulset-orphan-pods", "statefulset-orphan-revisions"

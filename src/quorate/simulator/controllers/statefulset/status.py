@@ -3,9 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.simulator.controllers.statefulset.names import STATEFULSETS
 from quorate.simulator.controllers.statefulset.pods import Replica
-from quorate.simulator.runtime.plan import Obj, Update
+from quorate.simulator.runtime.plan import Update
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,7 @@ writes.
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_terminating
@@ -13,7 +14,7 @@ from quorate.kube.ports import Reader
 from quorate.simulator.controllers.adoption import concerned_keys, owner_of
 from quorate.simulator.controllers.statefulset.names import PODS, REVISIONS, STATEFULSETS, parse_pod_name
 from quorate.simulator.runtime.controller import Watch, own_key
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 def of_pod(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

@@ -3,10 +3,11 @@
 from collections.abc import Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.controllers.volumes.protection import Protected, decide
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 CLASSES = "volumeattributesclasses.storage.k8s.io"
 FINALIZER = "kubernetes.io/vac-protection"

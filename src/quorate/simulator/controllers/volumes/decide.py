@@ -2,6 +2,7 @@
 
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.claims import (
     BETA_STORAGE_PROVISIONER,
     BIND_COMPLETED,
@@ -28,7 +29,7 @@ from quorate.simulator.controllers.volumes.writes import (
     update_claim_status,
     update_volume_phase,
 )
-from quorate.simulator.runtime.plan import Action, Delete, Obj, Plan, RecordEvent, Ref, Update
+from quorate.simulator.runtime.plan import Action, Delete, Plan, RecordEvent, Ref, Update
 
 RESYNC_PERIOD = 15 * SECOND
 """How often a waiting claim is synced: the controller has no watch for new volumes or classes that would fit."""

@@ -4,13 +4,14 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.owners import controller_reference
 from quorate.kube.pod import is_terminating
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Create, Key, Obj, Plan
+from quorate.simulator.runtime.plan import Create, Key, Plan
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
@@ -10,7 +11,7 @@ from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
 from quorate.simulator.controllers.volumes.writes import phase
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import NOTHING, Key, Obj, Plan, RecordEvent
+from quorate.simulator.runtime.plan import NOTHING, Key, Plan, RecordEvent
 
 
 def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.claims import (
     access_modes_match,
     attributes_class,
@@ -14,7 +15,6 @@ from quorate.kube.claims import (
     volume_mode,
 )
 from quorate.kube.quantity import compare, value
-from quorate.simulator.runtime.plan import Obj
 
 
 def find_matching_volume(claim: Obj, volumes: Iterable[Obj], delayed: bool) -> Obj | None:

@@ -4,13 +4,14 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.claims import CLAIM_PROTECTION, VOLUME_PROTECTION
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.pod import claim_names, is_finished
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import NOTHING, Key, Obj, Plan, Update
+from quorate.simulator.runtime.plan import NOTHING, Key, Plan, Update
 
 
 @dataclass(frozen=True, slots=True)

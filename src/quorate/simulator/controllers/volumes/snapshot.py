@@ -3,11 +3,12 @@
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.claims import BIND_COMPLETED, default_class, has_class, storage_class_name, waits_for_consumer
 from quorate.kube.pod import is_finished
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Index, Watch
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 LastEvent = tuple[str, str, int]
 """The last event about a waiting claim: (uid of the claim, message, time)."""

@@ -3,11 +3,12 @@
 from functools import lru_cache
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER, annotation, capacity, with_claim_ref
 from quorate.kube.clock import Instant
 from quorate.kube.quantity import compare
 from quorate.kube.times import time_text
-from quorate.simulator.runtime.plan import NO_EVENTS, Action, ActionEvents, Obj, Patch, RecordEvent, Ref, Update
+from quorate.simulator.runtime.plan import NO_EVENTS, Action, ActionEvents, Patch, RecordEvent, Ref, Update
 
 VOLUMES, CLAIMS = "persistentvolumes", "persistentvolumeclaims"
 

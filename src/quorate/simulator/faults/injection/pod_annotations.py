@@ -6,11 +6,11 @@ A simulated webhook annotates new pods, so that the fault continues when a contr
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.admission.simulated_webhooks import AnnotateRule, RuleScope
 from quorate.simulator.faults.injection.fault import FaultError, unknown
 from quorate.simulator.faults.injection.ports import World
 from quorate.simulator.faults.injection.targets import add_webhook_rule, annotate, annotations_of, remove_webhook_rule
-from quorate.simulator.runtime.plan import Obj
 
 Annotations = tuple[tuple[str, str | None], ...]
 """(key, value) each; None if the annotation is absent."""

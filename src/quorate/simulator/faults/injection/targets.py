@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Writer
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER, WebhookRule
 from quorate.simulator.faults.injection.fault import FaultError, unknown
 from quorate.simulator.faults.injection.ports import Runner, World
-from quorate.simulator.runtime.plan import Obj
 
 MANAGER = "quorate-fault"
 """The field manager of the writes of injected faults."""

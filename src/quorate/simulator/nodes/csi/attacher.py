@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.attachments import (
     ATTACHMENTS_BY_VOLUME,
     VOLUME_ATTACHMENTS,
@@ -18,11 +19,11 @@ from quorate.kube.attachments import (
 )
 from quorate.kube.claims import annotation
 from quorate.kube.clock import Instant
-from quorate.kube.ports import Reader
+from quorate.kube.ports import Reader, Subresource
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.csi.driver import FAULT, RETRY_BACKOFF, duration
 from quorate.simulator.runtime.controller import Controller, Index, Watch
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, NOTHING, Key, Obj, Patch, Plan, Ref, Subresource
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, NOTHING, Key, Patch, Plan, Ref
 
 ATTACH_AFTER, DETACH_AFTER = "sim.quorate.dev/attach-after", "sim.quorate.dev/detach-after"
 NODE_ID = "csi.alpha.kubernetes.io/node-id"

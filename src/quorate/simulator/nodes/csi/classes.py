@@ -1,8 +1,8 @@
 """The storage objects that every world starts with."""
 
+from quorate.kube import Obj
 from quorate.kube.claims import DEFAULT_CLASS
 from quorate.simulator.nodes.csi.driver import DRIVER
-from quorate.simulator.runtime.plan import Obj
 
 
 def storage_classes() -> list[Obj]:

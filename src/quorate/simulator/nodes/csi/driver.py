@@ -3,11 +3,11 @@
 import hashlib
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.claims import annotation
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.times import parse_duration
 from quorate.simulator.backoff import Backoff
-from quorate.simulator.runtime.plan import Obj
 
 DRIVER = "csi.sim.quorate.dev"
 DISK_DRIVER = "disk.csi.sim.quorate.dev"

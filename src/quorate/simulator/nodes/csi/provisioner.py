@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, Literal, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.attachments import ATTACHMENTS_BY_VOLUME, VOLUME_ATTACHMENTS, by_volume, volume_of
 from quorate.kube.claims import (
     BETA_STORAGE_PROVISIONER,
@@ -41,7 +42,6 @@ from quorate.simulator.runtime.plan import (
     Create,
     Delete,
     Key,
-    Obj,
     Patch,
     Plan,
     RecordEvent,

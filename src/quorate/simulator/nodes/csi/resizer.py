@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.claims import annotation, capacity, requested_storage, storage_class_name, volume_mode
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import key_of
@@ -28,7 +29,7 @@ from quorate.simulator.nodes.csi.driver import (
     resizer,
 )
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Action, Key, Obj, Patch, Plan, RecordEvent, Ref
+from quorate.simulator.runtime.plan import Action, Key, Patch, Plan, RecordEvent, Ref
 
 CLASSES = "storageclasses.storage.k8s.io"
 PENDING = "Waiting for user to (re-)start a pod to finish file system resize of volume on node."

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.claims import annotation, requested_storage, volume_mode
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import value
@@ -19,7 +20,6 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     refers_to,
     status_of,
 )
-from quorate.simulator.runtime.plan import Obj
 
 CLAIMS = "persistentvolumeclaims"
 _TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from quorate.kube import Obj
 from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, node_of, volume_of
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.indexer import key_of
@@ -13,7 +14,7 @@ from quorate.simulator.nodes.simulated.decide import decide
 from quorate.simulator.nodes.simulated.drivers import VolumeDrivers
 from quorate.simulator.nodes.simulated.snapshot import take_snapshot
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 def _pod_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:

@@ -4,6 +4,7 @@ Such a pod fails with one of these reasons: OutOfpods, OutOfcpu, OutOfmemory and
 TaintToleration, UnexpectedAdmissionError.
 """
 
+from quorate.kube import Obj
 from quorate.kube.identity_cache import by_identity
 from quorate.kube.pod import is_finished
 from quorate.kube.pod_resources import host_ports, pod_requests
@@ -14,7 +15,6 @@ from quorate.kube.taints import tolerated
 from quorate.simulator.nodes.simulated.allocations import NodeAllocations
 from quorate.simulator.nodes.simulated.annotations import behaviour
 from quorate.simulator.nodes.simulated.needs import needs_of
-from quorate.simulator.runtime.plan import Obj
 
 DEVICE_ERROR = "UnexpectedAdmissionError"
 DEVICE_UNAVAILABLE = (

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration, Instant
 from quorate.kube.pod import grace_period, is_finished
 from quorate.simulator.backoff import Backoff
@@ -13,7 +14,7 @@ from quorate.simulator.nodes.simulated.containers import step
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
 from quorate.simulator.nodes.simulated.restarts import exit_reason
 from quorate.simulator.nodes.simulated.sync import Role, SyncContext
-from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, Delete, Obj, Ref
+from quorate.simulator.runtime.plan import IGNORE_MISSING_OR_CHANGED, Delete, Ref
 
 MOUNT_BACKOFF = Backoff(500 * MILLISECOND, 122 * SECOND)
 """Between attempts to mount a volume (kubelet: goroutinemap/exponentialbackoff)."""

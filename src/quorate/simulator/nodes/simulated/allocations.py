@@ -1,14 +1,12 @@
 """What the pods of each node use: addresses, images, requested resources. Derived from the cache."""
 
 from collections import defaultdict
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.images import full_name
 from quorate.kube.pod import is_finished
 from quorate.kube.pod_resources import pod_requests
 from quorate.simulator.nodes.simulated.node import ORDINAL
-
-Obj = dict[str, Any]
 
 FIRST_SUBNET = 244 * 256
 """10.244.0.0/24, the default of most network plugins."""

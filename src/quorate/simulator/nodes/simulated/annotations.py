@@ -43,14 +43,12 @@ On a Node:
 
 from dataclasses import dataclass, replace
 from functools import lru_cache
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.identity_cache import by_identity
 from quorate.kube.times import parse_duration, parse_time
 from quorate.simulator.nodes.simulated.clients import WORDS, Call, parse_calls
-
-Obj = dict[str, Any]
 
 PREFIX = "sim.quorate.dev/"
 KILLED_AT = PREFIX + "killed-at"

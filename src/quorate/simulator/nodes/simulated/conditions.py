@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle
 from quorate.simulator.nodes.simulated.sync import SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 KUBELET_CONDITIONS = ("PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled")
 

@@ -6,13 +6,13 @@ As with kube-proxy's iptables: a Service without endpoints refuses connections, 
 from collections.abc import Iterable, Iterator
 from ipaddress import ip_address
 
+from quorate.kube import Obj
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
 from quorate.kube.pod import is_finished, is_ready, is_terminating
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import of_labels
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
 from quorate.simulator.nodes.simulated.clients import Call, CallFailure
-from quorate.simulator.runtime.plan import Obj
 
 SLICES = "endpointslices.discovery.k8s.io"
 SERVICE_NAME = "kubernetes.io/service-name"

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from quorate.kube import Obj
 from quorate.simulator.nodes.simulated.calls import check_calls, has_given_up
 from quorate.simulator.nodes.simulated.lifecycle import Container
 from quorate.simulator.nodes.simulated.node import can_execute
@@ -9,7 +10,6 @@ from quorate.simulator.nodes.simulated.probes import run_probes
 from quorate.simulator.nodes.simulated.pulling import record_pull, wait_for_config, wait_for_image
 from quorate.simulator.nodes.simulated.restarts import BACKOFF, exit_reason, handle_exit
 from quorate.simulator.nodes.simulated.sync import Role, SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 CANNOT_EXECUTE = 255
 """Exit code of a container whose program is built for another architecture (runc)."""

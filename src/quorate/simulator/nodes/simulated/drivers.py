@@ -2,8 +2,8 @@
 
 from collections import Counter
 
+from quorate.kube import Obj
 from quorate.kube.attachments import CSI_DRIVERS, driver_of, is_attach_required
-from quorate.simulator.runtime.plan import Obj
 
 
 class VolumeDrivers:

@@ -8,24 +8,14 @@ from collections.abc import Iterable
 from functools import partial
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text
 from quorate.simulator.nodes.simulated.annotations import has_reachability_changed, is_down, is_unreachable
 from quorate.simulator.nodes.simulated.node import HEALTHY, healthy_conditions, is_healthy, machine_status, own_labels
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import (
-    IGNORE_EXISTING,
-    Action,
-    Create,
-    Key,
-    Obj,
-    Patch,
-    Plan,
-    RecordEvent,
-    Ref,
-    Update,
-)
+from quorate.simulator.runtime.plan import IGNORE_EXISTING, Action, Create, Key, Patch, Plan, RecordEvent, Ref, Update
 
 LEASES = "leases.coordination.k8s.io"
 LEASE_NAMESPACE = "kube-node-lease"

@@ -1,12 +1,10 @@
 """The duration of lifecycle hooks: a sleep action, or the sleeps in a command; any other hook takes no time."""
 
 from functools import lru_cache
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.kube.lazy_regex import lazy_regex
-
-Obj = dict[str, Any]
 
 FOREVER: Duration = 1000 * 24 * HOUR
 _SLEEP = lazy_regex(r"\bsleep\s+(?:(\d+(?:\.\d+)?)([smhd]?)|(inf(?:inity)?)\b)")

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from quorate.kube import Obj
 from quorate.kube.claims import annotation
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import bad_request
@@ -10,7 +11,6 @@ from quorate.kube.times import micro_time_text, parse_time
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 from quorate.simulator.nodes.simulated.containers import CANNOT_EXECUTE
 from quorate.simulator.nodes.simulated.lifecycle import FailedCall, PodLifecycle
-from quorate.simulator.runtime.plan import Obj
 
 LOG, ARCHITECTURE = PREFIX + "log", PREFIX + "architecture"
 LOG_INTERVAL: Duration = 30 * SECOND

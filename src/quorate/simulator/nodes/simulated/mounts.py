@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from quorate.kube import Obj
 from quorate.kube.attachments import (
     CSI_DRIVERS,
     VOLUME_ATTACHMENTS,
@@ -11,7 +12,6 @@ from quorate.kube.attachments import (
     must_attach,
 )
 from quorate.kube.ports import Reader
-from quorate.simulator.runtime.plan import Obj
 
 _KEYS = (("configMapKeyRef", "configmaps", "ConfigMap"), ("secretKeyRef", "secrets", "Secret"))
 ROOT_CA = "kube-root-ca.crt"

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.identity_cache import by_identity
-from quorate.simulator.runtime.plan import Obj
 
 _COMMON = frozenset({"cpu", "memory"})
 _KEY_REFS = frozenset({"configMapKeyRef", "secretKeyRef"})

@@ -3,14 +3,12 @@
 import hashlib
 import re
 from functools import lru_cache
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.identity_cache import by_identity
 from quorate.kube.node_labels import HOSTNAME, REGION, ZONE
 from quorate.kube.times import time_text
-
-Obj = dict[str, Any]
 
 ARCHITECTURE = "kubernetes.io/arch"
 KUBELET_VERSION = "v1.36.0"

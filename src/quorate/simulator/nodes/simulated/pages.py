@@ -1,11 +1,11 @@
 """The /metrics pages of simulated pods and kubelets, for Prometheus."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.ports import Reader
 from quorate.kube.times import parse_time
 from quorate.simulator.nodes.simulated.annotations import PREFIX, is_unreachable
-from quorate.simulator.runtime.plan import Obj
 
 METRICS = PREFIX + "metrics"
 

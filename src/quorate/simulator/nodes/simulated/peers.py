@@ -3,15 +3,12 @@
 Those that NetworkPolicies keep from it do not count.
 """
 
-from typing import Any
-
+from quorate.kube import Obj
 from quorate.kube.owners import controller_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.ports import Reader
 from quorate.simulator.nodes.simulated.clients import Call
 from quorate.simulator.nodes.simulated.connections import can_reach, dns_address
-
-Obj = dict[str, Any]
 
 
 def find_peers(reader: Reader, pod: Obj, client: str) -> tuple[int, str]:

@@ -7,14 +7,13 @@ advance, so only the probe that reaches a threshold is computed, and the pod is 
 from dataclasses import replace
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.simulator.nodes.simulated import hooks
 from quorate.simulator.nodes.simulated.calls import is_calling_in_vain
 from quorate.simulator.nodes.simulated.lifecycle import Container, ProbeResult
 from quorate.simulator.nodes.simulated.restarts import kill_after_probe
 from quorate.simulator.nodes.simulated.sync import Role, SyncContext
-
-Obj = dict[str, Any]
 
 PEERS_INTERVAL = 5 * SECOND
 NOT_YET = 24 * HOUR

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.clock import Duration
 from quorate.kube.images import registry
 from quorate.kube.times import duration_text
@@ -11,7 +12,6 @@ from quorate.simulator.nodes.simulated.images import name_error, pull_error, siz
 from quorate.simulator.nodes.simulated.lifecycle import Container
 from quorate.simulator.nodes.simulated.restarts import BACKOFF, EXIT_DETECTION_DELAY
 from quorate.simulator.nodes.simulated.sync import Role, SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 QUICK_PULL: Duration = 300_000
 """Duration in the Pulled event if the manifest gives none."""

@@ -1,11 +1,11 @@
 """Rebuilds the lifecycle of a pod from its API status, after a restart of its kubelet. Running containers keep running."""
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_finished
 from quorate.kube.times import parse_time
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle, Terminated
 from quorate.simulator.nodes.simulated.restarts import BACKOFF
-from quorate.simulator.runtime.plan import Obj
 
 
 def recover(pod: Obj, now: Instant) -> PodLifecycle | None:

@@ -6,6 +6,7 @@ The spec has the desired resources. The container statuses have the allocated on
 import json
 from dataclasses import replace
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.conditions import find_condition
 from quorate.kube.pod_resources import pod_requests
@@ -15,7 +16,6 @@ from quorate.simulator.nodes.simulated.admission import capacity_of, insufficien
 from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle
 from quorate.simulator.nodes.simulated.restarts import handle_exit
 from quorate.simulator.nodes.simulated.sync import Resize, SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 RETRY_INTERVAL: Duration = 10 * SECOND
 """While a resize waits for room. A kubelet also tries as soon as another pod leaves."""

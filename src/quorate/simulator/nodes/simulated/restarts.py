@@ -2,12 +2,12 @@
 
 from dataclasses import replace
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import duration_text
 from quorate.simulator.backoff import Backoff
 from quorate.simulator.nodes.simulated.lifecycle import Container, Terminated
 from quorate.simulator.nodes.simulated.sync import Role, SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 BACKOFF = Backoff(10 * SECOND, 5 * MINUTE)
 """For crashes and for image pulls."""

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.nodes.simulated.admission import rejection_of
 from quorate.simulator.nodes.simulated.allocations import NodeAllocations
@@ -18,7 +19,7 @@ from quorate.simulator.nodes.simulated.peers import find_peers
 from quorate.simulator.nodes.simulated.recover import recover
 from quorate.simulator.nodes.simulated.resize import requested_resize
 from quorate.simulator.nodes.simulated.sync import Idle, Snapshot
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | None:

@@ -3,6 +3,7 @@
 import hashlib
 from functools import lru_cache
 
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.identity_cache import by_identity
 from quorate.kube.images import full_name
@@ -13,7 +14,6 @@ from quorate.simulator.nodes.simulated.lifecycle import Container, PodLifecycle,
 from quorate.simulator.nodes.simulated.node import address_of
 from quorate.simulator.nodes.simulated.resize import allocated_containers, with_resize_condition
 from quorate.simulator.nodes.simulated.sync import SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 NO_STATE: Obj = {}
 

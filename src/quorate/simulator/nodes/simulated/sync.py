@@ -3,10 +3,11 @@
 from dataclasses import dataclass
 from typing import Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.simulator.nodes.simulated.annotations import Behaviour, behaviour
 from quorate.simulator.nodes.simulated.lifecycle import PodLifecycle
-from quorate.simulator.runtime.plan import Obj, RecordEvent
+from quorate.simulator.runtime.plan import RecordEvent
 
 Role = Literal["main", "init", "sidecar"]
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.attachments import unique_volume_name
 from quorate.kube.clock import Instant
 from quorate.kube.pod import is_finished
@@ -12,7 +13,7 @@ from quorate.simulator.nodes.simulated.annotations import has_reachability_chang
 from quorate.simulator.nodes.simulated.drivers import VolumeDrivers
 from quorate.simulator.nodes.simulated.mounts import attachable
 from quorate.simulator.runtime.controller import Controller, Watch
-from quorate.simulator.runtime.plan import NOTHING, Key, Obj, Patch, Plan, Ref
+from quorate.simulator.runtime.plan import NOTHING, Key, Patch, Plan, Ref
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,8 +2,8 @@
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.selectors import node_term_matches
-from quorate.simulator.runtime.plan import Obj
 from quorate.simulator.scheduler.cluster import Cluster
 from quorate.simulator.scheduler.node_table import NodeSet, within
 from quorate.simulator.scheduler.nodeinfo import NodeInfo

@@ -1,16 +1,14 @@
 """A pod's claims, grouped by what the scheduler has to do for them (Kubernetes: volumebinding, GetPodVolumeClaims)."""
 
 from dataclasses import dataclass
-from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.claims import is_fully_bound, storage_class_name, waits_for_consumer
 from quorate.kube.owners import is_controlled_by
 from quorate.kube.ports import Reader
 from quorate.simulator.scheduler import reasons
 from quorate.simulator.scheduler.filter_status import PreFilterStatus
 from quorate.simulator.scheduler.podinfo import PodInfo
-
-Obj = dict[str, Any]
 
 CLASSES = "storageclasses.storage.k8s.io"
 

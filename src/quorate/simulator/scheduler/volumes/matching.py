@@ -5,10 +5,11 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.claims import (
     SELECTED_NODE,
     access_modes_match,
@@ -26,8 +27,6 @@ from quorate.kube.selectors import node_selector_matches
 from quorate.simulator.scheduler.node_table import NodeSet, NodeTable
 from quorate.simulator.scheduler.nodeinfo import MAX_CACHED_SELECTORS, NodeInfo
 from quorate.simulator.scheduler.volumes.claims import CLASSES
-
-Obj = dict[str, Any]
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
 

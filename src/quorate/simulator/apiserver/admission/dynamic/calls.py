@@ -2,13 +2,13 @@
 
 from dataclasses import dataclass
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.dynamic import review
 from quorate.simulator.apiserver.admission.dynamic.configurations import Webhook
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall
-from quorate.simulator.runtime.plan import Obj
 
 TIMEOUT = 10
 PORT = 443

@@ -4,9 +4,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.simulator.apiserver.store.store import Change
-from quorate.simulator.runtime.plan import Obj
 
 if TYPE_CHECKING:  # the CEL modules are imported only when a cluster has configured something
     from quorate.simulator.apiserver.admission.dynamic.match_conditions import Expression

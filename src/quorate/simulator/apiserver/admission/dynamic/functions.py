@@ -3,8 +3,8 @@
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError
-from quorate.simulator.runtime.plan import Obj
 
 Function = Callable[[Obj], Obj]
 """From the AdmissionRequest to the AdmissionResponse, which need not repeat the uid; its patch may be a plain list.

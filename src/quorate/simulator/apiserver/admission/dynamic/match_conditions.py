@@ -7,10 +7,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.cel.program import CelError, Program
 from quorate.kube.cel.types import BOOL, Type
 from quorate.simulator.apiserver.admission.dynamic.expressions import compiled
-from quorate.simulator.runtime.plan import Obj
 
 
 class MatchConditionError(Exception):

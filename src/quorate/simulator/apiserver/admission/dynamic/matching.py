@@ -6,11 +6,11 @@
 from collections.abc import Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import matches
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
-from quorate.simulator.runtime.plan import Obj
 
 GROUP = "admissionregistration.k8s.io"
 EXEMPT = frozenset(

@@ -1,5 +1,6 @@
 """Takes an object that a webhook or policy has changed back into the write path: decode it, restore system fields, default it."""
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.decode import DecodeError
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
@@ -7,7 +8,6 @@ from quorate.simulator.apiserver.admission.dynamic.responses import internal_err
 from quorate.simulator.apiserver.decoding import convert_to_stored
 from quorate.simulator.apiserver.prepare import PREPARE
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.runtime.plan import Obj
 
 SERVER_METADATA = ("uid", "creationTimestamp", "generation", "managedFields", "namespace", "resourceVersion")
 """Metadata that the server has set before admission. Webhooks cannot change it."""

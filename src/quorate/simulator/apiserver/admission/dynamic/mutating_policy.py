@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.cel import messages
 from quorate.kube.cel.program import CelError
@@ -43,7 +44,6 @@ from quorate.simulator.apiserver.admission.dynamic.validating_policy import comp
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
 from quorate.simulator.apiserver.strategies.registry import strategy_of
-from quorate.simulator.runtime.plan import Obj
 
 
 class MutationError(Exception):

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.errors import StatusError
 from quorate.kube.ports import Reader
@@ -17,7 +18,6 @@ from quorate.simulator.apiserver.admission.dynamic.matching import (
 )
 from quorate.simulator.apiserver.admission.dynamic.validating_policy import PolicyDenial, ValidatingPolicy, evaluate
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
-from quorate.simulator.runtime.plan import Obj
 
 CODES = {"Forbidden": 403, "Unauthorized": 401, "RequestEntityTooLarge": 413}
 

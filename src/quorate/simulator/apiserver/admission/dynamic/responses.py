@@ -7,11 +7,11 @@ from typing import Any
 
 import orjson
 
+from quorate.kube import Obj
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.admission.dynamic.review import API_VERSION
 from quorate.simulator.apiserver.admission.simulated_webhooks import denied
 from quorate.simulator.apiserver.admission.webhook_client import WebhookCall, WebhookCallError
-from quorate.simulator.runtime.plan import Obj
 
 REVIEW = f"{API_VERSION}, Kind=AdmissionReview"
 

@@ -2,11 +2,11 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.conversion import is_converted, to_served
 from quorate.simulator.apiserver.prepare import has_generated_name
-from quorate.simulator.runtime.plan import Obj
 
 API_VERSION = "admission.k8s.io/v1"
 OPTIONS = {"CREATE": "CreateOptions", "UPDATE": "UpdateOptions", "DELETE": "DeleteOptions"}

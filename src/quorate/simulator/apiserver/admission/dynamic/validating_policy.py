@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.cel.program import CelError
 from quorate.kube.cel.types import BOOL, DYN, STRING, Type
 from quorate.simulator.apiserver.admission.dynamic.expressions import (
@@ -20,7 +21,6 @@ from quorate.simulator.apiserver.admission.dynamic.match_conditions import (
     all_true,
     compile_conditions,
 )
-from quorate.simulator.runtime.plan import Obj
 
 MAX_MESSAGE_BYTES = 5 * 1024
 

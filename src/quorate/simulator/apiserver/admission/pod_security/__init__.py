@@ -11,14 +11,14 @@ Without labels a namespace is privileged, and there are no exemptions: Kubernete
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.admission.attributes import AdmissionAttributes
 from quorate.simulator.apiserver.admission.errors import new_forbidden
 from quorate.simulator.apiserver.admission.pod_security.levels import violations
 from quorate.simulator.apiserver.admission.pod_security.policy import LEVELS, MODES, PREFIX, Policy, Standard, policy_of
-from quorate.simulator.apiserver.strategies.registry import STRATEGIES
+from quorate.simulator.apiserver.strategies.registry import STRATEGIES, strategy_of
 from quorate.simulator.apiserver.validation.errors import status_error
-from quorate.simulator.runtime.plan import Obj
 
 RESOURCES = frozenset({"pods", "namespaces", *(name for name, kind in STRATEGIES.items() if kind.pod_template)})
 _MAX_PODS = 3000
@@ -47,7 +47,7 @@ def check(attributes: AdmissionAttributes, reader: Reader) -> tuple[str, ...]:
     if attributes.group_resource == "pods":
         return _pod(attributes, attributes.obj, policy)
     template: Any = attributes.obj
-    for field in attributes.strategy.pod_template:
+    for field in strategy_of(attributes.resource).pod_template:
         template = template.get(field) or {}
     return _warnings(policy.warn, template) if template else ()
 

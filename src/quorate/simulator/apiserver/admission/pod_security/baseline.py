@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.admission.pod_security.violation import (
     Check,
     Violation,
@@ -14,7 +15,6 @@ from quorate.simulator.apiserver.admission.pod_security.violation import (
     security_context,
     subjects,
 )
-from quorate.simulator.runtime.plan import Obj
 
 _CAPABILITIES = frozenset(
     {

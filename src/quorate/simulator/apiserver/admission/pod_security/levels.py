@@ -2,10 +2,10 @@
 
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.admission.pod_security import baseline, restricted
 from quorate.simulator.apiserver.admission.pod_security.policy import Standard
 from quorate.simulator.apiserver.admission.pod_security.violation import Violation
-from quorate.simulator.runtime.plan import Obj
 
 
 class Violations(NamedTuple):

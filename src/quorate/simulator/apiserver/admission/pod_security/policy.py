@@ -4,9 +4,9 @@ import re
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid
-from quorate.simulator.runtime.plan import Obj
 
 PREFIX = "pod-security.kubernetes.io/"
 MODES = ("enforce", "audit", "warn")

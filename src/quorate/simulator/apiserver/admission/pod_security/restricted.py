@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from quorate.kube import Obj
 from quorate.simulator.apiserver.admission.pod_security.baseline import (
     capabilities_message,
     forbidden_capabilities,
@@ -22,7 +23,6 @@ from quorate.simulator.apiserver.admission.pod_security.violation import (
     security_context,
     subjects,
 )
-from quorate.simulator.runtime.plan import Obj
 
 _BIND = frozenset({"NET_BIND_SERVICE"})
 _VOLUMES = frozenset(

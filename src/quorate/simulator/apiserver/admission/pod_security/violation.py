@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-from quorate.simulator.runtime.plan import Obj
+from quorate.kube import Obj
 
 
 class Violation(NamedTuple):

@@ -3,6 +3,7 @@
 Order of a sync: class, release of the claim, deletion, finalizers, create or find the content, status.
 """
 
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.patch.golang import quoted
 from quorate.simulator.nodes.csi.snapshotter import source, writes
@@ -27,17 +28,7 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
 )
 from quorate.simulator.nodes.csi.snapshotter.status import copy_status
 from quorate.simulator.nodes.csi.snapshotter.sync import CLAIMS, ContentSyncContext, SyncContext
-from quorate.simulator.runtime.plan import (
-    IGNORE_EXISTING,
-    IGNORE_NOT_FOUND,
-    NOTHING,
-    Action,
-    Create,
-    Delete,
-    Obj,
-    Plan,
-    Ref,
-)
+from quorate.simulator.runtime.plan import IGNORE_EXISTING, IGNORE_NOT_FOUND, NOTHING, Action, Create, Delete, Plan, Ref
 
 RESYNC = 15 * MINUTE
 """--resync-period: when a snapshot whose deletion must wait is synced again."""

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.claims import annotation
-from quorate.simulator.runtime.plan import Obj
 
 GROUP = "snapshot.storage.k8s.io"
 SNAPSHOTS, CONTENTS, CLASSES = (

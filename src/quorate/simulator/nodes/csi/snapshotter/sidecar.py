@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from quorate.kube import Obj
 from quorate.kube.claims import annotation, capacity
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.patch.golang import quoted
@@ -31,7 +32,7 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     status_of,
 )
 from quorate.simulator.runtime.controller import Controller, Index, Watch
-from quorate.simulator.runtime.plan import NOTHING, Action, Key, Obj, Plan
+from quorate.simulator.runtime.plan import NOTHING, Action, Key, Plan
 
 SNAPSHOT_AFTER, UPLOAD_AFTER, RESTORE_SIZE = (
     f"sim.quorate.dev/{name}" for name in ("snapshot-after", "upload-after", "restore-size")

@@ -1,10 +1,10 @@
 """The source claim and volume of a snapshot, or the error if they are missing."""
 
+from quorate.kube import Obj
 from quorate.kube.claims import is_volume_bound_to
 from quorate.kube.patch.golang import quoted
 from quorate.simulator.nodes.csi.snapshotter.names import CLAIM_FINALIZER, finalizers, source_claim
 from quorate.simulator.nodes.csi.snapshotter.sync import SyncContext
-from quorate.simulator.runtime.plan import Obj
 
 _FAILED = "snapshot controller failed to update {} on API server: {}"
 

@@ -2,12 +2,13 @@
 
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.quantity import from_value, is_zero
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.csi.snapshotter import writes
 from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS, is_ready, key_text, status_of
-from quorate.simulator.runtime.plan import Action, Obj
+from quorate.simulator.runtime.plan import Action
 
 
 def copy_status(volume_snapshot: Obj, content: Obj, now: Instant) -> list[Action]:

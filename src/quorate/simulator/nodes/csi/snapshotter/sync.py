@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.ports import Reader
 from quorate.simulator.nodes.csi.snapshotter.names import (
     CLASSES,
@@ -19,7 +20,7 @@ from quorate.simulator.nodes.csi.snapshotter.names import (
     source_content,
 )
 from quorate.simulator.runtime.controller import Watch, own_key
-from quorate.simulator.runtime.plan import Key, Obj
+from quorate.simulator.runtime.plan import Key
 
 CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
 

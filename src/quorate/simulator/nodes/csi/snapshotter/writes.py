@@ -2,10 +2,11 @@
 
 from typing import Any, Literal
 
+from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.times import time_text
 from quorate.simulator.nodes.csi.snapshotter.names import CONTENTS, SNAPSHOTS, finalizers, status_of
-from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, ActionEvents, Obj, Patch, RecordEvent, Ref
+from quorate.simulator.runtime.plan import IGNORE_NOT_FOUND, Action, ActionEvents, Patch, RecordEvent, Ref
 
 
 def set_finalizers(resource: str, obj: Obj, added: tuple[str, ...] = (), removed: tuple[str, ...] = ()) -> list[Action]:
