@@ -32,5 +32,5 @@ def test_its_other_example_passes(check: Check) -> None:
 
 
 @CHECKS
-def test_its_id_is_the_name_of_its_file(check: Check) -> None:
-    assert check.detect.__module__.rpartition(".")[2] == check.id.replace("-", "_")
+def test_its_id_is_the_name_of_its_function(check: Check) -> None:
+    assert check.function.__name__ == check.id.replace("-", "_")

@@ -22,7 +22,7 @@ def ignoring(rule: str) -> Configuration:
 
 def test_an_annotation_of_the_object_or_its_workload_ignores_only_its_check() -> None:
     given = manifests([stateful_set(annotations={ANNOTATION + CHECK: "a cache"}), budget()])
-    found = (finding(), finding(object=ObjectRef.of(budget())), finding(check=OTHER), finding("other"))
+    found = (finding(), finding(subject=ObjectRef.of(budget())), finding(check=OTHER), finding("other"))
     after = configured(result(*found), given, NONE)
     assert after.findings == found[2:] and not after.warnings
     assert [(i.reason, str(i.by)) for i in after.ignored] == [("a cache", "StatefulSet prod/db")] * 2
@@ -82,7 +82,7 @@ def test_could_not_tell_is_ignored_only_for_all_that_it_concerns(rule: str, code
 
 def test_severities_are_overridden_but_what_does_no_harm_stays_a_note() -> None:
     configuration = parse_configuration(f"audit: {{severity: {{{CHECK}: note, {OTHER}: error}}}}", "c.yaml")
-    refuted = finding("b", check=OTHER, severity="note", proof=replace(PLAYED, kind="refuted"))
+    refuted = finding("b", check=OTHER, severity="note", proof=replace(PLAYED, is_harmless=True))
     after = configured(
         result(finding(), finding("a", check=OTHER, severity="warning"), refuted), manifests([]), configuration
     )
