@@ -8,8 +8,8 @@ from typing import Any
 from quorate.audit.auditing import run_audit
 from quorate.audit.playing import MALFORMED
 from quorate.audit.result import AuditResult
-from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
+from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, Instant
 from quorate.model.evidence import Evidence, collect

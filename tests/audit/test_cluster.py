@@ -8,7 +8,7 @@ from tests.audit.backup_objects import NOW, database
 
 from quorate.audit.reading import NEEDS, read_cluster
 from quorate.audit.report.report import advice_text
-from quorate.audit.resources import POLICIES, POLICY_BINDINGS
+from quorate.checks.resources import POLICIES, POLICY_BINDINGS
 from quorate.model.evidence import Evidence, UnreadResource, collect
 from quorate.sources.cluster.api_connection import ClusterError
 from quorate.sources.cluster.client import MAX_REQUESTS

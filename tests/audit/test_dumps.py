@@ -7,10 +7,9 @@ import pytest
 from tests.audit.auditing import audited, dumped
 from tests.audit.backup_objects import database, obj
 
-from quorate.audit.complete_dump import DUMP_COMMAND, RESOURCES
 from quorate.audit.reading import NEEDS
 from quorate.audit.report.report import advice_text
-from quorate.audit.resources import BUDGETS, SERVICES, SETS
+from quorate.checks.resources import BUDGETS, DUMP_COMMAND, RESOURCES, SERVICES, SETS
 from quorate.kube import go_yaml
 from quorate.sources.dump.reader import LISTED
 

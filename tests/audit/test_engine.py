@@ -9,10 +9,10 @@ from tests.audit.auditing import audited, example, manifests
 
 from quorate.audit.engine import audit
 from quorate.audit.result import AuditResult
-from quorate.audit.scope import Scope
 from quorate.audit.simulator import WorldSimulator
-from quorate.audit.trial import Trial
 from quorate.checks import check_named
+from quorate.checks.scope import Scope
+from quorate.checks.trial import Trial
 from quorate.drills.ports import RehearsalError
 from quorate.kube import Obj
 from quorate.model.finding import Finding, Observed, Proof, Simulated, refuted

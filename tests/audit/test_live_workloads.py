@@ -13,7 +13,7 @@ from quorate.audit.playing import Suspicion
 from quorate.audit.report.fix_steps import as_text
 from quorate.audit.report.owners import writers_of
 from quorate.audit.report.report import Report
-from quorate.audit.scope import scopes_of
+from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.node_labels import HOSTNAME
 from quorate.model.finding import Simulated

@@ -4,8 +4,8 @@ import re
 import runpy
 from pathlib import Path
 
-from quorate.audit.complete_dump import DUMP_COMMAND
 from quorate.checks import load
+from quorate.checks.resources import DUMP_COMMAND
 
 ROOT = Path(__file__).parents[2]
 PAGE = ROOT / "docs" / "audit.md"

@@ -4,8 +4,8 @@ from copy import deepcopy
 
 from tests.audit.auditing import cluster, example_file, manifests
 
-from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
+from quorate.checks.scope import scopes_of
 from quorate.kube import Obj, go_yaml
 from quorate.kube.clock import DAY, EPOCH
 from quorate.model.evidence import Evidence

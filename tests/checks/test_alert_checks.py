@@ -7,8 +7,8 @@ from tests.audit.auditing import audited, cluster, detected, manifests
 from tests.audit.backup_objects import alert, database, prometheus_rule, routes
 from tests.programs import program
 
-from quorate.audit.monitoring import delivery
 from quorate.audit.report.report import advice_text
+from quorate.checks.alerts.routing import delivery
 from quorate.kube import Obj
 from quorate.model.measurements import Monitoring
 from quorate.monitoring.alerting import rule_groups, rules

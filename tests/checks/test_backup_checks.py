@@ -19,8 +19,8 @@ from tests.audit.backup_objects import (
 )
 
 from quorate.audit.simulator import WorldSimulator
-from quorate.audit.trial import Trial
-from quorate.checks.no_volume_snapshot_class import SnapshotAttempt
+from quorate.checks.backups.readiness import SnapshotAttempt
+from quorate.checks.trial import Trial
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR
 from quorate.model.evidence import Evidence, collect
@@ -60,7 +60,7 @@ def test_the_definitions_in_a_dump_tell_that_there_is_no_velero() -> None:
     definition = obj("apiextensions.k8s.io/v1", "CustomResourceDefinition", "certificates.cert-manager.io", "")
     for more, is_known in (([], False), ([definition], True)):
         evidence = Evidence(collect([database(), *more]), NOW, read=frozenset({"cronjobs.batch"}))
-        (found,) = detected("backup-missing", replace(cluster([]), kind="dump", evidence=evidence))
+        (found,) = detected("backup-missing", replace(evidence, kind="dump"))
         assert found.is_undecided != is_known
 
 

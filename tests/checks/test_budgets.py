@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 from tests.audit.auditing import audited, cluster, commands, example, manifests
 
-from quorate.audit.scope import scopes_of
 from quorate.checks import load
+from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, HOUR, MINUTE
 from quorate.kube.times import time_text

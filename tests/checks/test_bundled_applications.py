@@ -4,9 +4,9 @@ from copy import deepcopy
 
 from tests.audit.auditing import audited, example, manifests
 
-from quorate.audit.scope import Scope
 from quorate.checks import check_named
-from quorate.checks._assumptions import Assuming
+from quorate.checks.scope import Scope
+from quorate.checks.trial import Assuming
 from quorate.kube import Obj
 from quorate.model.finding import Finding
 

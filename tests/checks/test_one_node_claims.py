@@ -1,6 +1,5 @@
 """The checks of pods that share a claim, or that lack an identity."""
 
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -8,7 +7,6 @@ from tests.audit.auditing import audited, cluster, detected, example, input_of_f
 
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
-from quorate.model.finding import Finding
 
 SHARED, DEPLOYMENT = "shared-claim", "set-as-deployment"
 HOSTNAME, REQUIRED = "kubernetes.io/hostname", "requiredDuringSchedulingIgnoredDuringExecution"
@@ -60,7 +58,7 @@ def test_one_member_or_an_unknown_claim_is_no_finding() -> None:
 def test_claims_that_were_not_read_are_no_pass() -> None:
     given = live(example(SHARED)[1])
     unread = Evidence(given.objects, 0, read=frozenset({"statefulsets.apps"}))
-    assert [type(f) for f in detected(SHARED, replace(given, evidence=unread))] == [Finding]
+    assert [f.is_undecided for f in detected(SHARED, unread)] == [True]
 
 
 def test_a_cluster_can_show_that_several_nodes_mount_the_volume() -> None:

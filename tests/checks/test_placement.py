@@ -8,10 +8,10 @@ import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.audit.auditing import audited, cluster, commands, example, example_file, input_of_file, manifests
 
-from quorate.audit.placement.spread_rules import CONSTRAINTS, PREFERRED, REQUIRED
-from quorate.audit.scope import scopes_of
 from quorate.checks import check_named
-from quorate.checks._scheduling import bare_node
+from quorate.checks.placement.rules import CONSTRAINTS, PREFERRED, REQUIRED
+from quorate.checks.placement.simulations import bare_node
+from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.node_labels import HOSTNAME, ZONE

@@ -46,7 +46,7 @@ def test_of_two_default_classes_the_newest_counts() -> None:
     objects.copied("StorageClass", "newer")["metadata"]["creationTimestamp"] = "2026-02-01T00:00:00Z"
     (finding,) = objects.findings()
     assert finding.severity == "warning" and "get newer" in finding.proof.text
-    assert commands(finding) == (f"kubectl annotate storageclass fast {DEFAULT_CLASS}=false --overwrite",)
+    assert commands(finding) == (f"kubectl annotate storageclass fast --overwrite {DEFAULT_CLASS}=false",)
 
 
 def test_a_free_volume_without_a_class_needs_no_default() -> None:

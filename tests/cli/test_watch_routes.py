@@ -10,7 +10,7 @@ import yaml
 from tests.e2e.prometheus import ALERTMANAGER
 from tests.programs import OURS, program
 
-from quorate.audit.monitoring import Delivery, delivery
+from quorate.checks.alerts.routing import Delivery, delivery
 from quorate.cli.main import main
 from quorate.monitoring.routing.mute_times import time_intervals
 

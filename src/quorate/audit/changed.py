@@ -10,8 +10,8 @@ from quorate.audit.configuration import Configuration
 from quorate.audit.ignoring import configured
 from quorate.audit.report.places import file_of
 from quorate.audit.result import AuditResult, combined
-from quorate.audit.scope import Scope
 from quorate.checks.check import Check
+from quorate.checks.scope import Scope
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.sources.manifests.changed_files import ChangedFiles

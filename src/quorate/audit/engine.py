@@ -4,14 +4,14 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from quorate.audit.playing import MALFORMED, MALFORMED_ERRORS, Suspicion, play_all
-from quorate.audit.resources import SETS
 from quorate.audit.restarts import restart_risk
 from quorate.audit.result import AuditResult
-from quorate.audit.scope import Scope, scopes_of
-from quorate.audit.trial import Simulator
 from quorate.audit.unjudged import unjudged
 from quorate.checks import check_named
 from quorate.checks.check import Check
+from quorate.checks.resources import SETS
+from quorate.checks.scope import Scope, scopes_of
+from quorate.checks.trial import Simulator
 from quorate.drills.ports import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj

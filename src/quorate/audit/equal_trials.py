@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from hashlib import sha256
 from typing import Any
 
-from quorate.audit.audited_workload import AuditedWorkload
+from quorate.checks.scope import AuditedWorkload
 from quorate.kube.lazy_regex import lazy_regex
 
 WITHOUT_EFFECT = lazy_regex(r"'(?:checksum/[^']*|kubectl\.kubernetes\.io/restartedAt|uid|resourceVersion)': '[^']*'")

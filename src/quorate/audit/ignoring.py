@@ -5,9 +5,9 @@ from dataclasses import replace
 from typing import Any
 
 from quorate.audit.configuration import Configuration, IgnoreRule
-from quorate.audit.resources import SETS
 from quorate.audit.result import AuditResult, Ignored
 from quorate.checks import load, no_such_check
+from quorate.checks.resources import SETS
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, by_severity, mildest

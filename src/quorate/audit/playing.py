@@ -4,9 +4,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.audit.equal_trials import fingerprinter
-from quorate.audit.scope import Scope
-from quorate.audit.trial import Simulation, Simulator, Trial
-from quorate.audit.trial_objects import trial_objects
+from quorate.checks.scope import Scope
+from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
 from quorate.drills.ports import Mapper, RehearsalError
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError

@@ -6,9 +6,8 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Literal
 
-from quorate.audit.cron_jobs import username_of
 from quorate.audit.playing import MALFORMED_ERRORS
-from quorate.audit.resources import (
+from quorate.checks.resources import (
     AUTOSCALERS,
     BUDGETS,
     CLAIMS,
@@ -22,8 +21,9 @@ from quorate.audit.resources import (
     SERVICES,
     SETS,
     VOLUMES,
+    username_of,
 )
-from quorate.audit.scope import scopes_of
+from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.model.evidence import Evidence, ListRequest

@@ -2,9 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.resources import PODS
-from quorate.audit.scope import Scope
+from quorate.checks.resources import PODS
+from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.model.application import who_must_serve

@@ -23,7 +23,7 @@ from quorate.simulator.world import World, WorldConfig, create_world
 
 
 class WorldSimulator:
-    """Implements quorate.audit.trial.Simulator."""
+    """Implements quorate.checks.trial.Simulator."""
 
     def __init__(self) -> None:
         self._deployed: dict[bytes, DeployedWorld | RehearsalError] = {}

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from quorate.audit.resources import SETS
-from quorate.audit.scope import Scope
 from quorate.checks.check import Check
+from quorate.checks.resources import SETS
+from quorate.checks.scope import Scope
 from quorate.kube.names import dns1123_label_errors
 from quorate.model.discovery import MOST_MEMBERS
 from quorate.model.finding import Finding, undecided

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from inspect import getdoc
 from typing import Any
 
-from quorate.audit.resources import SETS
-from quorate.audit.scope import Scope
+from quorate.checks.resources import SETS
+from quorate.checks.scope import Scope
 from quorate.model.finding import Finding, Severity
 
 Detect = Callable[[Scope], Iterable[Finding]]

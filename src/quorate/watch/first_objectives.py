@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from quorate.audit.resources import SETS
+from quorate.checks.resources import SETS
 from quorate.errors import ConfigError
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence

@@ -126,7 +126,12 @@ def test_a_fix_of_an_immutable_field_says_so() -> None:
     combination = combined(zeros)
     fixed = replace(
         combination.fixed[0],
-        fix=Fix("rename it", (Create.of({"kind": "StatefulSet"}),), risk="it costs", immutable="spec.serviceName"),
+        fix=Fix(
+            "rename it",
+            (Create.of({"kind": "StatefulSet", "metadata": {}}),),
+            risk="it costs",
+            immutable="spec.serviceName",
+        ),
     )
     text = summary(replace(combination, fixed=(fixed,)), is_written=False, width=200)
     assert all(part in text for part in ("would fix", "it costs", "spec.serviceName is immutable", "docs/resize.md"))

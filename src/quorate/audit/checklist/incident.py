@@ -3,13 +3,12 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.backups.restore_drills import drill_command
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
 from quorate.audit.checklist.ticking import unread
-from quorate.audit.member_volumes import own_volumes
-from quorate.audit.resources import CLAIMS, PODS
-from quorate.audit.scope import scopes_of
+from quorate.checks.backups.status import drill_command
+from quorate.checks.resources import CLAIMS, PODS
+from quorate.checks.scope import AuditedWorkload, scopes_of
+from quorate.checks.storage.claims import own_volumes
 from quorate.diagnose.attachments import ATTACHMENTS
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis

@@ -2,17 +2,21 @@
 
 from collections.abc import Iterator
 
-from quorate.audit.alerts.rules import covering_alerts
-from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.backups.restore_drills import can_be_drilled, drill_command, list_command, newest_restore_test
-from quorate.audit.backups.status import newest_backup
 from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
-from quorate.audit.member_volumes import MemberVolume, member_volumes
-from quorate.audit.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
-from quorate.audit.scope import Scope, diagnose_command
-from quorate.audit.trial import Simulator
 from quorate.change.view import is_growing
+from quorate.checks.alerts.rules import covering_alerts
+from quorate.checks.backups.status import (
+    can_be_drilled,
+    drill_command,
+    list_command,
+    newest_backup,
+    newest_restore_test,
+)
+from quorate.checks.resources import CLAIMS, CLASSES, PODS, SERVICES, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
+from quorate.checks.storage.claims import MemberVolume, member_volumes
+from quorate.checks.trial import Simulator
 from quorate.kube.claims import storage_class_name
 from quorate.kube.pod import is_ready
 from quorate.model.command import Syntax, quorate

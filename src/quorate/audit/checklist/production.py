@@ -2,20 +2,17 @@
 
 from collections.abc import Iterator
 
-from quorate.audit.alerts.replay import SITUATION, fires, firing_alerts, replay_command
-from quorate.audit.alerts.rules import covering_alerts, loaded_rules
-from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checklist.items import ItemEntry
 from quorate.audit.checklist.ticking import ItemRule, unread
 from quorate.audit.inventory.entries import budget_text
-from quorate.audit.member_volumes import member_volumes
-from quorate.audit.placement.live_nodes import are_apart_by_volumes
-from quorate.audit.placement.spread_rules import member_groups
-from quorate.audit.resources import BUDGETS, CLAIMS, VOLUMES
-from quorate.audit.scope import rehearse_command
-from quorate.audit.trial import Simulator, Trial
-from quorate.audit.trial_objects import trial_objects
-from quorate.checks._storage import retain_volume
+from quorate.checks.alerts.coverage import SITUATION, fires, firing_alerts, replay_command
+from quorate.checks.alerts.rules import covering_alerts, loaded_rules
+from quorate.checks.placement.nodes import are_apart_by_volumes
+from quorate.checks.placement.rules import member_groups
+from quorate.checks.resources import BUDGETS, CLAIMS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, rehearse_command
+from quorate.checks.storage.claims import member_volumes, retain_volume
+from quorate.checks.trial import Simulator, Trial, trial_objects
 from quorate.drills.ports import RehearsalError
 from quorate.kube.node_labels import HOSTNAME
 from quorate.model.command import Command

@@ -3,14 +3,13 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from quorate.audit.audited_workload import AuditedWorkload
 from quorate.audit.checklist.items import Checklist, ChecklistItem, ItemEntry, in_order
-from quorate.audit.complete_dump import DUMP_AGAIN
 from quorate.audit.result import AuditResult
-from quorate.audit.scope import scopes_of, sources_of
-from quorate.audit.trial import Simulator
 from quorate.checks import load
 from quorate.checks.check import Check
+from quorate.checks.resources import DUMP_AGAIN
+from quorate.checks.scope import AuditedWorkload, scopes_of, sources_of
+from quorate.checks.trial import Simulator
 from quorate.model.command import quorate
 from quorate.model.evidence import Evidence
 from quorate.model.finding import NO_FIX, Finding

@@ -4,9 +4,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from quorate.audit.result import AuditResult
-from quorate.audit.scope import scopes_of
-from quorate.audit.trial import Simulator, built_in_drill
-from quorate.audit.trial_objects import trial_objects
+from quorate.checks.scope import scopes_of
+from quorate.checks.trial import Simulator, built_in_drill, trial_objects
 from quorate.drills.drill import default_drills
 from quorate.drills.ports import Mapper, RehearsalError
 from quorate.drills.severity import severity, verdict_texts

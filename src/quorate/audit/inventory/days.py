@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from quorate.audit.backups.restore_drills import drill_command
 from quorate.audit.inventory.entries import InventoryEntry
+from quorate.checks.backups.status import drill_command
 from quorate.model.command import TO_FILE, KubeconfigOptions, placeholder, quorate
 
 

@@ -3,12 +3,11 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.backups.status import BackupStatus, newest_backup
-from quorate.audit.member_volumes import MemberVolume, own_volumes
-from quorate.audit.placement.spread_rules import domain_word, rules_of
-from quorate.audit.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
-from quorate.audit.scope import scopes_of
+from quorate.checks.backups.status import BackupStatus, newest_backup
+from quorate.checks.placement.rules import domain_word, rules_of
+from quorate.checks.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
+from quorate.checks.scope import AuditedWorkload, scopes_of
+from quorate.checks.storage.claims import MemberVolume, own_volumes
 from quorate.kube import Obj
 from quorate.kube.pod import is_ready
 from quorate.model.evidence import Evidence

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from textwrap import wrap
 from typing import Any
 
-from quorate.audit.backups.status import BackupStatus
 from quorate.audit.inventory.days import PlanDay
 from quorate.audit.inventory.entries import InventoryEntry, Known, WorkloadInventory
 from quorate.audit.report.terminal import printable, text_columns
+from quorate.checks.backups.status import BackupStatus
 from quorate.diagnose.case import plural
 from quorate.kube.ages import human_duration
 from quorate.kube.clock import SECOND

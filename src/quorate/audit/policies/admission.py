@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from quorate.audit.ignoring import ANNOTATION, NO_REASONS
 from quorate.audit.policies import Policy, load
 from quorate.audit.policies.terms import expanded
-from quorate.audit.resources import DEPLOYMENTS, SETS
 from quorate.change.replacement import FROZEN
 from quorate.checks import Check
+from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.kube import Obj
 from quorate.model.evidence import is_namespaced
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 from functools import lru_cache
 from string import Template
 
-from quorate.audit.provisioners import EXPANDING, IN_SEVERAL_ZONES, ZONAL
+from quorate.checks.storage.claims import EXPANDING, IN_SEVERAL_ZONES, ZONAL
 from quorate.software.entry import Software, catalogue
 
 POD = "object.spec.template.spec"

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.audit.ignoring import objects_by_ref
-from quorate.audit.scope import Scope
+from quorate.checks.scope import Scope
 from quorate.diagnose.external_owners import helm_release, owner_of_object
 from quorate.kube import Obj
 from quorate.model.command import Command, command

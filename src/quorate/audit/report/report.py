@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from quorate.audit.complete_dump import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.audit.report.owners import Writer
 from quorate.audit.result import AuditResult, Ignored
+from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.diagnose.case import plural
 from quorate.kube.lazy_regex import lazy_regex
 from quorate.model.command import Command, KubeconfigOptions

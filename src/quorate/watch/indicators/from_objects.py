@@ -5,11 +5,10 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from quorate.audit.audited_workload import AuditedWorkload
-from quorate.audit.backups.status import newest_backup
-from quorate.audit.member_volumes import own_volumes
-from quorate.audit.resources import CLAIMS, PODS, VOLUMES
-from quorate.audit.scope import scopes_of
+from quorate.checks.backups.status import newest_backup
+from quorate.checks.resources import CLAIMS, PODS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, scopes_of
+from quorate.checks.storage.claims import own_volumes
 from quorate.kube import Obj
 from quorate.kube.attachments import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from functools import partial
 
 from quorate.audit.reading import read_cluster
-from quorate.audit.resources import SETS
+from quorate.checks.resources import SETS
 from quorate.model.evidence import ListRequest, UnreadResource
 from quorate.sources.alerts import InputError
 from quorate.sources.cluster.client import ClusterClient

@@ -1,1 +1,0 @@
-"""The backups of a workload and the tests of their restore, as checks, checklists and the inventory read them."""

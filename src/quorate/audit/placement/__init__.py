@@ -1,1 +1,0 @@
-"""Where the members of an application may run: their scheduling rules, and the nodes of a live cluster."""

@@ -1,0 +1,311 @@
+"""Checks that exactly one PodDisruptionBudget selects the members."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from quorate.checks.budgets.evictions import Drains, Eviction, HealthyPods, fewest_that_stop
+from quorate.checks.budgets.selection import (
+    Budget,
+    PodGroup,
+    budgets_of,
+    is_covered,
+    misdirected_budgets,
+    one_at_a_time,
+    selector_of,
+    with_selector,
+)
+from quorate.checks.check import check
+from quorate.checks.placement.rules import rules_of
+from quorate.checks.resources import BUDGETS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.trial import THIRD_VOTER, Assuming, Simulation, Trial, separate_servers, third_voter
+from quorate.drills.ports import RehearsalError
+from quorate.kube.budgets import allowed_evictions
+from quorate.kube.selectors import matches, of_labels, selector
+from quorate.model.application import Application, who_must_serve
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Create, Delete, Edit, Fix, ObjectRef, Patch
+from quorate.model.wording import join_words
+from quorate.rehearse.fixes.budget import API_VERSION
+from quorate.simulator.runtime.plan import Obj
+
+# budget-missing
+
+SEPARATE = "with a budget, too, a drain stops writes to each in turn"
+
+
+@check(
+    "budget-missing",
+    "Nothing limits evictions of the members",
+    severity="error",
+    sources=("b2", "r1"),
+    reads="the members, the budgets and their selectors",
+    proof="the drill node-drain; a warning if it takes more than two nodes at once, if a budget only shortens the outage, or if the software holds no data; a note if a budget changes nothing for a group with data, or for separate servers",
+    fix="a budget with maxUnavailable: 1; if other sets of the application have one, that one for all",
+    silent="one member, also if replicas is absent; an operator makes the budget; caches; a misspelt budget (budget-selects-nothing)",
+    needs=(SETS, BUDGETS),
+)
+def budget_missing(scope: Scope) -> Iterator[Finding]:
+    """No PodDisruptionBudget selects the members, so the drains of a node upgrade may evict several of them at the same
+    time.
+    """
+    misspelt = {peer.ref for _, workload in misdirected_budgets(scope) for peer in workload.peers}
+    for first in scope.applications:
+        application = first.application
+        if application is None or first.ref in misspelt or any(peer.operator for peer in first.peers):
+            continue
+        # A Deployment beside the sets, such as a gateway with the image of the server, has no share in their quorum.
+        peers = [p for p in first.peers if p.ref.kind == "StatefulSet"] or first.peers
+        uncovered = [p for p in peers if not is_covered(p)]
+        is_cache = application.software.without_it or application.recognised.cache_by
+        if not uncovered or sum(p.replicas for p in peers) < 2 or is_cache:
+            continue
+        fix = _widen(peers, uncovered) or _add(uncovered)
+        if fix is None:
+            continue
+        members, total = sum(p.replicas for p in uncovered), sum(p.replicas for p in peers)
+        which = f"its {total} members" if members == total else f"{members} of the {total} members of its application"
+        evidence = [f"no budget selects the labels of its pods; {who_must_serve(application)}"]
+        if application.holds_data and not application.has_volumes:
+            evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
+        is_separate = application.are_separate_servers
+        yield Finding(
+            subject=uncovered[0].ref,
+            field="spec.replicas",
+            message=f"no PodDisruptionBudget covers {which}",
+            evidence=tuple(evidence),
+            simulation=_drains(peers, application),
+            fix=fix,
+            workload=uncovered[0].ref,
+            severity="error" if application.holds_data else "warning",
+            if_refuted="note" if is_separate or (application.holds_data and application.can_take_over) else None,
+        )
+
+
+def _drains(peers: Sequence[AuditedWorkload], application: Application) -> Simulation:
+    harmless = f"{separate_servers(application)}: {SEPARATE}" if application.are_separate_servers else ""
+    voter = third_voter(peers, application)
+    drains = Drains(fewest_that_stop(application), setup=voter, harmless=harmless)
+    if voter:
+        return Assuming(THIRD_VOTER, drains)
+    # Without volumes, members that stop cleanly can hand their data to one that stays.
+    is_in_memory = application.holds_data and not application.has_volumes and application.replicas > 2
+    may_gather = not any(r.is_required for peer in peers for r in rules_of(peer.pod_spec))
+    return Assuming("if no member runs elsewhere" if is_in_memory and may_gather else "", drains)
+
+
+def _widen(peers: Sequence[AuditedWorkload], uncovered: Sequence[AuditedWorkload]) -> Fix | None:
+    """Let the one budget of the other sets count all members: a second one would allow a second eviction."""
+    budgets = list({id(b): b for peer in peers for b in peer.budgets}.values())
+    others = (w for w in uncovered[0].scope.workloads if w not in peers)
+    if len(budgets) != 1 or any(budgets[0] in w.budgets for w in others):
+        return None
+    common = selector_of(uncovered[0])
+    if not all(matches(common, peer.pod_labels) for peer in peers):
+        return None
+    new = with_selector(one_at_a_time(budgets[0]).new, common)
+    change = Patch.between(budgets[0], new)
+    return Fix(
+        f"let PodDisruptionBudget {ObjectRef.of(new).name} select all members, and allow one eviction at a time",
+        (change,),
+    )
+
+
+def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
+    """Add a budget for each group of sets that one selector can cover, unless that is a single pod."""
+    scope, changes = uncovered[0].scope, list[Edit]()
+    covered = [w for w in scope.workloads if w.budgets]
+    for workload in uncovered:
+        if workload in covered:
+            continue
+        candidates = (selector_of(workload), selector_of(workload, alone=True))
+        own = next((s for s in candidates if not any(matches(s, w.pod_labels) for w in covered)), None)
+        selected = [w for w in uncovered if matches(own, w.pod_labels)]
+        if sum(w.replicas for w in selected) < 2:
+            continue
+        covered += selected
+        name = workload.ref.name + ("-members" if scope.get(BUDGETS, workload.ref.name) is not None else "")
+        budget = {
+            "apiVersion": API_VERSION,
+            "kind": "PodDisruptionBudget",
+            "metadata": {"namespace": scope.namespace, "name": name},
+            "spec": {"maxUnavailable": 1, "selector": own},
+        }
+        changes.append(Create.of(budget))
+    return Fix("add a PodDisruptionBudget that allows one eviction at a time", tuple(changes)) if changes else None
+
+
+# budget-selects-nothing
+
+
+@check(
+    "budget-selects-nothing",
+    "A budget selects no pod",
+    severity="error",
+    sources=("b2", "r1"),
+    reads="the selectors of the budgets; the labels of pods and templates",
+    proof="the simulated controller expects 0 pods: a warning; an error only if the drill node-drain fails as without a budget",
+    fix="correct the selector",
+    silent="sets scaled to 0; budgets of operators; labels that pods get while they run, such as a role; a budget that resembles no set without one",
+    needs=(SETS, BUDGETS),
+)
+def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
+    """A PodDisruptionBudget has a misspelt label. It selects no pod, Kubernetes does not object, and the members have
+    no budget at all.
+    """
+    misdirected = list(misdirected_budgets(scope))
+    for budget, workload in misdirected:
+        others = (peer for peer in workload.peers if peer is not workload)
+        has_neighbour = any(peer.budgets or any(peer is w for _, w in misdirected) for peer in others)
+        right, application = selector_of(workload, alone=has_neighbour), workload.application
+        groups = tuple(
+            PodGroup(p.ref, p.pod_labels, p.replicas) for p in workload.peers if matches(right, p.pod_labels)
+        )
+        members = sum(group.replicas for group in groups)
+        stopping = fewest_that_stop(application) if application is not None else members
+        new, title = (
+            with_selector(budget.obj, right),
+            f"select the pods of {workload.ref.name}: {selector(right).text()}",
+        )
+        if not 1 <= allowed_evictions(new, members) < max(2, stopping):
+            new, title = (
+                one_at_a_time(new).new,
+                f"{title}; and write maxUnavailable: 1, as {budget.limit} does not suit them",
+            )
+        terms = selector(budget.obj["spec"].get("selector")).requirements
+        unmet = ",".join(term.text() for term in terms if not term.matches(workload.pod_labels))
+        wrong = f"with {unmet} it selects no pod" if unmet else "it has no selector"
+        holds_data = application is not None and application.holds_data
+        yield Finding(
+            subject=budget.ref,
+            field="spec.selector",
+            message=f"{wrong}, so {workload.ref.name} has no budget",
+            evidence=(f"the pods of {workload.ref.argument} have {of_labels(workload.pod_labels).text()}",),
+            simulation=ExpectedPods(groups, stopping if holds_data and members > 1 else 0),
+            fix=Fix(title, (Patch.between(budget.obj, new),)),
+            workload=workload.ref,
+            severity="error" if members > 1 else "note",
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class ExpectedPods:
+    """A Simulation: how many pods the budget counts, and what a drain does then. `nodes`: at most so many are drained; 0: none."""
+
+    groups: tuple[PodGroup, ...]
+    nodes: int
+
+    def __call__(self, trial: Trial) -> Simulated:
+        (change,) = trial.changes
+        assert change.old is not None
+        before, after = (
+            s["currentHealthy"] for s in HealthyPods(trial, self.groups).set_budgets((change.old, change.new))
+        )
+        if before:
+            return refuted(f"it counts {before} pods", "budget-status")
+        counted = Simulated(
+            "it expects 0 pods, and holds back no eviction",
+            "budget-status",
+            "0 pods",
+            f"{after} pods",
+            fix_helps=after > 0,
+            at_most="warning",
+        )
+        try:
+            drained = Drains(self.nodes)(trial) if self.nodes else counted
+        except RehearsalError as error:
+            return replace(counted, detail=f"no drain was played: {error}")
+        return drained if not drained.is_harmless else counted
+
+
+# budgets-overlap
+
+
+@check(
+    "budgets-overlap",
+    "Two budgets select the same pods",
+    severity="error",
+    sources=("b2", "r1"),
+    reads="the selectors of the budgets; the labels of templates and pods",
+    proof="an eviction in the simulated API server: 500",
+    fix="narrow the wider selector; if that would split a quorum, or both select the same pods, delete one budget",
+    silent="sets scaled to 0",
+    needs=(SETS, BUDGETS),
+)
+def budgets_overlap(scope: Scope) -> Iterator[Finding]:
+    """Two PodDisruptionBudgets select the same pod. The API server then refuses each eviction of it with an error,
+    whatever the budgets allow.
+    """
+    valid, reported = {id(b.obj): b for b in budgets_of(scope)}, set()
+    for workload in scope.workloads if len(valid) > 1 else ():
+        for labels in (workload.pod_labels, *(pod["metadata"].get("labels") or {} for pod in workload.pods)):
+            budgets = [valid[id(b)] for b in scope.model.budget_index.matching(labels) if id(b) in valid]
+            names = tuple(b.ref.name for b in budgets)
+            if workload.replicas and len(budgets) > 1 and names not in reported:
+                reported.add(names)
+                yield _overlap(workload, PodGroup(workload.ref, labels, workload.replicas), budgets)
+                break
+
+
+def _overlap(workload: AuditedWorkload, own: PodGroup, budgets: Sequence[Budget]) -> Finding:
+    kept, *others = sorted(budgets, key=lambda budget: _unsuitability(budget, workload))
+    changes = [_narrowed(other, kept) for other in others]
+    narrowed = [change for change in changes if change is not None]
+    deleted = [other.ref for other, change in zip(others, changes, strict=True) if change is None]
+    steps = [f"let budget {ObjectRef.of(c.new).name} leave out these pods" for c in narrowed]
+    steps += [f"delete budget {ref.name}" for ref in deleted]
+    is_written = not deleted and not any(other.is_of_operator for other in others)
+    fix = Fix(
+        f"keep budget {kept.ref.name} for them, and {join_words(steps)}",
+        tuple(narrowed) if is_written else tuple(Delete(ref) for ref in deleted if workload.scope.is_live),
+        risk="" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
+    )
+    groups = (own, *(group for group in kept.groups if group.ref != own.ref))
+    # A budget that blocks is another mistake.
+    remaining = kept.obj if kept.allowed else one_at_a_time(kept.obj).new
+    return Finding(
+        subject=others[0].ref,
+        field="spec.selector",
+        message=f"it selects the pods of {workload.ref.argument}, as budget {kept.ref.name} does",
+        evidence=tuple(
+            f"{b.ref.name} ({b.limit}) selects {selector(b.obj['spec'].get('selector')).text() or 'all pods'}"
+            for b in budgets
+        ),
+        simulation=Eviction(groups, tuple(b.obj for b in budgets), (remaining, *(c.new for c in narrowed))),
+        fix=fix,
+        workload=workload.ref,
+    )
+
+
+def _unsuitability(budget: Budget, workload: AuditedWorkload) -> tuple[int, ...]:
+    """The best budget was written for the application, counts all its members and no other pods, and allows few evictions."""
+    selected, peers = {group.ref for group in budget.groups}, {peer.ref for peer in workload.peers}
+    terms = len(selector(budget.obj["spec"].get("selector")).requirements)
+    return (
+        not budget.is_of_operator,
+        not terms,
+        len(peers - selected),
+        len(selected - peers),
+        not budget.allowed,
+        budget.allowed,
+        -terms,
+    )
+
+
+def _narrowed(wide: Budget, kept: Budget) -> Edit | None:
+    """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label tells them apart."""
+    shared = [group for group in wide.groups if group in kept.groups]
+    rest = [group for group in wide.groups if group not in kept.groups]
+    if not shared or not rest:
+        return None
+    old: Obj = wide.obj["spec"]["selector"]
+    # The labels of a selector do not change with the version.
+    for key in ((kept.obj["spec"].get("selector") or {}).get("matchLabels") or {}) | dict(shared[0].labels):
+        values = sorted({group.labels.get(key, "") for group in shared})
+        expression = {"key": key, "operator": "NotIn", "values": values}
+        new = {**old, "matchExpressions": [*(old.get("matchExpressions") or ()), expression]}
+        if all(matches(new, group.labels) == (group in rest) for group in wide.groups):
+            budget = with_selector(wide.obj, new)
+            blocks = not allowed_evictions(budget, sum(group.replicas for group in rest))
+            return Patch.between(wide.obj, one_at_a_time(budget).new if blocks else budget)
+    return None

@@ -1,0 +1,335 @@
+"""Checks that a PodDisruptionBudget allows neither too few evictions nor too many."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from quorate.checks.budgets.evictions import Drains, Eviction, drill_with
+from quorate.checks.budgets.selection import Budget, budgets_of, one_at_a_time
+from quorate.checks.check import check
+from quorate.checks.resources import BUDGETS, DEPLOYMENTS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.trial import Comparison, Trial
+from quorate.drills.live_objects import without_server_fields
+from quorate.drills.member_sets import selector_of_members
+from quorate.drills.ports import RehearsalError
+from quorate.drills.severity import verdict_texts
+from quorate.drills.verdict import Outcome
+from quorate.kube.clock import MINUTE, Instant
+from quorate.kube.pod import condition, is_ready, is_terminating, phase
+from quorate.kube.selectors import matches
+from quorate.kube.times import parse_time
+from quorate.kube.versions import minor_version
+from quorate.model.application import Application, who_must_serve
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Create, Edit, Fix, Patch, edit
+from quorate.model.wording import join_words
+from quorate.simulator.runtime.plan import Obj
+
+# budget-blocks
+
+
+@check(
+    "budget-blocks",
+    "A budget blocks every drain",
+    severity="warning",
+    sources=("b2",),
+    reads="the budget, the replicas of all workloads that it selects, the minimum of their autoscalers",
+    proof="an eviction in the simulated API server while all pods are ready: 429",
+    fix="maxUnavailable: 1; with one or two members a drain then costs an outage",
+    silent="a budget that allows nothing only while a member is not ready; budgets of operators, which move the primary first",
+    needs=(SETS, BUDGETS),
+)
+def budget_blocks(scope: Scope) -> Iterator[Finding]:
+    """A PodDisruptionBudget allows no eviction even while all members are ready, so the drain of their nodes, and with
+    it an upgrade, never ends.
+
+    Percentages are rounded up: minAvailable: 75% of 3 is 3. A majority, floor(n/2)+1, is all members if there are one
+    or two.
+    """
+    for budget in budgets_of(scope, at_minimum=True):
+        workloads = budget.workloads(scope)
+        if not workloads or budget.allowed or budget.is_of_operator:
+            continue
+        change = one_at_a_time(budget.obj)
+        groups = tuple(group for group in budget.groups if group.replicas)
+        pods = f"any of its {budget.pods} pods" if budget.pods > 1 else "its only pod"
+        when = " at the autoscaler's minimum" if any(group.autoscaler for group in groups) else ""
+        yield Finding(
+            subject=budget.ref,
+            field=budget.field,
+            message=f"{budget.limit} allows no eviction of {pods}{when}",
+            evidence=tuple(_evidence(budget)),
+            simulation=Eviction(groups, (budget.obj,), (change.new,)),
+            fix=Fix("allow one eviction at a time: maxUnavailable: 1", (change,), risk=_cost(budget, workloads[0])),
+            workload=workloads[0].ref,
+        )
+
+
+def _evidence(budget: Budget) -> Iterator[str]:
+    for group in budget.groups:
+        source = f", the minimum of autoscaler {group.autoscaler}" if group.autoscaler else ""
+        yield f"it selects {group.ref.argument} with replicas: {group.replicas}{source}"
+    wanted = budget.obj["spec"].get("minAvailable")
+    if isinstance(wanted, str) and wanted != "100%":
+        yield f"percentages are rounded up: {wanted} of {budget.pods} is {budget.pods}"
+    if budget.pods <= 2 and wanted == budget.pods:
+        yield f"a majority, floor(n/2)+1, is all members if n is {budget.pods}: that formula for minAvailable needs at least 3"
+
+
+def _cost(budget: Budget, workload: AuditedWorkload) -> str:
+    """Say what an eviction costs that is allowed from then on."""
+    application = workload.application
+    if application is None or application.software.without_it:
+        return ""
+    if application.is_single and budget.pods == 1:
+        return (
+            "with one member each drain then costs an outage until it has started again; only more members avoid that"
+        )
+    if not application.is_known or application.is_single:
+        return "check that it works while one member is away" if budget.pods <= 2 else ""
+    if application.has_copies_to_promote:
+        is_primary = workload.title == application.title
+        return "no member takes over from the primary, so the drain of its node then stops writes" if is_primary else ""
+    if all(application.are_enough_without([member.name]) for member in application.members):
+        return ""
+    remedy = "a third member avoids that" if application.rules.has_leader else "only more copies of the data avoid that"
+    return f"it needs all {application.replicas} members, so each drain then costs an outage; {remedy}"
+
+
+# budget-too-loose
+
+
+@check(
+    "budget-too-loose",
+    "A budget allows the loss of the quorum",
+    severity="error",
+    sources=("b2",),
+    reads="the budget, the replicas of all workloads that it selects, the software or the annotation quorate.dev/quorum",
+    proof="the drill node-drain, with as many nodes as it takes",
+    fix="maxUnavailable: 1, which keeps the quorum at any size; one budget for all sets of an application",
+    silent="caches, sharded stores and other software without a quorum, unless all members with data may go at once; budgets that together leave the quorum",
+    needs=(SETS, BUDGETS),
+)
+def budget_too_loose(scope: Scope) -> Iterator[Finding]:
+    """A PodDisruptionBudget lets so many members be evicted at the same time that the others have no quorum.
+
+    So can several budgets of one application, such as one for the set of each zone: each counts only its own pods.
+    """
+    budgets = budgets_of(scope)
+    reported: set[AuditedWorkload] = set()
+    for budget in budgets:
+        if budget.allowed < 2 or budget.is_of_operator:
+            continue
+        for workload in budget.workloads(scope):
+            if workload.application is not None and (away := _too_many(budget, workload, workload.application)):
+                yield _too_loose(budget, workload, workload.application, away)
+                reported.update(workload.peers)
+                break
+    for first in (w for w in scope.applications if len(w.peers) > 1 and w not in reported):
+        own = [b for b in budgets if any(list(peer.budgets) == [b.obj] for peer in first.peers)]
+        if first.application is not None and len(own) > 1 and not any(b.is_of_operator for b in own):
+            yield from _together(own, first, first.application)
+
+
+def _too_many(budget: Budget, workload: AuditedWorkload, application: Application) -> int:
+    """Return the fewest members that the budget lets go and the others cannot do without; 0 if there is no such number."""
+    if len(workload.budgets) > 1:
+        return 0
+    if not _has_quorum(application):
+        is_open = budget.allowed >= application.replicas > 1 and all(budget.obj in p.budgets for p in workload.peers)
+        return application.replicas if is_open and application.holds_data and not application.recognised.cache_by else 0
+    names, are_enough = _members(budget, workload, application), _are_enough_without(application)
+    return next((n for n in range(2, min(budget.allowed, len(names)) + 1) if not are_enough(names[:n])), 0)
+
+
+def _members(budget: Budget, workload: AuditedWorkload, application: Application) -> list[str]:
+    titles = {peer.title for peer in workload.peers if budget.obj in peer.budgets}
+    return [member.name for member in application.members if member.workload.title in titles]
+
+
+def _are_enough_without(application: Application) -> Callable[[Sequence[str]], bool]:
+    software = application.software
+    counts_copies = not software.copies or software.needed != "one" or software.needed_setting
+    is_told = application.workloads[0].quorum is not None
+    return application.are_enough_without if counts_copies or is_told else application.can_decide_without
+
+
+def _has_quorum(application: Application) -> bool:
+    if application.workloads[0].quorum:
+        return True
+    is_group = application.is_known and application.can_take_over and not application.rules.shards
+    return is_group and application.holds_data
+
+
+def _too_loose(budget: Budget, workload: AuditedWorkload, application: Application, away: int) -> Finding:
+    scope = workload.scope
+    # The pods of stateless workloads count for the budget, too.
+    stateless = (scope.get(DEPLOYMENTS, g.ref.name) for g in budget.groups if scope.workload(g.ref) is None)
+    setup = tuple(Create.of(without_server_fields(obj)) for obj in stateless if obj is not None)
+    evidence = [f"it selects {g.ref.argument} with replicas: {g.replicas}" for g in budget.groups]
+    if "%" in budget.limit and budget.field == "spec.maxUnavailable":
+        evidence.append(f"percentages are rounded up: of {budget.pods} that is {budget.allowed}")
+    has_quorum = _has_quorum(application)
+    but = f"but {who_must_serve(application)}" if has_quorum else "which is all its members"
+    return Finding(
+        subject=budget.ref,
+        field=budget.field,
+        message=f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
+        evidence=tuple(evidence),
+        simulation=Drains(away, is_far_fetched=not has_quorum, setup=setup),
+        fix=Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)),
+        workload=workload.ref,
+    )
+
+
+def _together(budgets: list[Budget], first: AuditedWorkload, application: Application) -> Iterator[Finding]:
+    """Yield a finding if the budgets together let more members go than the others can do without."""
+    if not _has_quorum(application) or any(len(w.budgets) > 1 or w.ref.kind != "StatefulSet" for w in first.peers):
+        return
+    are_enough, away = _are_enough_without(application), []
+    for budget in budgets:
+        away += [name for name in _members(budget, first, application)[: budget.allowed] if are_enough([name])]
+    if are_enough(away):
+        return
+    for name in reversed(away.copy()):
+        if not are_enough(fewer := [other for other in away if other != name]):
+            away = fewer
+    guilty = [b for b in budgets if not set(away).isdisjoint(_members(b, first, application))]
+    if len(guilty) < 2:
+        return
+    sets = [w for w in first.peers if any(b.obj in w.budgets for b in guilty)]
+    objects = [o for resource in (SETS, DEPLOYMENTS) for o in first.scope.list(resource)]
+    selector = selector_of_members(objects, application, sets[0].obj)
+    is_usable = selector is not None and all(matches(selector, w.pod_labels) for w in sets)
+    merged = [b for b in budgets if any(matches(selector, g.labels) for g in b.groups)] if is_usable else budgets
+    names, old = join_words(b.ref.name for b in guilty), join_words(b.ref.name for b in merged)
+    title = f"replace the budgets {old} by one with maxUnavailable: 1 for {join_words(g.ref.name for b in merged for g in b.groups)}"
+    caveat = "do it while no node is drained: a pod under two budgets cannot be evicted at all"
+    yield Finding(
+        subject=guilty[0].ref,
+        field="spec.selector",
+        message=f"budgets {names} together let {len(away)} members go, but {who_must_serve(application)}",
+        evidence=tuple(
+            f"{b.ref.name} has {b.limit}, and counts only {join_words(g.ref.argument for g in b.groups)}"
+            for b in guilty
+        ),
+        simulation=partial(_drain_together, tuple(away), _as_one(merged, selector if is_usable else None)),
+        fix=Fix(
+            title, risk=caveat if is_usable else f"their pods need a label in common that no others have; {caveat}"
+        ),
+        workload=first.ref,
+    )
+
+
+def _as_one(budgets: list[Budget], selector: Obj | None) -> tuple[Edit, ...]:
+    """A change cannot delete an object, so it is only played: the first budget selects all, the others nothing."""
+    first, *others = (b.obj for b in budgets)
+    spec = {"maxUnavailable": 1, "selector": selector or {}}
+    return (Patch.between(first, {**first, "spec": spec}), *(edit(b, {"spec": {"selector": None}}) for b in others))
+
+
+def _drain_together(members: tuple[str, ...], as_one: tuple[Edit, ...], trial: Trial) -> Simulated:
+    drill = drill_with("node-drain", "drain", nodes=list(members))
+    return Comparison(((drill, f"a drain of {len(members)} nodes at once"),))(replace(trial, changes=as_one))
+
+
+# budget-keeps-broken-pods
+
+POLICY = "unhealthyPodEvictionPolicy"
+FIRST_VERSION = (1, 31)
+BROKEN_AFTER = 15 * MINUTE
+"""A member that is not ready for less may be starting."""
+
+
+@check(
+    "budget-keeps-broken-pods",
+    "A broken member blocks the drain of its node",
+    severity="note",
+    sources=("b2",),
+    reads="unhealthyPodEvictionPolicy; what the readiness probe tells; in a cluster, the members that are not ready",
+    proof="the drill drain-broken: the drain waits, and with AlwaysAllow it ends without a loss of data",
+    fix="unhealthyPodEvictionPolicy: AlwaysAllow (from Kubernetes 1.31)",
+    silent="without the proof, as with one broken member of three; a single member unless it is broken now; a policy that is set; standbys that are never ready",
+    needs=(SETS, BUDGETS),
+)
+def budget_keeps_broken_pods(scope: Scope) -> Iterator[Finding]:
+    """A broken member blocks the drain of its node.
+
+    By default a budget lets a pod go that is not ready only while it has as many healthy pods as it asks for, and asks
+    for at least one.
+    """
+    if (minor_version(scope.evidence.version) or FIRST_VERSION) < FIRST_VERSION:
+        return
+    for budget in budgets_of(scope):
+        if POLICY in budget.obj["spec"] or not budget.allowed or budget.is_of_operator:
+            continue
+        for workload in budget.workloads(scope):
+            if len(workload.budgets) == 1 and (finding := _keeps_broken(budget, workload)) is not None:
+                yield finding
+                break
+
+
+def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
+    application, rehearsed = workload.application, workload.rehearsed
+    if application is None or rehearsed is None or rehearsed.probe_tells in (None, "leader"):
+        return None  # a standby is never ready, and only the budget protects it
+    broken = [pod["metadata"]["name"] for pod in workload.pods if _is_broken(pod, workload.scope.now)]
+    is_shared = rehearsed.probe_tells in ("member", "group") and not application.is_single
+    if len(broken) > budget.allowed or len(broken) == budget.pods:
+        reason = f"{', '.join(broken)}: not ready for more than {BROKEN_AFTER // MINUTE} minutes"
+    elif is_shared and not application.are_enough_without([rehearsed.pod_name(rehearsed.ordinals.start)]):
+        reason = "without one member the others are not ready either"
+    else:
+        return None
+    fix = Fix(
+        f"set {POLICY}: AlwaysAllow",
+        (edit(budget.obj, {"spec": {POLICY: "AlwaysAllow"}}),),
+        risk="a drain then also evicts members that are not ready because they start or catch up",
+    )
+    return Finding(
+        subject=budget.ref,
+        field=f"spec.{POLICY}",
+        message=f"it keeps broken members of {workload.ref.name} on their nodes",
+        evidence=(f"{budget.limit}, and {POLICY} is IfHealthyBudget by default", reason),
+        simulation=BrokenDrain(len(broken) or 1),
+        fix=fix,
+        workload=workload.ref,
+    )
+
+
+def _is_broken(pod: Obj, now: Instant) -> bool:
+    """A budget never keeps a pod that is pending."""
+    since = (condition(pod, "Ready") or {}).get("lastTransitionTime")
+    is_unready = phase(pod) == "Running" and not is_ready(pod) and not is_terminating(pod)
+    return is_unready and since is not None and now - parse_time(since) > BROKEN_AFTER
+
+
+@dataclass(frozen=True, slots=True)
+class BrokenDrain:
+    """A Simulation: the drill drain-broken with this many broken members."""
+
+    broken: int
+
+    def __call__(self, trial: Trial) -> Simulated:
+        drill = drill_with("drain-broken", "break", of="follower" if self.broken == 1 else self.broken)
+        try:
+            before = trial.simulator.outcome(trial.objects, trial.workload, drill)
+            after = trial.simulator.outcome(trial.fixed, trial.workload, drill) if _waits(before) else before
+        except RehearsalError as error:
+            return refuted(f"nothing shows it: {error}", drill.name)
+        is_harmless = after.recovery is not None and not after.lost_writes and after.lost_newest <= before.lost_newest
+        if not _waits(before) or _waits(after) or not is_harmless:
+            return refuted("AlwaysAllow ends no drain without harm", drill.name, before.verdict, after.verdict)
+        members = "a broken member" if self.broken == 1 else f"{self.broken} broken members"
+        return Simulated(
+            f"with {members} the drain still waits after 10m; with AlwaysAllow it ends",
+            drill.name,
+            *verdict_texts(before, after),
+            before.why,
+            fix_helps=True,
+        )
+
+
+def _waits(outcome: Outcome) -> bool:
+    return any(fact.startswith("the drain still waits") for fact in outcome.facts)

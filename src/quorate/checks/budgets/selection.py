@@ -1,0 +1,221 @@
+"""Which pods a PodDisruptionBudget counts, and for which workload it was meant."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from difflib import ndiff
+
+from quorate.checks.resources import AUTOSCALERS, BUDGETS, DEPLOYMENTS, PODS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.drills.member_sets import selector_of_members
+from quorate.kube import Obj
+from quorate.kube.budgets import LIMITS, allowed_evictions
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.owners import controller_of
+from quorate.kube.selectors import Requirement, matches, selector
+from quorate.model.fix import Edit, ObjectRef, edit
+from quorate.model.manifests import is_custom
+from quorate.model.workload import as_rehearsed, pod_labels
+
+# What the checks of PodDisruptionBudgets share: which pods a budget counts, and how many evictions it allows.
+
+_ROLE = lazy_regex(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
+"""Keys of labels that pods get while they run."""
+
+
+@dataclass(frozen=True, slots=True)
+class PodGroup:
+    """The pods of one workload, stateful or not. `autoscaler`: its name if `replicas` is the minimum of one; else ""."""
+
+    ref: ObjectRef
+    labels: Mapping[str, str]
+    replicas: int
+    autoscaler: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Budget:
+    """A valid PodDisruptionBudget, and the workloads whose templates it selects."""
+
+    obj: Obj
+    groups: tuple[PodGroup, ...]
+
+    @property
+    def ref(self) -> ObjectRef:
+        return ObjectRef.of(self.obj)
+
+    @property
+    def pods(self) -> int:
+        return sum(group.replicas for group in self.groups)
+
+    @property
+    def allowed(self) -> int:
+        return allowed_evictions(self.obj, self.pods)
+
+    @property
+    def field(self) -> str:
+        return next((f"spec.{key}" for key in LIMITS if key in self.obj["spec"]), "spec")
+
+    @property
+    def limit(self) -> str:
+        """As it is written: "minAvailable: 2"."""
+        spec = self.obj["spec"]
+        return next((f"{key}: {spec[key]}" for key in LIMITS if key in spec), "a budget without any limit")
+
+    @property
+    def is_of_operator(self) -> bool:
+        """Operators open and close their budgets as they move a primary or restart members."""
+        return controller_of(self.obj) is not None
+
+    def workloads(self, scope: Scope) -> list[AuditedWorkload]:
+        """Return the stateful workloads with members that it selects."""
+        found = (scope.workload(group.ref) for group in self.groups)
+        return [workload for workload in found if workload is not None and workload.replicas]
+
+
+def budgets_of(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
+    """Return the valid budgets. `at_minimum`: with as few pods as autoscalers may leave."""
+    if not scope.workloads or not scope.list(BUDGETS):
+        return []
+    selected: dict[int, list[PodGroup]] = {}
+    for group in _pod_groups(scope, at_minimum):
+        for budget in scope.model.budget_index.matching(group.labels):
+            selected.setdefault(id(budget), []).append(group)
+    return [Budget(b, tuple(selected.get(id(b), ()))) for b in scope.list(BUDGETS) if _is_valid(b)]
+
+
+def _is_valid(budget: Obj) -> bool:
+    """Whether its selector and its limit can be read. The check "schema" reports the others."""
+    with suppress(KeyError, ValueError):
+        selector(budget["spec"].get("selector"))
+        allowed_evictions(budget, 1)
+        return not all(key in budget["spec"] for key in LIMITS)
+    return False
+
+
+def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
+    autoscalers = {}
+    for found in scope.list(AUTOSCALERS):
+        target = (found.get("spec") or {}).get("scaleTargetRef") or {}
+        autoscalers[target.get("kind"), target.get("name")] = found
+    for obj in (*scope.list(SETS), *scope.list(DEPLOYMENTS), *(w.obj for w in scope.workloads if w.is_equivalent)):
+        ref, spec = ObjectRef.of(obj), obj.get("spec") or {}
+        labels, replicas = template_labels(obj), spec.get("replicas")
+        autoscaler = autoscalers.get((ref.kind, ref.name)) if replicas != 0 else None
+        if autoscaler is not None and (at_minimum or replicas is None):
+            yield PodGroup(ref, labels, autoscaler["spec"].get("minReplicas") or 1, ObjectRef.of(autoscaler).name)
+        else:
+            yield PodGroup(ref, labels, 1 if replicas is None else replicas)
+
+
+def template_labels(workload: Obj) -> Mapping[str, str]:
+    """Return the labels of the pods that a workload makes; those of a CronJob's Jobs."""
+    return pod_labels((workload.get("spec") or {}).get("jobTemplate") or workload)
+
+
+def one_at_a_time(budget: Obj) -> Edit:
+    return edit(budget, {"spec": {"minAvailable": None, "maxUnavailable": 1}})
+
+
+def is_covered(workload: AuditedWorkload) -> bool:
+    """Whether a budget selects its members, or some of them by a label that they get while they run."""
+    scope = workload.scope
+    if workload.budgets_with_roles:
+        return True
+    if scope.is_live and scope.was_read(PODS):
+        return False
+    return any(selects_by_role(budget, workload.pod_labels) for budget in scope.list(BUDGETS) if _is_valid(budget))
+
+
+def selects_by_role(budget: Obj, labels: Mapping[str, str]) -> bool:
+    """Whether pods with these labels lack only such as role=primary, which their software or a controller may add."""
+    lacking = [r.key for r in selector(budget["spec"].get("selector")).requirements if not r.matches(labels)]
+    return bool(lacking) and all(key not in labels and _ROLE.search(key.lower()) for key in lacking)
+
+
+def selects_any(budget: Obj, label_sets: Sequence[Mapping[str, str]]) -> bool:
+    return any(matches(budget["spec"].get("selector"), labels) for labels in label_sets)
+
+
+# The selectors of budgets: those that select no pods, the workload for which each was meant, and the right one for it.
+
+WITH_TEMPLATES = (
+    SETS,
+    DEPLOYMENTS,
+    "daemonsets.apps",
+    "replicasets.apps",
+    "replicationcontrollers",
+    "jobs.batch",
+    "cronjobs.batch",
+)
+MAX_WRONG_LETTERS = 2
+_AFFIX = lazy_regex(r"^pdb-|-(?:pdb|(?:pod-?)?(?:disruption-?)?budget)$")
+
+
+def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]]:
+    """Yield each budget that selects nothing although it was meant for a stateful workload that has no other one.
+
+    Any other budget without pods belongs to a part that is turned off, or to pods that come from elsewhere.
+    """
+    empty = [b for b in budgets_of(scope) if not b.groups and not b.is_of_operator]
+    if not empty:
+        return
+    templates = [template_labels(o) for resource in WITH_TEMPLATES for o in scope.list(resource)]
+    pods = [p["metadata"].get("labels") or {} for p in scope.list(PODS)]
+    uncovered = [w for w in scope.workloads if w.replicas and not w.operator and not is_covered(w)]
+    is_alone = len(templates) == 1 and not scope.is_live and not any(is_custom(m.obj) for m in scope.evidence.manifests)
+    for budget in empty:
+        if selects_any(budget.obj, (*templates, *pods)):
+            continue
+        candidates = [w for w in uncovered if not selects_by_role(budget.obj, w.pod_labels)]
+        named = [w for w in candidates if w.ref.name == _AFFIX.sub("", budget.ref.name)]
+        meant = named or [w for w in candidates if is_alone or _almost_selects(budget, w)]
+        if len({w.peers[0].ref for w in meant}) == 1:
+            uncovered = [w for w in uncovered if w not in meant]
+            yield budget, meant[0]
+
+
+def _almost_selects(budget: Budget, workload: AuditedWorkload) -> bool:
+    labels = workload.pod_labels
+    wrong = [r for r in selector(budget.obj["spec"].get("selector")).requirements if not r.matches(labels)]
+    return bool(wrong) and all(_is_typo(r, labels) for r in wrong)
+
+
+def _is_typo(requirement: Requirement, labels: Mapping[str, str]) -> bool:
+    """Whether the pods have the label with a few other letters, or have its value under another key."""
+    if requirement.operator not in ("=", "in"):
+        return False
+    if requirement.key in labels:
+        return any(_is_misspelt(value, labels[requirement.key]) for value in requirement.values)
+    return not set(requirement.values).isdisjoint(labels.values())
+
+
+def _is_misspelt(written: str, right: str) -> bool:
+    """Names that differ in a number or in a short last part are those of siblings: shard0 and shard1, zone-a and zone-b."""
+    written, right = written.lower(), right.lower()
+    if written != right and len({re.sub(r"\d+|[-_.]\w{1,2}$", "", name) for name in (written, right)}) == 1:
+        return False
+    wrong = sum(not line.startswith(" ") for line in ndiff(written, right))
+    return wrong <= MAX_WRONG_LETTERS and min(len(written), len(right)) > wrong + 1
+
+
+def selector_of(workload: AuditedWorkload, *, alone: bool = False) -> Obj:
+    """Return a selector of the members that share a quorum with the workload's; of its own if `alone`, or if labels allow none."""
+    own: Obj = workload.obj["spec"]["selector"]
+    if workload.application is None:
+        return own
+    peers = [workload] if alone else [p for p in workload.peers if p.ref.kind == workload.ref.kind]
+    members = {id(peer.obj) for peer in peers}
+    others = (o for resource in WITH_TEMPLATES for o in workload.scope.list(resource) if id(o) not in members)
+    # As ReplicaSets the others have their labels, but are no members. Those of Deployments have the same labels again.
+    objects = [
+        *(as_rehearsed(peer.obj) for peer in peers),
+        *({**o, "kind": "ReplicaSet"} for o in others if o["kind"] != "ReplicaSet"),
+    ]
+    common = selector_of_members(objects, workload.application, workload.obj)
+    return common or (own if alone else selector_of(workload, alone=True))
+
+
+def with_selector(budget: Obj, new: Obj) -> Obj:
+    return {**budget, "spec": {**budget["spec"], "selector": new}}

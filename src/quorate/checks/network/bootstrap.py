@@ -1,0 +1,206 @@
+"""Checks of the order in which members start and find each other."""
+
+import re
+from collections.abc import Iterator
+from functools import partial
+
+from quorate.checks.check import check
+from quorate.checks.clusters import START_TIMEOUT, NewCluster
+from quorate.checks.network.names import (
+    NameUse,
+    discovery_in_use,
+    is_running_well,
+    member,
+    member_name_in_use,
+    own_texts,
+    running_sets,
+    set_immutable,
+)
+from quorate.checks.resources import SERVICES, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.trial import Simulation, Trial, built_in_drill
+from quorate.drills.severity import verdict_texts
+from quorate.kube import Obj
+from quorate.kube.pod import condition
+from quorate.kube.times import parse_time
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Fix, edit
+from quorate.model.wording import short_duration
+
+# bootstrap-deadlock
+
+PUBLISH = {"spec": {"publishNotReadyAddresses": True}}
+
+
+@check(
+    "bootstrap-deadlock",
+    "The first member waits for the others",
+    severity="error",
+    reads="podManagementPolicy, what the readiness probe tells, the names in use, publishNotReadyAddresses",
+    proof="the first start never ends; if the first member may start alone, the drill restart-all",
+    fix="publishNotReadyAddresses on the governing Service, and podManagementPolicy: Parallel",
+    silent="a probe that passes without the peers; members that do not use their names; OrderedReady where the configuration does not "
+    "list the later members; sets of an operator. For a set that is running well it is a warning",
+    needs=(SETS, SERVICES),
+)
+def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
+    """A member becomes ready only with its peers, but Kubernetes creates or names them only after a member is ready.
+
+    OrderedReady creates the second member when the first is ready. A headless Service publishes only ready members,
+    unless it has publishNotReadyAddresses. A group that runs meets the same deadlock when all its members restart.
+    """
+    for workload in running_sets(scope):
+        rehearsed, service = workload.rehearsed, workload.governing_service
+        if rehearsed is None or not rehearsed.needs_peers or workload.replicas < 2 or service is None:
+            continue
+        is_published = bool(service["spec"].get("publishNotReadyAddresses"))
+        if not any(s is service for s in workload.services) or (is_published and not rehearsed.ordered):
+            continue
+        name = service["metadata"]["name"]
+        if (together := _formed_together(workload, name)) is not None:
+            assert workload.application is not None
+            yield _deadlock(
+                workload, service, together, partial(_first_start, max(2, workload.application.needed_for_writes))
+            )
+        elif not rehearsed.ordered and rehearsed.service and (use := member_name_in_use(workload, name)) is not None:
+            yield _deadlock(workload, service, use, _restart_all)
+
+
+def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
+    """Find the list of peers with which the first member starts, if it cannot become ready without them."""
+    application, rehearsed = workload.application, workload.rehearsed
+    assert application is not None and rehearsed is not None
+    if len(workload.peers) > 1 or application.software.starts_in_order:
+        return None
+    if rehearsed.probe_tells == "member":
+        # The first member of such software often founds the group alone.
+        return None if rehearsed.ordered else discovery_in_use(workload, service)
+    second = member(workload, 1)
+    listed = re.compile(
+        rf"(?<![-\w])(?:{re.escape(second)}|{re.escape(workload.ref.name)}-\{{\d+\.+\d+\}})\.{re.escape(service)}(?![-\w])"
+    )
+    return next((NameUse(f"{second}.{service}", t.where) for t in own_texts(workload) if listed.search(t.text)), None)
+
+
+def _deadlock(workload: AuditedWorkload, service: Obj, use: NameUse, play: Simulation) -> Finding:
+    assert workload.application is not None and workload.rehearsed is not None
+    name, is_ordered = service["metadata"]["name"], workload.rehearsed.ordered
+    evidence = [
+        f"its readiness probe passes only when this member of {workload.application.software.name} has peers",
+        use.evidence,
+    ]
+    steps, changes = [], []
+    if not service["spec"].get("publishNotReadyAddresses"):
+        evidence.append(f"Service {name} lacks publishNotReadyAddresses")
+        steps.append(f"publishNotReadyAddresses: true on Service {name}")
+        changes.append(edit(service, PUBLISH))
+    caveat = (
+        f"clients of Service {name} then reach unready members, too: give them a Service of their own" if steps else ""
+    )
+    message = f"members need each other to become ready, but Service {name} names only ready ones"
+    if is_ordered:
+        message = f"{member(workload)} needs its peers to become ready, but OrderedReady creates them only then"
+        evidence.append("podManagementPolicy is OrderedReady")
+        steps.append("podManagementPolicy: Parallel")
+        changes.append(set_immutable(workload, "podManagementPolicy", "Parallel"))
+    is_running = is_running_well(workload)
+    if is_running:
+        evidence.append("it runs now, but may not come back after all members were down")
+    fix = Fix(
+        f"set {', and '.join(steps)}",
+        tuple(changes),
+        risk=caveat,
+        immutable="spec.podManagementPolicy" if is_ordered else "",
+    )
+    return Finding(
+        subject=workload.ref,
+        field="spec.podManagementPolicy" if is_ordered else "spec.serviceName",
+        message=message,
+        evidence=tuple(evidence),
+        simulation=play,
+        fix=fix,
+        workload=workload.ref,
+        severity="warning" if is_running else "error",
+    )
+
+
+def _first_start(quorum: int, trial: Trial) -> Simulated:
+    behaviour = {"needs-peers": str(quorum)}
+    before = NewCluster(trial, trial.objects, behaviour)
+    if before.ready == before.replicas:
+        return refuted("all members become ready", "first-start", "pass", "pass")
+    NewCluster(trial, trial.fixed, behaviour).require_ready()
+    text = f"{before.ready} of {before.replicas} are ready {short_duration(START_TIMEOUT)} after the first start"
+    return Simulated(text, "first-start", "never ends", "pass", fix_helps=True)
+
+
+def _restart_all(trial: Trial) -> Simulated:
+    drill = built_in_drill("restart-all")
+    before = trial.simulator.outcome(trial.objects, trial.workload, drill)
+    after = before if before.recovery is not None else trial.simulator.outcome(trial.fixed, trial.workload, drill)
+    if before.recovery is not None or after.recovery is None:
+        return refuted("restart-all went no worse than with the fix", drill.name, before.verdict, after.verdict)
+    text = "after a restart of all, none comes back"
+    return Simulated(text, drill.name, *verdict_texts(before, after), before.why, fix_helps=True)
+
+
+# parallel-start
+
+ORDERS_ITSELF = r"\b(?:until|while|sleep|ordinal)\b|##\*-|pod[-_]index|peer-finder"
+"""In a start script: it waits, or it knows which member it starts."""
+JOINS_AFTER = "30s"
+
+
+@check(
+    "parallel-start",
+    "All members start at once",
+    severity="note",
+    sources=("a25",),
+    reads="podManagementPolicy, the software, and the scripts that start it",
+    proof="the first start: several members start before the first one is ready",
+    fix="none: Parallel may be on purpose, as some groups need it to come back after a full stop",
+    silent="all software but that whose members must start in order; start scripts that wait, or that treat members by their ordinal; "
+    "settings that allow it; sets of an operator",
+)
+def parallel_start(scope: Scope) -> Iterator[Finding]:
+    """With podManagementPolicy: Parallel all members start at once. Most software wants or tolerates that, but some
+    must join one by one.
+    """
+    for workload in running_sets(scope):
+        application = workload.application
+        if (
+            application is None
+            or workload.replicas < 2
+            or workload.obj["spec"].get("podManagementPolicy") != "Parallel"
+        ):
+            continue
+        software, found = application.software, application.recognised.found
+        if not software.starts_in_order or found(software.starts_together_if) or found(ORDERS_ITSELF):
+            continue
+        yield Finding(
+            subject=workload.ref,
+            field="spec.podManagementPolicy",
+            message=f"Parallel starts all members at once, but {software.name} must join one by one",
+            evidence=("podManagementPolicy is Parallel", "no start script waits for the member before"),
+            simulation=_start_at_once,
+            fix=Fix(
+                "for a new group use OrderedReady, or add members one at a time",
+                risk="a group that exists may need Parallel to come back after all members were down",
+            ),
+            workload=workload.ref,
+        )
+
+
+def _start_at_once(trial: Trial) -> Simulated:
+    pods = NewCluster(trial, trial.objects, {"ready-after": JOINS_AFTER}).require_ready().pods
+    first_ready = min(_since(p, "Ready") for p in pods)
+    early = sum(_since(p, "PodScheduled") < first_ready for p in pods)
+    if early < 2:
+        return refuted("the members start one after the other", "first-start")
+    return Simulated(f"{early} members start before any is ready", "first-start")
+
+
+def _since(pod: Obj, type: str) -> int:
+    found = condition(pod, type)
+    assert found is not None
+    return parse_time(found["lastTransitionTime"])

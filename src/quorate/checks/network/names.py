@@ -1,0 +1,159 @@
+"""Which DNS names of a StatefulSet are in use, and the headless Service that provides them."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from quorate.change.view import ordinals
+from quorate.checks.resources import DEPLOYMENTS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.kube import Obj
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.selectors import of_labels
+from quorate.kube.strings import strings_in
+from quorate.model.finding import SEVERITIES, Finding
+from quorate.model.fix import ObjectRef, Patch, edit
+from quorate.model.workload import pod_labels
+from quorate.simulator.controllers.statefulset.names import pod_name
+from quorate.software.configuration import SET_NAME, Text, configuration_of
+
+CLIENTS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "cronjobs.batch", "configmaps")
+POD_OWNERS = (SETS, DEPLOYMENTS, "daemonsets.apps", "jobs.batch", "replicationcontrollers", "rollouts.argoproj.io")
+VARIABLE = lazy_regex(r"\$[({]?([A-Za-z_]\w*)[)}]?")
+ASSIGNMENT = lazy_regex(r"(?m)(?<!\S)(\w+)=[\"']?([a-z][-.\w]*)[\"']?$")
+OWN_NAME = lazy_regex(r"hostname\s+(?:-[fd]|--fqdn|--domain)\b")
+DISCOVERY = lazy_regex(
+    r"(?i)dns(?:srv\w*)?\+|dns[._-]?(?:query|ping)|seed_hosts|unicast\.hosts|discovery|nslookup|getent|\bdig\s|peer-finder"
+)
+"""Settings and commands that expect the addresses of all members behind one name."""
+
+
+@dataclass(frozen=True, slots=True)
+class NameUse:
+    """A name that a configuration contains, e.g. "db-0.db". `where`: "ConfigMap db: my.cnf"."""
+
+    name: str
+    where: str
+
+    @property
+    def evidence(self) -> str:
+        return f"{self.where} {'uses names such as' if '.' in self.name else 'looks for its peers at'} {self.name}"
+
+
+def running_sets(scope: Scope) -> Iterator[AuditedWorkload]:
+    """Yield the StatefulSets that have members, and whose Services no operator makes."""
+    return (w for w in scope.stateful_sets if w.replicas and not w.operator)
+
+
+def member(workload: AuditedWorkload, position: int = 0) -> str:
+    return pod_name(workload.ref.name, ordinals(workload.obj).start + position)
+
+
+def is_headless(service: Obj) -> bool:
+    return (service.get("spec") or {}).get("clusterIP") == "None"
+
+
+def own_texts(workload: AuditedWorkload) -> list[Text]:
+    """Return its commands, environment and files, with the values of the variables that its template or its scripts set."""
+    containers = (*(workload.pod_spec.get("initContainers") or ()), *workload.pod_spec["containers"])
+    values = {e["name"]: str(e["value"]) for c in containers for e in c.get("env") or () if e.get("value")}
+    texts = configuration_of(workload.obj, workload.configuration).texts
+    values = {m[1]: m[2] for t in texts for m in ASSIGNMENT.finditer(t.text)} | values
+    return [Text(t.where, VARIABLE.sub(lambda m: values.get(m[1], m[0]), t.text)) for t in texts if t.where != SET_NAME]
+
+
+def member_name_in_use(workload: AuditedWorkload, service: str) -> NameUse | None:
+    """Find the name of a member under this Service, in its own configuration or in that of another workload."""
+    domain = rf"\.{re.escape(service)}(?![-\w])"
+    literal = re.compile(rf"(?<![-\w]){re.escape(workload.ref.name)}-\d+{domain}")
+    computed = re.compile(rf"(?:[)}}]|\$\w+|%[ds]){domain}")
+    texts, first = own_texts(workload), f"{member(workload)}.{service}"
+    names = {f"{member(workload, i)}.{service}" for i in range(workload.replicas)}
+    for text in texts:
+        if found := literal.search(text.text):
+            return NameUse(found[0] if found[0] in names else first, text.where)
+    is_announced = workload.replicas > 1 and service == workload.obj["spec"].get("serviceName")
+    for text in texts:
+        if computed.search(text.text) or (is_announced and OWN_NAME.search(text.text)):
+            return NameUse(first, text.where)
+    for obj in (o for resource in CLIENTS for o in workload.scope.list(resource) if o is not workload.obj):
+        strings = (s for s in strings_in([obj.get("spec"), obj.get("data")]) if f".{service}" in s)
+        if name := next((m[0] for s in strings for m in literal.finditer(s) if m[0] in names), ""):
+            return NameUse(name, f"{obj['kind']} {obj['metadata']['name']}")
+    return None
+
+
+def discovery_in_use(workload: AuditedWorkload, service: str) -> NameUse | None:
+    """Find where the members ask DNS for the Service's own name to learn each other's addresses."""
+    name = re.escape(service)
+    host = re.compile(
+        rf"(?:[=+/,\[]\s*|[:\s]\s|(?:lookup|hosts|dig|short)\s)[\"']?{name}(?:\.(?:{re.escape(workload.ref.namespace)}\b|\$|\w+\.svc)|:\d|[\"',\]]|\s*$)"
+    )
+    for text in own_texts(workload) if workload.replicas > 1 else ():
+        for line in text.text.splitlines():
+            if (asks := DISCOVERY.search(line)) and host.search(line, asks.start()):
+                return NameUse(service, text.where)
+    return None
+
+
+def knows_members_by_name(workload: AuditedWorkload) -> bool:
+    """Whether its software does so. The names may then be in its data, or in a Secret."""
+    application = workload.application
+    if application is None or not application.is_known or application.replicas < 2:
+        return False
+    service = workload.governing_service
+    if (
+        workload.replicas == 1
+        and service is not None
+        and [w for w in workload.peers if service in w.services] == [workload]
+    ):
+        return False  # a Service for each member: its name is the member's
+    return application.software.leadership in ("elected", "shared") and not application.software.any_name
+
+
+def pod_labels_in(scope: Scope) -> Iterator[tuple[ObjectRef, dict[str, str]]]:
+    """Yield the labels of each pod template and each pod in the namespace."""
+    for resource in POD_OWNERS:
+        yield from ((ObjectRef.of(obj), pod_labels(obj)) for obj in scope.list(resource))
+    yield from ((ObjectRef.of(p), p["metadata"].get("labels") or {}) for p in scope.list("pods"))
+
+
+def selector_for(workload: AuditedWorkload) -> dict[str, str]:
+    """Return the labels by which a Service selects its pods: those of its own selector, unless other workloads have them."""
+    labels = workload.obj["spec"]["selector"].get("matchLabels") or workload.pod_labels
+    others = (own for ref, own in pod_labels_in(workload.scope) if ref.kind != "Pod" and ref != workload.ref)
+    return dict(workload.pod_labels if any(map(of_labels(labels).matches, others)) else labels)
+
+
+def headless_service(workload: AuditedWorkload, name: str) -> Obj:
+    """Return a new Service for the members. They have names before they are ready, as they may need each other for that."""
+    declared = (p for c in workload.pod_spec["containers"] for p in c.get("ports") or () if "containerPort" in p)
+    ports: dict[str, Obj] = {}
+    for port in {(p["containerPort"], p.get("protocol") or "TCP"): p for p in declared}.values():
+        own = port.get("name") or f"{(port.get('protocol') or 'TCP').lower()}-{port['containerPort']}"
+        ports[own] = {"name": own, "port": port["containerPort"], **{k: v for k, v in port.items() if k == "protocol"}}
+    spec = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": selector_for(workload)}
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": name, "namespace": workload.ref.namespace},
+        "spec": {**spec, "ports": [*ports.values()]} if ports else spec,
+    }
+
+
+def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield the worst of the findings of sets that share a Service, and so the fix."""
+    kept: dict[str, Finding] = {}
+    for finding in sorted(findings, key=lambda f: SEVERITIES.index(f.severity)):
+        kept.setdefault(finding.key if finding.fix.immutable == "spec.serviceName" else finding.fix.title, finding)
+    yield from kept.values()
+
+
+def is_running_well(workload: AuditedWorkload) -> bool:
+    return bool((workload.obj.get("status") or {}).get("readyReplicas", 0) >= workload.replicas)
+
+
+def set_immutable(workload: AuditedWorkload, field: str, value: str) -> Patch:
+    """Return the edit of an immutable field. quorate resize makes it only while all members are ready."""
+    change = edit(workload.obj, {"spec": {field: value}})
+    return replace(change, recreate="orphan") if workload.scope.is_live and not is_running_well(workload) else change

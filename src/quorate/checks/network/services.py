@@ -1,0 +1,383 @@
+"""Checks of the Services through which members and clients find a workload."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from difflib import SequenceMatcher
+from functools import partial
+
+from quorate.checks.check import check
+from quorate.checks.clusters import NewCluster
+from quorate.checks.network.names import (
+    discovery_in_use,
+    headless_service,
+    is_headless,
+    knows_members_by_name,
+    member,
+    member_name_in_use,
+    one_for_each_fix,
+    pod_labels_in,
+    running_sets,
+    selector_for,
+    set_immutable,
+)
+from quorate.checks.resources import SERVICES, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.trial import Trial
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.pod import is_ready
+from quorate.kube.selectors import of_labels
+from quorate.model.finding import Finding, Severity, Simulated, refuted
+from quorate.model.fix import Create, Fix, ObjectRef, Patch, edit
+from quorate.simulator.runtime.plan import Obj
+
+# headless-service-missing
+
+
+@check(
+    "headless-service-missing",
+    "The governing Service does not exist",
+    severity="error",
+    sources=("b3", "p3"),
+    reads="serviceName, the Services, and the names that pod templates and ConfigMaps use",
+    proof="the simulated DNS answers NXDOMAIN for a name in use, and an address with the fix",
+    fix="create the headless Service; if the names in use are those of another one, name that in serviceName",
+    silent="one member whose name is not used; no serviceName and no names in use; sets of an operator. If no name is used it is a "
+    "note, and a warning for software whose members know each other by name",
+    needs=(SETS, SERVICES),
+)
+def headless_service_missing(scope: Scope) -> Iterator[Finding]:
+    """The Service that spec.serviceName names does not exist, so the names of the members do not resolve.
+
+    The API server does not check it (kubernetes/kubernetes#69608): only peers and clients notice.
+    """
+    without = (w for w in running_sets(scope) if w.governing_service is None)
+    return one_for_each_fix(filter(None, (_misnamed(w) or _missing(w) for w in without)))
+
+
+def _missing(workload: AuditedWorkload) -> Finding | None:
+    name = workload.obj["spec"].get("serviceName")
+    if not name:
+        return None
+    use = member_name_in_use(workload, name) or discovery_in_use(workload, name)
+    if use is None and workload.replicas < 2:
+        return None
+    service = headless_service(workload, name)
+    sharing = [w for w in running_sets(workload.scope) if w.obj["spec"].get("serviceName") == name]
+    if len(sharing) > 1:
+        shared = {k: v for k, v in workload.pod_labels.items() if all(w.pod_labels.get(k) == v for w in sharing)}
+        service["spec"]["selector"] = shared
+    fix = Fix(f"create the headless Service {name}")
+    if service["spec"]["selector"]:
+        fix = Fix(fix.title, (Create.of(service),))
+    absent = "does not exist" if workload.scope.is_live else "is not in these manifests"
+    finding = Finding(
+        subject=workload.ref,
+        field="spec.serviceName",
+        message=f"its governing Service {name} {absent}",
+        evidence=(
+            f"spec.serviceName is {name}",
+            use.evidence if use else "no pod template or ConfigMap uses the name of a member",
+        ),
+        simulation=partial(_resolve, use.name if use else f"{member(workload)}.{name}"),
+        fix=fix,
+        workload=workload.ref,
+    )
+    if use is not None:
+        # A pod finds its own name in /etc/hosts.
+        is_alone = len(workload.peers) == workload.replicas == 1
+        return replace(finding, severity="warning" if is_alone else "error")
+    if knows_members_by_name(workload):
+        return replace(finding, severity="warning", evidence=(*finding.evidence, "its software knows members by name"))
+    return replace(finding, severity="note", message=f"{finding.message} (no name seems in use)")
+
+
+def _misnamed(workload: AuditedWorkload) -> Finding | None:
+    """Find names in use under a headless Service that selects the members, but is not the one in serviceName."""
+    given = workload.obj["spec"].get("serviceName")
+    if given and member_name_in_use(workload, given) is not None:
+        return None
+    for name in (s["metadata"]["name"] for s in workload.services if is_headless(s)):
+        if (use := member_name_in_use(workload, name)) is not None:
+            fix = Fix(
+                f"set serviceName to {name}",
+                (set_immutable(workload, "serviceName", name),),
+                risk="a running member gets its name when it restarts",
+                immutable="spec.serviceName",
+            )
+            return Finding(
+                subject=workload.ref,
+                field="spec.serviceName",
+                message=f"serviceName is {given or 'not set'}, but its headless Service is {name}",
+                evidence=(use.evidence, "members have names only under the Service that serviceName names"),
+                simulation=partial(_resolve, use.name),
+                fix=fix,
+                workload=workload.ref,
+            )
+    return None
+
+
+def _resolve(name: str, trial: Trial) -> Simulated:
+    if NewCluster(trial, trial.objects).require_ready().resolve(name):
+        return refuted(f"{name} resolves", "dns", "an address", "an address")
+    helps = bool(trial.changes and NewCluster(trial, trial.fixed).resolve(name))
+    after = "an address" if helps else "NXDOMAIN"
+    return Simulated(f"DNS answers NXDOMAIN for {name}", "dns", "NXDOMAIN", after, fix_helps=helps)
+
+
+# service-not-headless
+
+MAX_NAME = 63
+HEADLESS = {"clusterIP": "None", "clusterIPs": None}
+
+
+@check(
+    "service-not-headless",
+    "The governing Service is not headless",
+    severity="error",
+    sources=("b3",),
+    reads="the Service that serviceName names, and the names that pod templates and ConfigMaps use",
+    proof="the simulated DNS answers NXDOMAIN for a member, as kube-dns does, or one virtual address for all",
+    fix="a new headless Service in serviceName; if names are in use, which must stay, make this Service headless",
+    silent="no name is used, and there is one member, or members without volumes, or software that needs no names; a Service without a "
+    "selector; sets of an operator. It is a warning if members whose names are used are all ready in a cluster, and a note if no "
+    "name is used",
+    needs=(SETS, SERVICES),
+)
+def service_not_headless(scope: Scope) -> Iterator[Finding]:
+    """The governing Service has a cluster IP, so its name leads to one virtual address and not to the members.
+
+    Members that find each other through this name see no peers. Their own names, such as db-0.db, are promised only
+    under a headless Service: CoreDNS answers them all the same, but kube-dns does not.
+    """
+    return one_for_each_fix(_findings(scope))
+
+
+def _findings(scope: Scope) -> Iterator[Finding]:
+    for workload in running_sets(scope):
+        service = workload.governing_service
+        if service is None or is_headless(service) or not any(s is service for s in workload.services):
+            continue  # service-selector-mismatch speaks of a Service that selects other pods
+        if service["spec"].get("type") != "ExternalName" and (finding := _not_headless(workload, service)):
+            yield finding
+
+
+def _not_headless(workload: AuditedWorkload, service: Obj) -> Finding | None:
+    name = service["metadata"]["name"]
+    discovery = discovery_in_use(workload, name)
+    use = discovery or member_name_in_use(workload, name)
+    by_name = knows_members_by_name(workload)
+    if use is None and not by_name and not _has_distinct_members(workload):
+        return None
+    # Members that are all ready in a cluster probably have a DNS that answers their names.
+    works = bool(workload.pods) and all(map(is_ready, workload.pods))
+    severity: Severity = "error" if discovery or (use and not works) else "warning" if use or by_name else "note"
+    fix, headless = (_made_headless(workload, service), name) if use or by_name else _another_service(workload)
+    used = "its software knows members by name" if by_name else "no pod template or ConfigMap uses the name of a member"
+    evidence = (
+        f"Service {name} lacks clusterIP: None",
+        use.evidence if use else used,
+        f"{member(workload)}.{name} is promised only under a headless Service: CoreDNS answers it, kube-dns does not",
+    )
+    message = f"its governing Service {name} is not headless"
+    if discovery:
+        message = f"its members look for each other through Service {name}, which is not headless"
+    play = partial(_resolve_members, name, headless, "" if discovery else f"{member(workload)}.{name}")
+    return Finding(
+        subject=workload.ref,
+        field="spec.serviceName",
+        message=message,
+        evidence=evidence,
+        simulation=play,
+        fix=fix,
+        workload=workload.ref,
+        severity=severity,
+    )
+
+
+def _has_distinct_members(workload: AuditedWorkload) -> bool:
+    """Whether each has data of its own, so that it matters which one a client reaches."""
+    application = workload.application
+    if application is None or workload.replicas < 2 or not workload.obj["spec"].get("volumeClaimTemplates"):
+        return False
+    return application.holds_data and not application.software.any_name
+
+
+def _made_headless(workload: AuditedWorkload, service: Obj) -> Fix:
+    """Keep the names: members that come back under other ones would be strangers to their group."""
+    name, spec = service["metadata"]["name"], service["spec"]
+    numbers = {
+        p.get("name"): p.get("containerPort") for c in workload.pod_spec["containers"] for p in c.get("ports") or ()
+    }
+    targets = ((p["port"], p.get("targetPort") or p["port"]) for p in spec.get("ports") or ())
+    maps_ports = any(port != numbers.get(target, target) for port, target in targets)
+    if maps_ports or (spec.get("type") or "ClusterIP") != "ClusterIP":
+        lost = "maps no ports" if maps_ports else f"cannot be of type {spec['type']}"
+        return Fix(
+            f"move its clients to a second Service, then create {name} again with clusterIP: None",
+            risk=f"a headless Service {lost}",
+        )
+    change = replace(edit(service, {"spec": HEADLESS}), recreate="cascade")
+    return Fix(
+        f"make Service {name} headless",
+        (change,),
+        risk="the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
+        "directly",
+        immutable="spec.clusterIP",
+    )
+
+
+def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
+    """Return (the fix that leaves the Service to its clients, the name of the headless one)."""
+    name = next((s["metadata"]["name"] for s in workload.services if is_headless(s)), "")
+    added = []
+    if not name:
+        names = (f"{workload.ref.name[: MAX_NAME - 9]}-{suffix}" for suffix in ("headless", "members", "peers"))
+        name = next((n for n in names if workload.scope.get(SERVICES, n) is None), "")
+        if not name:
+            return Fix("name a new headless Service in serviceName", immutable="spec.serviceName"), ""
+        added.append(headless_service(workload, name))
+    return Fix(
+        f"{'add' if added else 'use'} the headless Service {name}, and name it in serviceName",
+        (*(Create.of(s) for s in added), set_immutable(workload, "serviceName", name)),
+        risk="a running member gets its new name when it restarts",
+        immutable="spec.serviceName",
+    ), name
+
+
+def _resolve_members(service: str, headless: str, member_name: str, trial: Trial) -> Simulated:
+    """`headless`: the governing Service after the fix. `member_name`: "" if the Service's own name is what matters."""
+    cluster = NewCluster(trial, trial.objects).require_ready()
+    if cluster.addresses <= cluster.resolve(service):
+        return refuted(f"{service} resolves to its members", "dns", "their addresses", "their addresses")
+    text = f"DNS gives one virtual address for its {cluster.replicas} members"
+    if member_name and not cluster.resolve(member_name, as_specified=True):
+        unless = " (CoreDNS is more lenient)" if cluster.resolve(member_name) else ""
+        text = f"DNS as Kubernetes specifies it answers NXDOMAIN for {member_name}{unless}"
+    fixed = NewCluster(trial, trial.fixed) if trial.changes else None
+    helps = fixed is not None and bool(fixed.addresses) and fixed.addresses <= fixed.resolve(headless)
+    return Simulated(text, "dns", "a virtual address", "their addresses" if helps else "", fix_helps=helps)
+
+
+# service-selector-mismatch
+
+POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
+SET_BY_CONTROLLERS = frozenset({POD_NAME, POD_INDEX, "controller-revision-hash", "pod-template-hash"})
+ROLE_KEY = lazy_regex(r"(?i)(?:role|active|leader|primary|master|state|status|ready|serving)$")
+ROLES = frozenset({"master", "primary", "leader", "active", "replica", "slave", "secondary", "standby", "follower"})
+SUFFIXES = ("", "-headless", "-hl", "-svc", "-service", "-client")
+"""What the name of a workload's Service commonly adds to its own."""
+MISSPELT = 0.85
+
+
+@check(
+    "service-selector-mismatch",
+    "A Service does not select the pods",
+    severity="error",
+    sources=("p3",),
+    reads="the selectors of the Services, and the labels of pod templates and pods",
+    proof="with all members ready, the simulated Service has none of them as an endpoint",
+    fix="correct the selector",
+    silent="no selector; ExternalName; Services and pods of an operator; a Service for one pod, or for a role that is labelled at run "
+    "time; a Service that selects another workload; sets scaled to 0",
+    needs=(SETS, SERVICES),
+)
+def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
+    """A Service that is meant for a stateful workload selects none of its pods: clients reach nothing, and members have
+    no names.
+    """
+    workloads = [w for w in scope.workloads if w.replicas and not w.operator]
+    selecting = {id(s) for w in workloads for s in w.services}
+    for service in scope.list(SERVICES) if workloads else ():
+        spec, name = service.get("spec") or {}, service["metadata"]["name"]
+        wanted = {k: v for k, v in (spec.get("selector") or {}).items() if k not in SET_BY_CONTROLLERS}
+        if not wanted or spec.get("type") == "ExternalName" or service["metadata"].get("ownerReferences"):
+            continue
+        governed = [w for w in workloads if w.obj["spec"].get("serviceName") == name]
+        meant = governed or ([] if id(service) in selecting else [w for w in workloads if _is_for(service, wanted, w)])
+        missed = [w for w in meant if _differences(wanted, w) and not _selects_role(wanted, w)]
+        if not missed or (not governed and len(meant) > 1):
+            continue
+        selector = of_labels(wanted)
+        if any(selector.matches(p["metadata"].get("labels")) for p in missed[0].pods):
+            continue
+        other = next((ref for ref, labels in pod_labels_in(scope) if selector.matches(labels)), None)
+        if other is None or (governed and member_name_in_use(missed[0], name) is not None):
+            yield _mismatch(missed[0], service, wanted, other, is_shared=len(meant) > 1)
+
+
+def _differences(wanted: Mapping[str, str], workload: AuditedWorkload) -> list[str]:
+    return [key for key, value in wanted.items() if workload.pod_labels.get(key) != value]
+
+
+def _selects_role(wanted: Mapping[str, str], workload: AuditedWorkload) -> bool:
+    """Whether it asks for a label that the software, or a sidecar, gives to some pods at run time."""
+    for key in _differences(wanted, workload):
+        is_new, is_role = key not in workload.pod_labels, wanted[key] in ROLES
+        if (is_new and is_role) or (ROLE_KEY.search(key) and (is_new or is_role or wanted[key] in ("true", "false"))):
+            return True
+    return False
+
+
+def _is_for(service: Obj, wanted: Mapping[str, str], workload: AuditedWorkload) -> bool:
+    """Whether a Service that governs no set is meant for this workload, and not for pods that something else creates."""
+    labels, differences = workload.pod_labels, _differences(wanted, workload)
+    if len(differences) < len(wanted) and not any(key in labels for key in differences):
+        return False  # any further label may be set at run time
+    ports = {
+        v
+        for c in workload.pod_spec["containers"]
+        for p in c.get("ports") or ()
+        for v in (p.get("name"), p.get("containerPort"))
+    }
+    targets = {p.get("targetPort") or p.get("port") for p in service["spec"].get("ports") or ()}
+    if ports and targets and ports.isdisjoint(targets):
+        return False
+    if service["metadata"]["name"] in (workload.ref.name + suffix for suffix in SUFFIXES):
+        return True
+    return len(differences) == 1 and _is_misspelt(wanted[differences[0]], labels.get(differences[0], ""))
+
+
+def _is_misspelt(one: str, other: str) -> bool:
+    """Whether two values are nearly the same. Those that differ in a number, like shard-1 and shard-2, are not."""
+    digits = [[c for c in value if c.isdecimal()] for value in (one, other)]
+    return digits[0] == digits[1] and SequenceMatcher(None, one, other).ratio() >= MISSPELT
+
+
+def _mismatch(
+    workload: AuditedWorkload, service: Obj, wanted: Mapping[str, str], other: ObjectRef | None, is_shared: bool
+) -> Finding:
+    ref, key = ObjectRef.of(service), _differences(wanted, workload)[0]
+    has = f"{key}={workload.pod_labels[key]}" if key in workload.pod_labels else "no such label"
+    evidence = [f"it selects {_text(service['spec']['selector'])}", f"the pods have {_text(workload.pod_labels)}"]
+    if workload.obj["spec"].get("serviceName") == ref.name:
+        evidence.append(f"it governs {workload.ref.argument}, so {member(workload)}.{ref.name} does not resolve")
+    selector = selector_for(workload) | {k: v for k, v in service["spec"]["selector"].items() if k not in wanted}
+    change = Patch.between(service, {**service, "spec": {**service["spec"], "selector": selector}})
+    fix = Fix(f"let it select {_text(selector)}", (change,))
+    if other is not None or is_shared:
+        fix = Fix(
+            f"let it select labels that the pods of {workload.ref.argument} have, too",
+            risk=f"it must go on selecting {other.argument}" if other else "it governs several StatefulSets",
+        )
+    return Finding(
+        subject=ref,
+        field="spec.selector",
+        message=f"it selects {key}={wanted[key]}, but the pods of {workload.ref.name} have {has}",
+        evidence=tuple(evidence),
+        simulation=partial(_count_endpoints, ref.name),
+        fix=fix,
+        workload=workload.ref,
+    )
+
+
+def _text(labels: Mapping[str, str]) -> str:
+    return ",".join(f"{key}={value}" for key, value in labels.items())
+
+
+def _count_endpoints(name: str, trial: Trial) -> Simulated:
+    cluster = NewCluster(trial, trial.objects).require_ready()
+    if found := cluster.endpoints(name):
+        return refuted(f"it has {found} of the members as endpoints", "endpoints", str(found), str(found))
+    after = NewCluster(trial, trial.fixed).endpoints(name) if trial.changes else 0
+    text = f"{cluster.ready} ready, and none is its endpoint"
+    return Simulated(text, "endpoints", "no endpoints", f"{after} ready" if after else "", fix_helps=after > 0)

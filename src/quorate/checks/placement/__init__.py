@@ -1,0 +1,1 @@
+"""Checks of where the members may run."""

@@ -1,0 +1,705 @@
+"""Checks of the rules that spread members over nodes and zones."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import cycle
+from math import ceil
+
+from quorate.checks.budgets.evictions import fewest_that_stop
+from quorate.checks.check import check
+from quorate.checks.placement.nodes import (
+    are_apart_by_volumes,
+    bound_domains,
+    domains_of,
+    has_nodes,
+    label_of,
+    rolled_out,
+    schedulable_fix,
+    selected_nodes,
+    usable_nodes,
+)
+from quorate.checks.placement.rules import (
+    ANTI_AFFINITY,
+    CONSTRAINTS,
+    REQUIRED,
+    MemberGroup,
+    SpreadRule,
+    allowed_values,
+    constraint_patch,
+    domain_word,
+    idle_rules,
+    is_zone,
+    member_groups,
+    required_terms,
+    rules_of,
+    with_replaced_term,
+)
+from quorate.checks.placement.simulations import (
+    DomainLoss,
+    bare_node,
+    bare_pods,
+    copy_of_node,
+    crowded_domain,
+    left_pending,
+    node_crash,
+)
+from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, NODES, PODS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, proposed_changes, separate_servers, third_voter
+from quorate.kube.claims import storage_class_name
+from quorate.kube.node_labels import HOSTNAME, ZONE
+from quorate.model.application import who_must_serve
+from quorate.model.command import get
+from quorate.model.finding import Finding, Severity, Simulated, refuted
+from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions, edit_pod_spec
+from quorate.model.wording import join_words
+from quorate.rehearse.fixes import zones
+from quorate.simulator.runtime.plan import Obj
+
+# spread-missing
+
+TITLE_OF_FIX = "require anti-affinity per node"
+MANY = 8
+"""From so many members on, a node for each cannot be taken for granted."""
+FEWEST_NODES = 4
+"""Over which so many are spread at least, so that a node has about a quarter of them."""
+
+
+@check(
+    "spread-missing",
+    "Members may share a node",
+    severity="error",
+    sources=("r3", "b2"),
+    reads="pod anti-affinity and topology spread constraints; in a cluster also the nodes and the volumes",
+    proof="the drill node-crash, with the worst placement that the rules allow",
+    fix="required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members, and in manifests from 8 members on",
+    silent="one member; one usable node; members that are tied to one node, or kept apart by a host port; a preferred rule for "
+    "interchangeable members without data, or for members whose volumes keep them apart",
+)
+def spread_missing(scope: Scope) -> Iterator[Finding]:
+    """No required rule keeps the members on different nodes, so the loss of one node can take several of them, or all.
+
+    A preferred rule is not enough: the scheduler passes over it when the other nodes are full or cordoned, as during an
+    upgrade, and nothing moves the members apart afterwards. As it mostly works, it makes a warning, not an error.
+    """
+    for group in filter(may_share_a_node, member_groups(scope)):
+        if _effective_rules(group) and are_apart_by_volumes(group, HOSTNAME):
+            continue  # the rule has placed them, and the volumes hold them there
+        if not any(r.key == HOSTNAME for w in group.workloads for r in idle_rules(w)):
+            yield _shared_node(group)
+
+
+def may_share_a_node(group: MemberGroup) -> bool:
+    scope, rules = group.first.scope, _effective_rules(group)
+    strict = [r for r in rules if r.is_required and (not r.is_constraint or (r.key, r.max_skew) == (HOSTNAME, 1))]
+    if group.is_covered_by(strict) or any(map(_is_tied_to_a_node, group.workloads)) or _has_host_port(group):
+        return False
+    if rules and group.are_interchangeable:
+        return False
+    if not has_nodes(scope):
+        return True
+    nodes = len({n["metadata"]["name"] for w in group.workloads for n in usable_nodes(scope, w.pod_spec)})
+    limits = [
+        r for r in rules if r.is_required and r.key == HOSTNAME and r.max_skew <= ceil(group.size / max(1, nodes))
+    ]
+    return nodes > 1 and not group.is_covered_by(limits)
+
+
+def _effective_rules(group: MemberGroup) -> list[SpreadRule]:
+    """Anti-affinity over a label that no node has keeps no pod from any node."""
+    scope = group.first.scope
+    if not has_nodes(scope):
+        return [r for r in group.rules if r.is_constraint or not _is_misspelt(r.key)]
+    return [r for r in group.rules if r.is_constraint or domains_of(scope.list(NODES), r.key)]
+
+
+def _is_misspelt(key: str) -> bool:
+    """Whether it is meant to be the label of the host. Labels in other domains may be the cluster's own."""
+    return key != HOSTNAME and bool(
+        re.fullmatch(r"((\w+\.)?(kubernetes|k8s)\.io[/.])?host-?name|kubernetes\.io/(host|node)", key.lower())
+    )
+
+
+def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
+    """Whether its pods name their node, must be beside other pods, or share a volume that only one node can have."""
+    spec, rehearsed = workload.pod_spec, workload.rehearsed
+    if workload.replicas < 2:
+        return False
+    beside = ((spec.get("affinity") or {}).get("podAffinity") or {}).get(REQUIRED) or ()
+    if spec.get("nodeName") or len(allowed_values(spec, HOSTNAME) or ()) == 1:
+        return True
+    if rehearsed is not None and rehearsed.shared_claim:
+        claim = workload.scope.get(CLAIMS, rehearsed.shared_claim)
+        return claim is None or "ReadWriteMany" not in (claim["spec"].get("accessModes") or ())
+    return any(term.get("topologyKey") == HOSTNAME for term in beside)
+
+
+def _has_host_port(group: MemberGroup) -> bool:
+    """Whether all members take the same port of their node."""
+    taken = (
+        {
+            port.get("hostPort") or (port.get("containerPort") if w.pod_spec.get("hostNetwork") else None)
+            for container in w.pod_spec["containers"]
+            for port in container.get("ports") or ()
+        }
+        for w in group.workloads
+    )
+    return bool(set.intersection(*taken) - {None})
+
+
+def _shared_node(group: MemberGroup) -> Finding:
+    application, rules = group.application, _effective_rules(group)
+    is_required = any(r.is_required for r in rules)
+    message = f"nothing keeps {group.text} on different nodes"
+    severity: Severity = "warning" if group.are_interchangeable or application.has_copies_to_promote else "error"
+    if is_required:
+        message = f"its rules let some of {group.text} share a node"
+    elif rules:
+        message, severity = f"keeping {group.text} apart is only preferred", "warning"
+    elif group.rules:
+        message += f": no node has the label {group.rules[0].key}"
+    if group.size >= MANY and fewest_that_stop(application) >= MANY // 2:
+        severity = "warning"  # the scheduler seldom puts so many on one node
+    if are_apart_by_volumes(group, HOSTNAME):
+        message, severity = f"only their present volumes keep {group.text} on different nodes", "note"
+    evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule selects its own pods"]
+    evidence += [f"no node has the label {r.key} of its {r.kind}" for r in group.rules if r not in rules]
+    rule, fix = _node_fix(group)
+    how_many = "several" if is_required else group.all_word
+    harmless = "with one copy of the data, the loss of any member stops writes to part of it"
+    if application.are_separate_servers:
+        harmless = f"{separate_servers(application)}: the loss of any node stops writes to those on it"
+    has_data = any(not m.arbiter for m in application.members if m.name in group.members)
+    voter = third_voter(group.first.peers, application) if has_data else ()
+    setup = (*voter, *_as_in_one_zone(group), *_without_idle_terms(group, rules))
+    loss = DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup)
+    is_worth_a_note = _needs_every_member(group) or (application.are_separate_servers and not rules)
+    return Finding(
+        subject=group.first.ref,
+        field=f"spec.template.spec.{ANTI_AFFINITY}",
+        message=message,
+        evidence=(*evidence, who_must_serve(application)),
+        simulation=Assuming(THIRD_VOTER if voter else "", loss),
+        fix=fix,
+        workload=group.first.ref,
+        severity=severity,
+        if_refuted="note" if not is_required and is_worth_a_note else None,
+    )
+
+
+def _needs_every_member(group: MemberGroup) -> bool:
+    """Whether software that can keep copies is set to keep one. Users often ask for more, per topic or collection."""
+    return group.application.can_take_over and group.application.rules.copies == 1
+
+
+def _may_have_zones(scope: Scope) -> bool:
+    return not has_nodes(scope) or len(domains_of(scope.list(NODES), ZONE)) > 1
+
+
+def _as_in_one_zone(group: MemberGroup) -> tuple[Edit, ...]:
+    """The simulated cluster has three zones. In a live one with a single zone, a constraint over zones does nothing."""
+    if _may_have_zones(group.first.scope):
+        return ()
+    return tuple(
+        edit_pod_spec(w.obj, {CONSTRAINTS: [c for c in constraints if not is_zone(c["topologyKey"])]})
+        for w in group.workloads
+        if (constraints := w.pod_spec.get(CONSTRAINTS))
+    )
+
+
+def _without_idle_terms(group: MemberGroup, effective: list[SpreadRule]) -> Iterator[Edit]:
+    """Simulated nodes get each label that a rule names, also one that real nodes lack."""
+    idle = [r.term for r in group.rules if r not in effective and r.is_required]
+    for workload in group.workloads:
+        terms = required_terms(workload.pod_spec)
+        if (kept := [t for t in terms if t not in idle]) != terms:
+            yield edit_pod_spec(workload.obj, {"affinity": {"podAntiAffinity": {REQUIRED: kept}}})
+
+
+def _node_fix(group: MemberGroup) -> tuple[tuple[Edit, ...], Fix]:
+    """Return (the rule to play, the fix). For a cluster the fix has the rule only if each member finds a node with it."""
+    scope, rule = group.first.scope, group.with_anti_affinity(HOSTNAME)
+    needed = group.size + (group.first.ref.kind == "Deployment")  # its rollout starts a further pod
+    is_open = not group.are_interchangeable and not any(r.is_required and r.key != HOSTNAME for r in group.rules)
+    zones = ". With several zones, spread over them too" if is_open and _may_have_zones(scope) else ""
+    if not scope.is_live and group.size >= MANY:
+        # Without Honor a tainted node counts as an empty one, so that no other gets a second member. With it, cordoned
+        # nodes do not count either, and only minDomains keeps the members from gathering on the last one.
+        even = group.with_constraint(HOSTNAME, nodeTaintsPolicy="Honor", minDomains=FEWEST_NODES)
+        caveat = f"members share the nodes evenly; some stay Pending with fewer than {FEWEST_NODES} nodes, or if the emptiest is full or lacks their volume"
+        return even, Fix("add a spread constraint per node", even, risk=caveat + zones)
+    if not scope.is_live:
+        volumes = (
+            ", or if its volume is already bound to another's node or zone" if group.application.has_volumes else ""
+        )
+        caveat = f"a member stays Pending with fewer than {needed} nodes{volumes}{zones}"
+        if group.application.holds_data and not group.application.has_volumes:
+            caveat += ". The change restarts the members, and without volumes each begins empty"
+        return rule, Fix(TITLE_OF_FIX, rule, risk=caveat)
+    nodes = len(usable_nodes(scope, group.first.pod_spec))
+    if not has_nodes(scope) or nodes >= needed:
+        caveat = f"the members restart one by one; from then on one stays Pending while fewer than {needed} nodes can take them"
+        return rule, schedulable_fix(group, HOSTNAME, Fix(TITLE_OF_FIX, rule, risk=caveat + zones))
+    if scope.was_read(PODS) and (constraint := _even_spread(group, nodes)) is not None:
+        caveat = f"{nodes} nodes are too few for anti-affinity. The members restart one by one; one may wait while a node is away"
+        return constraint, Fix("add a spread constraint per node", constraint, risk=caveat)
+    caveat = f"only {nodes} nodes can take its pods: with the rule a member would stay Pending"
+    return rule, Fix(f"provide {needed} nodes, then {TITLE_OF_FIX}", risk=caveat)
+
+
+def _even_spread(group: MemberGroup, nodes: int) -> tuple[Edit, ...] | None:
+    """Return a constraint with which all members find a node, and none of the nodes has too many."""
+    for max_skew in range(1, ceil(group.size / max(1, nodes)) + 1):
+        changes = group.with_constraint(HOSTNAME, max_skew)
+        placement = rolled_out(group.workloads, changes)
+        if not isinstance(placement, str):
+            names = {member: node["metadata"]["name"] for member, node in placement.items()}
+            return changes if crowded_domain(group.application, names) is None else None
+    return None
+
+
+# zones-missing
+
+ADD_CONSTRAINT = "add a spread constraint over zones"
+
+
+@check(
+    "zones-missing",
+    "Members may share a zone",
+    severity="warning",
+    sources=("r3",),
+    reads="pod anti-affinity, topology spread constraints, node affinity, storage classes; the zones of nodes and volumes",
+    proof="the drill zone-loss, with the worst placement that the rules allow",
+    fix="a spread constraint over zones",
+    silent="clusters of one zone, or of too few for a majority to survive; a set for each zone; members without data; while "
+    "spread-missing is reported; manifests that name no zone, unless the software needs a majority",
+    needs=(SETS, NODES),
+)
+def zones_missing(scope: Scope) -> Iterator[Finding]:
+    """No required rule spreads the members over zones, or a rule ties them all to one, so the loss of that zone takes
+    too many.
+
+    Manifests do not show whether the cluster has zones. If they name none, only groups that need a majority get a note.
+    """
+    if scope.is_live and len(domains_of(scope.list(NODES), ZONE)) < 2:
+        return
+    for group in (g for g in member_groups(scope) if not g.are_interchangeable):
+        limits = [_allowed_zones(w) for w in group.workloads]
+        if all(limit is not None and len(limit) == 1 for limit in limits):
+            names = {zone for limit in limits for zone in limit or ()}
+            finding = _tied(group, *names) if len(names) == 1 else None
+        else:
+            finding = _not_spread(group)
+        if finding is not None:
+            yield finding
+
+
+def _allowed_zones(workload: AuditedWorkload) -> set[str] | None:
+    """Return the zones to which its pods, or else the classes of its volumes, are limited; None if they are not."""
+    own = allowed_values(workload.pod_spec, ZONE) or allowed_values(workload.pod_spec, zones.OLD_ZONE)
+    templates = workload.obj["spec"].get("volumeClaimTemplates") or ()
+    classes = (workload.scope.get(CLASSES, storage_class_name(t)) or {} for t in templates)
+    expressions = (e for c in classes for t in c.get("allowedTopologies") or () for e in t["matchLabelExpressions"])
+    return own or {zone for e in expressions if is_zone(e["key"]) for zone in e["values"]} or None
+
+
+def _tied(group: MemberGroup, zone: str) -> Finding | None:
+    scope, software = group.first.scope, group.application.software
+    alike = (w for w in scope.workloads if w.application is not None and w.application.software.id == software.id)
+    if any(len(limit := _allowed_zones(w) or ()) == 1 and zone not in limit for w in alike):
+        return None
+    untied = tuple(c for w in group.workloads for c in proposed_changes(zones.propose, w))
+    if not untied or not _can_survive(group, untied):
+        return None
+    rule = untied if _is_spread(group) else (*untied, *group.with_constraint(ZONE))
+    if name := next((c.new["metadata"]["name"] for c in untied if c.new["kind"] == "StorageClass"), ""):
+        field, cause = "spec.volumeClaimTemplates", f"StorageClass {name}"
+        fix = Fix(
+            "use a storage class for all zones, and spread the members over them",
+            risk=f"volumes that exist stay in {zone}: rebuild one member at a time from its peers",
+            immutable=field,
+        )
+    else:
+        by_selector = any(map(is_zone, group.first.pod_spec.get("nodeSelector") or ()))
+        field, cause = (
+            ("nodeSelector", "its nodeSelector") if by_selector else ("affinity.nodeAffinity", "node affinity")
+        )
+        field, fix = (
+            f"spec.template.spec.{field}",
+            _zone_fix(group, "allow all zones, and spread the members over them", rule),
+        )
+    return Finding(
+        subject=group.first.ref,
+        field=field,
+        message=f"{cause} ties {group.text} to zone {zone}",
+        evidence=(f"{cause} allows only {zone}", who_must_serve(group.application)),
+        simulation=DomainLoss("zone-loss", "the loss of that zone", rule),
+        fix=fix,
+        workload=group.first.ref,
+    )
+
+
+def _not_spread(group: MemberGroup) -> Finding | None:
+    scope, application = group.first.scope, group.application
+    if (
+        _is_spread(group)
+        or may_share_a_node(group)
+        or any(is_zone(r.key) for w in group.workloads for r in idle_rules(w))
+    ):
+        return None
+    rules = [r for r in group.rules if is_zone(r.key)]
+    is_required = any(r.is_required for r in rules)
+    message = f"nothing spreads {group.text} over zones"
+    severity: Severity = "warning"
+    if is_required:
+        message = f"its rules let most of {group.text} share a zone"
+    elif rules:
+        message, severity = f"spreading {group.text} over zones is only preferred", "note"
+    elif not scope.is_live and not _names_zones(scope):
+        if application.rules.votes < 2:
+            return None
+        message, severity = f"if the cluster has zones, nothing spreads {group.text} over them", "note"
+    if not _can_survive(group, ()):
+        return None
+    if (bound := bound_domains(group, ZONE)) is not None:
+        if crowded_domain(application, bound) is not None:
+            return None  # no rule moves a volume: members-together-now says what does
+        message, severity = f"only their present volumes keep {group.text} spread over zones", "note"
+    rule = group.with_constraint(ZONE)
+    evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule over zones selects its own pods"]
+    return Finding(
+        subject=group.first.ref,
+        field=f"spec.template.spec.{CONSTRAINTS}",
+        message=message,
+        evidence=(*evidence, who_must_serve(application)),
+        simulation=DomainLoss(
+            "zone-loss", f"with {'most' if is_required else group.all_word} in one zone, its loss", rule
+        ),
+        fix=_zone_fix(group, ADD_CONSTRAINT, rule),
+        workload=group.first.ref,
+        severity=severity,
+    )
+
+
+def _is_spread(group: MemberGroup) -> bool:
+    """A rule over racks or the like counts: its author knows the cluster's failure domains."""
+    return group.is_covered_by([r for r in group.rules if r.is_required and r.key != HOSTNAME and r.max_skew == 1])
+
+
+def _names_zones(scope: Scope) -> bool:
+    """Whether the manifests show that they are meant for a cluster with zones."""
+    return any(_allowed_zones(w) or any(is_zone(r.key) for r in rules_of(w.pod_spec)) for w in scope.workloads)
+
+
+def _can_survive(group: MemberGroup, changes: tuple[Edit, ...]) -> bool:
+    """Whether the members have so many zones that, evenly spread, they survive the loss of any."""
+    scope = group.first.scope
+    changed = {ObjectRef.of(o): o for o in apply_actions([group.first.obj], changes)}[group.first.ref]
+    if scope.is_live:
+        names: set[str] | None = domains_of(usable_nodes(scope, changed["spec"]["template"]["spec"]), ZONE)
+    else:
+        names = None if changes else _allowed_zones(group.first)
+    if names is None:
+        return True
+    even = dict(zip(group.members, cycle(sorted(names)), strict=False))
+    return len(names) > 1 and crowded_domain(group.application, even) is None
+
+
+def _zone_fix(group: MemberGroup, title: str, rule: tuple[Edit, ...]) -> Fix:
+    if not group.first.scope.is_live:
+        volumes = ", or if its volume is already in another member's zone" if group.application.has_volumes else ""
+        return Fix(
+            title, rule, risk=f"a member stays Pending if nodes lack the label {ZONE}, if its zone is full{volumes}"
+        )
+    caveat = "the members restart one by one; from then on one stays Pending while its zone is full or away"
+    return schedulable_fix(group, ZONE, Fix(title, rule, risk=caveat))
+
+
+# spread-selects-nothing
+
+
+@check(
+    "spread-selects-nothing",
+    "A rule of placement selects no pod",
+    severity="warning",
+    sources=("a10",),
+    reads="the selectors of pod anti-affinity and of topology spread constraints; the labels of the pods in the namespace",
+    proof="the simulated scheduler, when only one node has room",
+    fix="the selector of the workload's own pods",
+    silent="one member; a rule that selects other pods, or names another application; another rule does the same work",
+)
+def spread_selects_nothing(scope: Scope) -> Iterator[Finding]:
+    """The selector of a rule that should keep the members apart matches no pod, mostly because a label is misspelt or
+    was renamed.
+
+    The API server accepts such a rule, and the scheduler finds it satisfied on every node.
+    """
+    for group in member_groups(scope):
+        for workload in group.workloads:
+            yield from (_idle_rule(group, workload, rule) for rule in idle_rules(workload))
+
+
+def _idle_rule(group: MemberGroup, workload: AuditedWorkload, rule: SpreadRule) -> Finding:
+    corrected = {**rule.term, "labelSelector": group.common_selector() or workload.obj["spec"]["selector"]}
+    before, after = (
+        tuple(p for w in group.workloads for p in bare_pods(w, _as_required(rule, term)))
+        for term in (rule.term, corrected)
+    )
+    requested = _selector_text(rule.term.get("labelSelector"))
+    labels = ",".join(f"{k}={v}" for k, v in workload.pod_labels.items())
+    return Finding(
+        subject=workload.ref,
+        field=f"{rule.field}.labelSelector",
+        message=f"its {rule.kind} over {domain_word(rule.key)}s selects no pod",
+        evidence=(
+            f"the rule selects {requested}" if requested else "the rule has no labelSelector",
+            f"its pods have {labels}",
+        ),
+        simulation=OneNodeWithRoom(rule, before, after),
+        fix=_selector_fix(group, rule, with_replaced_term(workload, rule, corrected)),
+        workload=workload.ref,
+    )
+
+
+def _selector_text(selector: Obj | None) -> str:
+    pairs = [f"{k}={v}" for k, v in ((selector or {}).get("matchLabels") or {}).items()]
+    expressions = (selector or {}).get("matchExpressions") or ()
+    texts = (f"{e['key']} {e['operator']} {'|'.join(e.get('values') or ())}".rstrip() for e in expressions)
+    return ",".join((*pairs, *texts))
+
+
+def _as_required(rule: SpreadRule, term: Obj) -> Obj:
+    """Return a pod spec with only this rule. The scheduler may pass over a preferred one, so that would show nothing."""
+    term = {k: v for k, v in term.items() if k not in ("namespaces", "nodeTaintsPolicy")}
+    if rule.is_constraint:
+        return {CONSTRAINTS: [{**term, "whenUnsatisfiable": "DoNotSchedule"}]}
+    return {"affinity": {"podAntiAffinity": {REQUIRED: [term]}}}
+
+
+def _selector_fix(group: MemberGroup, rule: SpreadRule, change: Edit) -> Fix:
+    title, scope, word = "let the rule select its own pods", group.first.scope, domain_word(rule.key)
+    if not rule.is_required:
+        return Fix(title, (change,), risk="the members restart one by one, and the rule remains a preference")
+    caveat = f"the rule then takes effect: a member stays Pending with too few {word}s, or if its volume is bound to another's"
+    fix = Fix(title, (change,), risk=caveat)
+    return schedulable_fix(group, rule.key, fix) if scope.is_live else fix
+
+
+@dataclass(frozen=True, slots=True)
+class OneNodeWithRoom:
+    """A Simulation: of two nodes in different domains one is cordoned. A rule that works keeps some of the pods from the other."""
+
+    rule: SpreadRule
+    before: tuple[Obj, ...]
+    after: tuple[Obj, ...]
+
+    def __call__(self, trial: Trial) -> Simulated:
+        nodes = [bare_node(name, {self.rule.key: name}, cordoned=name == "node-1") for name in ("node-0", "node-1")]
+        before, after = (len(p) - len(left_pending(trial.simulator, nodes, p)) for p in (self.before, self.after))
+        if after >= before:
+            return refuted("the scheduler places the members in the same way with the right selector")
+        even = "" if self.rule.is_required else "even if it is required, "
+        return Simulated(
+            f"{even}the scheduler puts all {before} members on one node; with the right selector, only {after}",
+            "scheduling",
+            f"{before} on one node",
+            f"{after} on one node",
+            fix_helps=bool(trial.changes),
+        )
+
+
+# spread-impossible
+
+AUTOSCALER_KEYS = ("karpenter.sh/", "cluster-autoscaler.kubernetes.io/")
+"""Prefixes of the labels and annotations that autoscalers give to nodes."""
+
+
+@check(
+    "spread-impossible",
+    "A required rule leaves members without a node",
+    severity="error",
+    sources=("a10",),
+    reads="required pod anti-affinity and topology spread constraints; the labels and taints of the nodes",
+    proof="the simulated scheduler, on empty copies of the nodes",
+    fix="more nodes or zones, or a spread constraint with a maxSkew that they allow",
+    silent="nodes that are only cordoned or not ready; if an autoscaler can add nodes, it is a warning",
+    needs=(SETS, NODES),
+)
+def spread_impossible(scope: Scope) -> Iterator[Finding]:
+    """A required rule needs more nodes or zones than the members may use, so some of them stay Pending for good.
+
+    Manifests show it only if they name the nodes or zones themselves.
+    """
+    if scope.is_live and not has_nodes(scope):
+        return
+    reported: set[AuditedWorkload] = set()
+    for workload in (w for w in scope.workloads if w.replicas):
+        for rule in (r for r in rules_of(workload.pod_spec) if r.is_required and r.selects(workload)):
+            members = [w for w in workload.peers if any(_is_same(r, rule, w) for r in rules_of(w.pod_spec))]
+            if workload not in reported and (finding := _without_room(workload, members, rule)) is not None:
+                reported.update(members)
+                yield finding
+
+
+def _is_same(own: SpreadRule, rule: SpreadRule, workload: AuditedWorkload) -> bool:
+    return own == rule and rule.selects(workload)
+
+
+def _without_room(workload: AuditedWorkload, members: Sequence[AuditedWorkload], rule: SpreadRule) -> Finding | None:
+    scope, word, size = workload.scope, domain_word(rule.key), sum(w.replicas for w in members)
+    if scope.is_live:
+        nodes = [n for w in members for n in usable_nodes(scope, w.pod_spec)]
+    else:
+        limits = [allowed_values(w.pod_spec, rule.key) for w in members]
+        values = sorted({v for limit in limits for v in limit or ()}) if all(limits) else []
+        nodes = [bare_node(f"node-{i}", {rule.key: value}) for i, value in enumerate(values)]
+    room = _room(workload, rule, nodes)
+    if not nodes or room is None or room >= size:
+        return None
+    domains = len(domains_of(nodes, rule.key))
+    message = f"its {rule.kind} has room for {room} of {size} members in the {_count(domains, word)} that they may use"
+    if not domains:
+        message = f"its {rule.kind} needs the label {rule.key}, which none of its nodes has"
+    autoscaler = (
+        _autoscaler(scope) if rule.key == HOSTNAME and allowed_values(workload.pod_spec, HOSTNAME) is None else ""
+    )
+    evidence = [
+        f"it has a {rule.text}",
+        f"its pods may use {join_words(sorted(domains_of(nodes, rule.key))) or 'none'}",
+    ]
+    fix = _room_fix(members, rule, domains, size)
+    specs = [c.new["spec"]["template"]["spec"] for c in fix.edits]
+    play = FirstPlacement(
+        tuple(_copies(scope, members)) if scope.is_live else tuple(nodes),
+        _pods(members, [w.pod_spec for w in members], rule.key),
+        _pods(members, specs, rule.key) if specs else (),
+    )
+    return Finding(
+        subject=workload.ref,
+        field=rule.field,
+        message=message,
+        evidence=(*evidence, *([f"{autoscaler} may add nodes"] if autoscaler else ())),
+        simulation=play,
+        fix=fix,
+        workload=workload.ref,
+        severity="warning" if autoscaler else "error",
+    )
+
+
+def _count(number: int, word: str) -> str:
+    return f"one {word}" if number == 1 else f"{number} {word}s"
+
+
+def _room(workload: AuditedWorkload, rule: SpreadRule, nodes: Sequence[Obj]) -> int | None:
+    """Return how many pods the rule lets onto these nodes; None for any number."""
+    domains = len(domains_of(nodes, rule.key))
+    if not rule.is_constraint:
+        return domains if all(label_of(n, rule.key) for n in nodes) else None
+    counted = domains
+    if workload.scope.is_live:
+        # A domain that the pods cannot use still counts, with no pods, unless the constraint says otherwise.
+        spec = {} if rule.term.get("nodeAffinityPolicy") == "Ignore" else workload.pod_spec
+        if rule.term.get("nodeTaintsPolicy") == "Honor":
+            seen = usable_nodes(workload.scope, {**spec, "tolerations": workload.pod_spec.get("tolerations")})
+        else:
+            seen = selected_nodes(workload.scope, spec)
+        counted = len(domains_of(seen, rule.key))
+    is_limited = not domains or counted > domains or counted < int(rule.term.get("minDomains") or 1)
+    return domains * rule.max_skew if is_limited else None
+
+
+def _autoscaler(scope: Scope) -> str:
+    """Return the autoscaler of nodes that the cluster shows signs of; "" if it shows none."""
+    marks = (k for n in scope.list(NODES) for part in ("labels", "annotations") for k in n["metadata"].get(part) or ())
+    names = [k for k in marks if k.startswith(AUTOSCALER_KEYS)]
+    names += [o["metadata"]["name"] for r in (DEPLOYMENTS, "configmaps") for o in scope.evidence.objects.list(r)]
+    names += [(e.get("source") or {}).get("component") or "" for e in scope.list("events")]
+    return next((known for known in ("karpenter", "cluster-autoscaler") if any(known in n for n in names)), "")
+
+
+def _room_fix(members: Sequence[AuditedWorkload], rule: SpreadRule, domains: int, size: int) -> Fix:
+    word, is_live = domain_word(rule.key), members[0].scope.is_live
+    if not domains:
+        return Fix(f"give the nodes the label {rule.key}, or correct the topologyKey", (get("nodes", L=rule.key),))
+    needed, most = ceil(size / rule.max_skew), ceil(size / domains)
+    relaxed = tuple(_relaxed(w, rule, most) for w in members)
+    if domains == 1:
+        return Fix(
+            f"let the members use {needed} {word}s", risk=f"without the rule they would all fail with their one {word}"
+        )
+    if is_live and (not members[0].scope.was_read(PODS) or isinstance(rolled_out(members, relaxed), str)):
+        # Anti-affinity works both ways, so a change of the template does not free the nodes of pods that still run.
+        return Fix(
+            f"let the members use {needed} {word}s",
+            risk="a looser rule does not help while the members run: their own rule, or their volumes, keep the next one away",
+        )
+    caveat = f"{most} members then fail with one {word}; {needed} {word}s would be safer"
+    if is_live and members[0].ref.kind == "StatefulSet":
+        caveat += ". Then delete the Pending pod: it keeps the old rule"
+    elif not rule.is_constraint:
+        caveat += ". Members that already run keep the next one away until they restart"
+    return Fix(f"use a spread constraint with maxSkew {most}", relaxed, risk=caveat)
+
+
+def _relaxed(workload: AuditedWorkload, rule: SpreadRule, max_skew: int) -> Edit:
+    if rule.is_constraint:
+        return with_replaced_term(workload, rule, {**rule.term, "maxSkew": max_skew})
+    selector = rule.term["labelSelector"]
+    terms = [r.term for r in rules_of(workload.pod_spec) if r.is_required and not r.is_constraint and r != rule]
+    if rule.key != HOSTNAME and not any(t["topologyKey"] == HOSTNAME for t in terms):
+        terms.append({**rule.term, "topologyKey": HOSTNAME})  # different zones have implied different nodes
+    patch = constraint_patch(workload.pod_spec, rule.key, selector, max_skew)
+    return edit_pod_spec(workload.obj, {**patch, "affinity": {"podAntiAffinity": {REQUIRED: terms or None}}})
+
+
+def _copies(scope: Scope, members: Sequence[AuditedWorkload]) -> Iterator[Obj]:
+    """Yield the nodes that the members' rules count."""
+    sees_all = any(r.term.get("nodeAffinityPolicy") == "Ignore" for w in members for r in rules_of(w.pod_spec))
+    nodes = {n["metadata"]["name"]: n for w in members for n in selected_nodes(scope, {} if sees_all else w.pod_spec)}
+    return map(copy_of_node, nodes.values())
+
+
+def _pods(members: Sequence[AuditedWorkload], specs: Sequence[Obj], key: str) -> tuple[Obj, ...]:
+    """Return the members' pods. They need no other pods; for manifests, whose nodes are made up, they have only rules over the key."""
+    pods: list[Obj] = []
+    for workload, spec in zip(members, specs, strict=True):
+        if workload.scope.is_live:
+            own = {**spec, "affinity": {k: v for k, v in (spec.get("affinity") or {}).items() if k != "podAffinity"}}
+        else:
+            rules = [r for r in rules_of(spec) if r.is_required and r.key == key]
+            terms = [{k: v for k, v in r.term.items() if k != "namespaces"} for r in rules if not r.is_constraint]
+            own = {
+                CONSTRAINTS: [r.term for r in rules if r.is_constraint],
+                "affinity": {"podAntiAffinity": {REQUIRED: terms}},
+            }
+        pods += bare_pods(workload, own)
+    return tuple(pods)
+
+
+@dataclass(frozen=True, slots=True)
+class FirstPlacement:
+    """A Simulation: the scheduler places the pods on empty nodes. `after`: the pods with the fix; none if it changes no object."""
+
+    nodes: tuple[Obj, ...]
+    before: tuple[Obj, ...]
+    after: tuple[Obj, ...]
+
+    def __call__(self, trial: Trial) -> Simulated:
+        pending = left_pending(trial.simulator, self.nodes, self.before)
+        if not pending:
+            return refuted("the scheduler finds a node for every member")
+        still = left_pending(trial.simulator, self.nodes, self.after) if self.after else None
+        who = (
+            f"{join_words(list(pending))} {'stay' if len(pending) > 1 else 'stays'}"
+            if len(pending) < 3
+            else f"{len(pending)} stay"
+        )
+        return Simulated(
+            f"{who} Pending, even on empty nodes",
+            "scheduling",
+            f"{len(pending)} Pending",
+            "" if still is None else f"{len(still)} Pending",
+            next(iter(pending.values())),
+            fix_helps=still == {},
+        )

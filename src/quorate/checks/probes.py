@@ -1,0 +1,622 @@
+"""Checks of probes and of the grace period: whether Kubernetes waits for a member to start and to stop."""
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import partial
+
+from quorate.checks.check import check
+from quorate.checks.network.names import is_headless, member_name_in_use
+from quorate.checks.resources import PODS
+from quorate.checks.rollouts import container_field, restart_caveat
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.trial import Comparison, Simulation, Trial, drill_runner, last_member, proposed_changes, restarts
+from quorate.diagnose.case import plural
+from quorate.drills.member_sets import main_container
+from quorate.drills.members import BAD, revision_of
+from quorate.drills.steps import conditions
+from quorate.kube.clock import MINUTE, SECOND, Duration
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.pod import condition, grace_period, is_ready
+from quorate.kube.times import duration_text, parse_duration
+from quorate.model.application import MIN_START, who_must_serve
+from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed, Severity, Simulated, Unknown, refuted
+from quorate.model.fix import Edit, Fix, apply_actions, edit, edit_container, edit_pod_spec
+from quorate.model.pod_state import exit_of
+from quorate.model.wording import join_words, short_duration
+from quorate.model.workload import SETTINGS, is_rehearsed, title_of
+from quorate.rehearse.fixes import readiness, startup
+from quorate.rehearse.fixes.startup import HANDLERS
+from quorate.simulator.nodes.simulated import hooks
+from quorate.simulator.runtime.plan import Obj
+from quorate.software.configuration import configuration_of
+from quorate.software.entry import Tells
+
+# How long a container takes to start, as declared or seen, and whether its probes wait for that.
+
+READY_AFTER = "sim.quorate.dev/ready-after"
+"""Not start-after: that time passes before the container starts, when no probe runs yet."""
+KILLING_PROBES = ("startupProbe", "livenessProbe")
+ONLY_THE_PROCESS = r"\b(?:pgrep|pidof|kill -0|ps )|^(?:/bin/)?true$"
+"""Commands that succeed from the first moment on."""
+
+
+@dataclass(frozen=True, slots=True)
+class SlowStart:
+    """A start that takes longer than a probe waits.
+
+    source       how that is known, as a line of evidence
+    is_certain   whether the probe is known to fail meanwhile
+    was_seen     whether the probe has killed a container; then `takes` is only the least
+    """
+
+    takes: Duration
+    source: str
+    is_certain: bool = True
+    was_seen: bool = False
+
+
+def first_killing_probe(container: Obj) -> str:
+    """Return the field of the probe that may kill a container that starts; "" if it has none."""
+    return next((field for field in KILLING_PROBES if container.get(field)), "")
+
+
+def period_of(probe: Obj) -> Duration:
+    return int(probe.get("periodSeconds") or 10) * SECOND
+
+
+def earliest_kill(probe: Obj) -> Duration:
+    """Return the time from the start of a container to the earliest failure that kills it."""
+    further_tries = int(probe.get("failureThreshold") or 3) - 1
+    return int(probe.get("initialDelaySeconds") or 0) * SECOND + further_tries * period_of(probe)
+
+
+def handler_of(probe: Obj) -> Obj:
+    return {field: value for field, value in probe.items() if field in HANDLERS}
+
+
+def declared_duration(workload: AuditedWorkload, annotation: str) -> Duration:
+    """Return the value of an annotation of the pod template; 0 if it is absent or invalid, as simulated kubelets take it."""
+    annotations = (workload.obj["spec"]["template"].get("metadata") or {}).get("annotations") or {}
+    with suppress(ValueError):
+        return parse_duration(str(annotations.get(annotation) or ""))
+    return 0
+
+
+def slow_start(workload: AuditedWorkload, container: Obj) -> SlowStart | None:
+    """Return the best reason to believe that the container is killed before it has started; None if there is none."""
+    field = first_killing_probe(container)
+    if not field:
+        return None
+    seen = next(_kills(workload, container, field), None)
+    takes, source = _declared_start(workload)
+    if seen is not None or takes <= earliest_kill(container[field]):
+        return seen
+    if re.search(ONLY_THE_PROCESS, " ".join((container[field].get("exec") or {}).get("command") or ())):
+        return None
+    if any(_has_survived(pod, container, field) for pod in workload.pods):
+        return SlowStart(takes, source, is_certain=False)
+    return SlowStart(takes, source, field == "startupProbe" or _waits_for_readiness(container))
+
+
+def _declared_start(workload: AuditedWorkload) -> tuple[Duration, str]:
+    """The start that rehearsals assume for any software is no evidence."""
+    annotated = declared_duration(workload, READY_AFTER)
+    own = workload.application.start if workload.application is not None else 0
+    if own > max(annotated, MIN_START * SECOND):
+        return own, f"a start takes {short_duration(own)}, by the software's setting start ({SETTINGS})"
+    return annotated, f"a start takes {short_duration(annotated)}, by {READY_AFTER}"
+
+
+def _waits_for_readiness(container: Obj) -> bool:
+    """Whether the liveness probe cannot pass before the readiness probe does."""
+    liveness, readiness = handler_of(container["livenessProbe"]), handler_of(container.get("readinessProbe") or {})
+    port = (liveness.get("httpGet") or liveness.get("grpc") or {}).get("port")
+    return liveness == readiness or readiness == {"tcpSocket": {"port": port}}
+
+
+def _has_survived(pod: Obj, container: Obj, field: str) -> bool:
+    return is_ready(pod) and _has_same_probe(pod, container, field)
+
+
+def _has_same_probe(pod: Obj, container: Obj, field: str) -> bool:
+    return any(c["name"] == container["name"] and c.get(field) == container[field] for c in pod["spec"]["containers"])
+
+
+def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[SlowStart]:
+    """Yield the last runs that the probe has ended as early as it can. A probe that no pod passes is no matter of time."""
+    probe, kind = container[field], field.removesuffix("Probe")
+    if not any(_has_survived(pod, container, field) for pod in workload.pods):
+        return
+    least, latest = earliest_kill(probe), earliest_kill(probe) + 2 * period_of(probe)
+    for pod in (p for p in workload.pods if _has_same_probe(p, container, field)):
+        statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+        last = next(
+            ((s.get("lastState") or {}).get("terminated") for s in statuses if s["name"] == container["name"]), None
+        )
+        ended = exit_of(last)
+        if ended is None or ended.duration is None or ended.reason == "OOMKilled":
+            continue
+        events = workload.scope.evidence.events_of(pod, "Killing")
+        is_told = any(f"{container['name']} failed {kind} probe" in e.message for e in events)
+        if (is_told or ended.code in (137, 143)) and least <= ended.duration <= latest + grace_period(pod):
+            source = f"{pod['metadata']['name']} was stopped {short_duration(ended.duration)} after its start, with exit code {ended.code}"
+            yield SlowStart(latest, f"{source}{f', by its {kind} probe' if is_told else ''}", was_seen=True)
+
+
+# readiness-probe-missing
+
+UPDATES = (("rolling-update", "an ordinary update"), ("bad-update", "an update to a broken version"))
+ANY_PROBE = {"tcpSocket": {"port": 1}, "periodSeconds": 5}
+"""Is played in place of a probe that only the user can write."""
+
+
+@check(
+    "readiness-probe-missing",
+    "An update goes on over members that do not serve",
+    severity="error",
+    sources=("a13",),
+    reads="the probes and readiness gates of the pod template; the probe of an exporter or a log shipper does not count",
+    proof="the drills rolling-update and bad-update; if they fail anyway, how many members a bad update breaks",
+    fix="a readiness probe that asks the member itself, not the quorum; with it publishNotReadyAddresses, if the names of members are in use",
+    silent="one member; a startup probe or a readiness gate makes the update wait; pods without ports or data",
+)
+def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
+    """Without a readiness probe a pod is ready as soon as it runs. An update then stops the next member before this one
+    serves, and goes on over members that never do.
+    """
+    for first in scope.applications:
+        application, lacking = first.application, [w for w in first.peers if _is_ready_at_once(w)]
+        if application is None or application.is_single or not lacking:
+            continue
+        proposed = [proposed_changes(readiness.propose, w) for w in lacking]
+        if not any(proposed) and not application.holds_data:
+            continue
+        workload, container = lacking[0], main_container(lacking[0].obj)
+        names = join_words(w.ref.name for w in lacking)
+        changes = tuple(c for own in proposed for c in own) if all(proposed) else ()
+        any_probes = tuple(
+            edit_container(w.obj, main_container(w.obj)["name"], {"readinessProbe": ANY_PROBE}) for w in lacking
+        )
+        # Unknown software may well serve with the few members that an ordinary update leaves.
+        drills = UPDATES if application.is_known else UPDATES[::-1]
+        # The probe of a sidecar passes whatever the server does, but a rehearsal would take it for the server's.
+        sidecars = [(w.obj, c["name"]) for w in lacking for c in w.pod_spec["containers"] if c.get("readinessProbe")]
+        setup = tuple(edit_container(obj, name, {"readinessProbe": None}) for obj, name in sidecars)
+        fact = f"no container of {names} has a readiness probe"
+        message = "without a readiness probe, updates do not wait for its members"
+        if sidecars:
+            fact = f"container {container['name']} of {names} has no readiness probe"
+            message = f"only its sidecar {sidecars[0][1]} has a readiness probe, so updates do not wait for its members"
+        yield Finding(
+            subject=workload.ref,
+            field=container_field(container, "readinessProbe"),
+            message=message,
+            evidence=(f"{fact}; {who_must_serve(application)}",),
+            simulation=partial(_simulate_updates, Comparison(drills), setup, () if changes else any_probes),
+            fix=_readiness_fix(lacking, changes),
+            workload=workload.ref,
+            severity="error" if application.holds_data else "warning",
+        )
+
+
+def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...]) -> Fix:
+    """With a probe, a member that starts has no name in DNS, and under OrderedReady no successor. So far it had both."""
+    first, names = lacking[0], join_words(w.ref.name for w in lacking)
+    assert first.application is not None
+    services = {s["metadata"]["name"]: s for w in lacking if (s := _service_that_would_hide(w)) is not None}
+    published = tuple(edit(s, {"spec": {"publishNotReadyAddresses": True}}) for s in services.values())
+    title = f"give {names} a readiness probe that asks the member itself"
+    title += f", and set publishNotReadyAddresses in Service {join_words(services)}" if services else ""
+    fix = Fix(title, probes and probes + published, risk=restart_caveat(first))
+    software, rehearsed = first.application.software, first.rehearsed
+    if rehearsed is not None and rehearsed.ordered and any(step.after == "full stop" for step in software.hand):
+        caveat = (
+            f"after a stop of all members {software.name} may wait for its peers, and under OrderedReady they are created "
+            f"only when the first is ready: try that before you rely on it. Also, {fix.risk}"
+        )
+        return replace(fix, risk=caveat, written="never")
+    return fix
+
+
+def _service_that_would_hide(workload: AuditedWorkload) -> Obj | None:
+    """Return its headless Service if the names of members are in use, and it gives names only to those that are ready."""
+    service = workload.governing_service
+    if service is None or not is_headless(service) or service["spec"].get("publishNotReadyAddresses"):
+        return None
+    return service if member_name_in_use(workload, service["metadata"]["name"]) else None
+
+
+def _is_ready_at_once(workload: AuditedWorkload) -> bool:
+    has_probe = readiness.probed_containers(workload.obj)
+    return not (
+        has_probe or main_container(workload.obj).get("startupProbe") or workload.pod_spec.get("readinessGates")
+    )
+
+
+def _simulate_updates(
+    updates: Comparison, setup: tuple[Edit, ...], any_probes: tuple[Edit, ...], trial: Trial
+) -> Simulated:
+    """Where each member has data of its own, a bad update fails either way. Then it counts how many members it breaks."""
+    trial = replace(trial, objects=apply_actions(trial.objects, setup), changes=trial.changes or any_probes)
+    proof = updates(trial)
+    if proof.is_harmless:
+        before, after = (_broken_members(trial, objects) for objects in (trial.objects, trial.fixed))
+        if before > after:
+            text = f"an update to a broken version replaces {before} members instead of {after}"
+            proof = Simulated(
+                text, "bad-update", f"{before} broken", f"{after} broken", fix_helps=True, at_most="warning"
+            )
+    return replace(proof, fix_helps=False) if any_probes else proof
+
+
+def _broken_members(trial: Trial, objects: Sequence[Obj]) -> int:
+    run = drill_runner(trial, objects)
+    run.patch_revision(BAD)
+    run.world.run_for(10 * MINUTE)
+    return sum(revision_of(pod) == BAD for pod in run.member_pods().values())
+
+
+# liveness-probe-wrong
+
+LIVE_ANNOTATION = "sim.quorate.dev/live"
+
+
+@check(
+    "liveness-probe-wrong",
+    "A probe kills members that would recover",
+    severity="warning",
+    sources=("a13", "a24"),
+    reads=f"the probes; a start that is declared ({READY_AFTER}, the setting start) or was cut short; what the software's health checks ask",
+    proof="a restart with that slow start; or the loss of the quorum, and who is killed meanwhile",
+    fix="a startup probe that waits for the slowest start; no liveness probe that asks the group",
+    silent="no liveness probe; no startup probe, but no reason to believe in a slow start; a probe that only looks for the process",
+)
+def liveness_probe_wrong(scope: Scope) -> Iterator[Finding]:
+    """A probe kills members that would recover: it gives up before a slow start ends, or it asks the group, so that the
+    members that are left restart when the quorum is lost.
+    """
+    for workload in (w for w in scope.workloads if w.application is not None):
+        container = main_container(workload.obj)
+        if _liveness_tells(workload, container) in ("group", "leader"):
+            yield _asks_the_group(workload, container)
+        elif (start := slow_start(workload, container)) is not None:
+            yield _gives_up_early(workload, container, start)
+        elif first_killing_probe(container) and not scope.was_read(PODS):
+            yield scope.unread(PODS)
+
+
+# -- a slow start
+
+
+def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart) -> Finding:
+    field = first_killing_probe(container)
+    probe, kind = container[field], field.removesuffix("Probe")
+    patience = duration_text(earliest_kill(probe))
+    allowed = max(startup.PERIOD * startup.FAILURES * SECOND, 3 * start.takes)
+    timeout = {k: v for k, v in probe.items() if k == "timeoutSeconds"}
+    new = probe if field == "startupProbe" else {**handler_of(probe), **timeout, "periodSeconds": startup.PERIOD}
+    change = edit_container(
+        workload.obj, container["name"], {"startupProbe": {**new, "failureThreshold": allowed // period_of(new)}}
+    )
+    doubt = () if start.is_certain else ("whether the probe passes during such a start is not known",)
+    return Finding(
+        subject=workload.ref,
+        field=container_field(container, field),
+        message=f"its {kind} probe has killed a start after {patience}"
+        if start.was_seen
+        else f"its {kind} probe may give up on a start after {patience}",
+        evidence=(
+            start.source,
+            f"the {kind} probe of container {container['name']} may kill it {patience} after its start",
+            *doubt,
+        ),
+        simulation=partial(_play_slow_start, container["name"], start.takes),
+        fix=Fix(
+            f"give container {container['name']} a startup probe that waits {short_duration(allowed)}",
+            (change,),
+            risk=restart_caveat(workload),
+        ),
+        workload=workload.ref,
+        severity="warning" if start.is_certain else "note",
+    )
+
+
+def _play_slow_start(container: str, takes: Duration, trial: Trial) -> Simulated:
+    objects, within = [_for_slow_start(o, trial.workload, container) for o in trial.objects], takes + 3 * MINUTE
+    member, kills, serves = _restart_slowly(trial, objects, takes, within)
+    if not kills or serves:
+        return refuted(f"a member that takes {short_duration(takes)} to start came back", "slow-start")
+    _, kills_after, _ = _restart_slowly(trial, apply_actions(objects, trial.changes), takes, within)
+    before = f"killed {plural(kills, 'time')}"
+    text = f"with a start of {short_duration(takes)}, {member} is {before} in {short_duration(within)} and never serves"
+    return Simulated(text, "slow-start", before, f"killed {plural(kills_after, 'time')}", fix_helps=not kills_after)
+
+
+def _for_slow_start(obj: Obj, workload: str, container: str) -> Obj:
+    """Shorten the first start, so that the members can be deployed; and take the probes from sidecars, which a drill slows down, too.
+
+    With no time at all, a container would pass its startup probe before the drill has slowed it down.
+    """
+    if not is_rehearsed(obj):
+        return obj
+    containers = obj["spec"]["template"]["spec"]["containers"]
+    if title_of(obj) == workload:
+        containers = [
+            c if c["name"] == container else {k: v for k, v in c.items() if k not in KILLING_PROBES} for c in containers
+        ]
+    template = {"metadata": {"annotations": {READY_AFTER: "1s"}}, "spec": {"containers": containers}}
+    return apply_merge_patch(obj, {"spec": {"template": template}})
+
+
+def _restart_slowly(trial: Trial, objects: Sequence[Obj], takes: Duration, within: Duration) -> tuple[str, int, bool]:
+    """Return (the member that was restarted, how often it was killed, whether it serves in the end)."""
+    run = drill_runner(trial, objects)
+    member = last_member(run)
+    conditions.slow_start(run, duration_text(takes))
+    run.delete_pod(member)
+    run.world.run_for(within)
+    return member, restarts(run, member), run.application.serves(member)
+
+
+# -- a probe of the group
+
+
+def _liveness_tells(workload: AuditedWorkload, container: Obj) -> Tells | None:
+    """Return what the liveness probe asks, by what the catalogue knows about the health checks of this software."""
+    application = workload.application
+    if (
+        application is None
+        or application.is_single
+        or not application.software.probes
+        or not container.get("livenessProbe")
+    ):
+        return None
+    as_readiness = {**container, "readinessProbe": container["livenessProbe"]}
+    template = {"spec": {**workload.pod_spec, "containers": [as_readiness]}}
+    probe = configuration_of({**workload.obj, "spec": {"template": template}}, workload.configuration).probe
+    recognised = application.recognised
+    return replace(recognised, configuration=replace(recognised.configuration, probe=probe)).probe_tells()
+
+
+def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
+    assert workload.application is not None
+    probe, only_leader = container["livenessProbe"], _liveness_tells(workload, container) == "leader"
+    with_others = (
+        "only while the primary answers" if workload.application.has_copies_to_promote else "only with a quorum"
+    )
+    passes = "only on the leader" if only_leader else with_others
+    asks = " ".join(" ".join((probe.get("exec") or {}).get("command") or ()).split()) or (
+        probe.get("httpGet") or {}
+    ).get("path")
+    what = f"asks {asks}, which" if len(str(asks)) <= 80 else "runs a script that"
+    return Finding(
+        subject=workload.ref,
+        field=container_field(container, "livenessProbe"),
+        message=f"its liveness probe passes {passes}",
+        evidence=(
+            f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",
+        ),
+        simulation=partial(_play_failing_group, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
+        fix=Fix(
+            "remove the liveness probe, or let it ask only the member's own process",
+            (edit_container(workload.obj, container["name"], {"livenessProbe": None}),),
+            risk=f"without one, nothing restarts a member that hangs; {restart_caveat(workload)}",
+        ),
+        workload=workload.ref,
+    )
+
+
+def _play_failing_group(only_leader: bool, lasting: Duration, trial: Trial) -> Simulated:
+    killed = _killed_bystander(trial, trial.objects, only_leader, lasting)
+    if not killed:
+        return refuted("no member that was left was killed", "quorum-loss")
+    after = _killed_bystander(trial, trial.fixed, only_leader, lasting)
+    text = (
+        f"{killed} is killed because it does not lead"
+        if only_leader
+        else f"while the others are away for {short_duration(lasting)}, the healthy {killed} is killed, too"
+    )
+    return Simulated(text, "quorum-loss", "killed", "killed" if after else "runs on", fix_helps=not after)
+
+
+def _killed_bystander(trial: Trial, objects: Sequence[Obj], only_leader: bool, lasting: Duration) -> str:
+    """Keep all members but one away, or none if the probe asks for the leader. Return that one if it is killed meanwhile."""
+    run = drill_runner(trial, objects)
+    application, own = run.application, [run.workload.pod_name(o) for o in run.workload.ordinals]
+    member = next((name for name in own if name != application.leader), own[0])
+    if not only_leader:
+        for node in list(run.world.reader.list("nodes")):
+            run.client.patch("nodes", "", node["metadata"]["name"], {"spec": {"unschedulable": True}})
+        for other in sorted(set(application.members) - {member}):
+            run.delete_pod(other)
+    if not run.wait(lambda: application.leader != member if only_leader else not application.model.available, "5m"):
+        return ""
+    run.annotate_pod(member, LIVE_ANNOTATION, "false")
+    run.world.run_for(lasting)
+    return member if restarts(run, member) else ""
+
+
+# grace-too-short
+
+STOP_AFTER = "sim.quorate.dev/stop-after"
+GRACE_FIELD = "spec.template.spec.terminationGracePeriodSeconds"
+FEW_SECONDS = 5 * SECOND
+LEAST_PROPOSED = 2 * MINUTE
+REPLACED_WITHIN = 5 * SECOND
+"""From the kill of a pod to the creation of its successor. After a longer time something else has held that up."""
+BEGINS_WITH_SLEEP = r"(?:\S*sh -\w*c\s+)?(?:\S*/)?sleep\s+\d+[smh]?"
+"""A sleep later in a command may follow the signal to stop, or stand in a branch."""
+
+
+@check(
+    "grace-too-short",
+    "Members are killed before they have stopped cleanly",
+    severity="warning",
+    sources=("b5",),
+    reads="the grace period; sim.quorate.dev/stop-after; the sleep of a preStop hook; exit code 137 after a deletion; stops that took the whole period",
+    proof="a member is deleted, as by an update, and its stop is timed; or a stop in the cluster",
+    fix="a longer terminationGracePeriodSeconds; preStop counts within it",
+    silent="no stop is declared or was seen, unless a database has 5 s or less, or other software with volumes 0 s: a note; hooks of sidecars",
+)
+def grace_too_short(scope: Scope) -> Iterator[Finding]:
+    """The grace period ends before a member has stopped cleanly. The kubelet then kills it, and its next start is a
+    crash recovery. A preStop hook runs within that period.
+    """
+    for workload in scope.workloads:
+        application = workload.application
+        if application is None:
+            continue
+        found = _declared(workload)
+        if found is None and workload.keeps_data:
+            found = _seen(workload) or (
+                _few_seconds(workload) if application.is_known or not _grace_of(workload) else None
+            )
+        if found is not None:
+            yield found
+        elif workload.keeps_data:
+            yield from (scope.unread(resource) for resource in (PODS, "events") if not scope.was_read(resource))
+
+
+def _grace_of(workload: AuditedWorkload) -> Duration:
+    return grace_period({"metadata": {}, "spec": workload.pod_spec})
+
+
+def _short_grace(
+    workload: AuditedWorkload,
+    message: str,
+    evidence: Sequence[str],
+    proof: Observed | Unknown | Simulation,
+    needed: Duration,
+    severity: Severity = "warning",
+    caveat: str = "",
+) -> Finding:
+    seconds = max(LEAST_PROPOSED, 2 * needed) // SECOND
+    change = edit_pod_spec(workload.obj, {"terminationGracePeriodSeconds": seconds})
+    caveat = f"{caveat}{restart_caveat(workload)}. The present pods still stop within the old period"
+    fix = Fix(f"set terminationGracePeriodSeconds to {seconds}", (change,), risk=caveat)
+    finding = Finding(
+        subject=workload.ref,
+        field=GRACE_FIELD,
+        message=message,
+        evidence=tuple(evidence),
+        fix=fix,
+        workload=workload.ref,
+        severity=severity,
+    )
+    return replace(finding, simulation=proof) if callable(proof) else replace(finding, proof=proof)
+
+
+def _declared(workload: AuditedWorkload) -> Finding | None:
+    container, grace = main_container(workload.obj), _grace_of(workload)
+    sleep, stop = _first_sleep(container), declared_duration(workload, STOP_AFTER)
+    if not (sleep + stop > grace if stop else workload.keeps_data and 0 < grace <= sleep):
+        return None
+    evidence = [f"the preStop hook of container {container['name']} sleeps for {duration_text(sleep)}"] if sleep else []
+    evidence += [f"the server takes {duration_text(stop)} to stop, by {STOP_AFTER}"] if stop else []
+    message = (
+        f"its grace period of {duration_text(grace)} is shorter than its stop"
+        if stop
+        else f"its preStop hook sleeps through the grace period of {duration_text(grace)}"
+    )
+    return _short_grace(workload, message, evidence, partial(_simulate_stop, grace), sleep + stop)
+
+
+def _first_sleep(container: Obj) -> Duration:
+    """Return how long the preStop hook waits before anything asks the server to stop."""
+    hook = (container.get("lifecycle") or {}).get("preStop") or {}
+    if hook.get("exec"):
+        found = re.match(BEGINS_WITH_SLEEP, " ".join(hook["exec"].get("command") or ()))
+        hook = {"exec": {"command": [found[0]]}} if found else {}
+    return hooks.duration({"lifecycle": {"preStop": hook}}, "preStop")
+
+
+def _simulate_stop(grace: Duration, trial: Trial) -> Simulated:
+    member, before, _ = _time_stop(trial, trial.objects)
+    _, after, is_clean = _time_stop(trial, trial.fixed)
+    if after <= before:
+        return refuted(f"{member} has stopped after {duration_text(before)}", "pod-delete")
+    took = f"takes {duration_text(after)}" if is_clean else f"takes more than {duration_text(after)}"
+    text = f"{member} is killed {duration_text(grace)} after its deletion; a clean stop {took}"
+    return Simulated(text, "pod-delete", "killed", "stops cleanly" if is_clean else "killed", fix_helps=is_clean)
+
+
+def _time_stop(trial: Trial, objects: Sequence[Obj]) -> tuple[str, Duration, bool]:
+    """Delete a member. Return (its name, the time until its pod is gone, whether that was before the end of the grace period)."""
+    run = drill_runner(trial, objects)
+    member, world, start = last_member(run), run.world, run.world.now
+    pod = run.member_pods()[member]
+    meta = pod["metadata"]
+
+    def is_gone() -> bool:
+        present = world.reader.get("pods", meta["namespace"], meta["name"])
+        return present is None or present["metadata"]["uid"] != meta["uid"]
+
+    run.delete_pod(member)
+    world.run_until(is_gone, grace_period(pod) + MINUTE)
+    took = round((world.now - start) / SECOND) * SECOND
+    return member, took, took < grace_period(pod)
+
+
+def _seen(workload: AuditedWorkload) -> Finding | None:
+    """How much longer such a stop would have taken is not known, so that no fix can be played."""
+    grace, name = _grace_of(workload), main_container(workload.obj)["name"]
+    pods = (p for p in workload.pods if grace and grace_period(p) == grace)
+    kill = next((text for p in pods if (text := _killed(p, name) or _predecessor_killed(workload, p, name))), "")
+    if not kill:
+        return None
+    message = f"its grace period of {duration_text(grace)} was too short for a stop"
+    caveat = (
+        "see first in its log that the server begins to stop: no period helps if a shell or a sidecar ignores SIGTERM; "
+    )
+    return _short_grace(workload, message, (kill,), Observed(kill), 2 * grace, caveat=caveat)
+
+
+def _killed(pod: Obj, container: str) -> str:
+    """The deletionTimestamp is the end of the grace period."""
+    deadline = instant(pod["metadata"].get("deletionTimestamp"))
+    for status in (pod.get("status") or {}).get("containerStatuses") or ():
+        state = (status.get("state") or {}).get("terminated") or {}
+        ended, at = exit_of(state), instant(state.get("finishedAt"))
+        is_killed = status["name"] == container and ended is not None and ended.code == 137 and ended.reason == "Error"
+        if is_killed and deadline is not None and at is not None and at >= deadline - SECOND:
+            return f"{pod['metadata']['name']} ended with exit code 137 after its deletion"
+    return ""
+
+
+def _predecessor_killed(workload: AuditedWorkload, pod: Obj, container: str) -> str:
+    """A StatefulSet creates a pod as soon as the one before is gone, whose events remain for an hour."""
+    meta, grace = pod["metadata"], grace_period(pod)
+    created = instant(meta.get("creationTimestamp")) or 0
+    earlier = [
+        e for e in workload.scope.evidence.events_named("Pod", meta["namespace"], meta["name"]) if e.uid != meta["uid"]
+    ]
+    stops = (e.first for e in earlier if e.uid == earlier[-1].uid and e.message == f"Stopping container {container}")
+    stopped = next(stops, None)
+    if stopped is None or not grace <= created - stopped <= grace + REPLACED_WITHIN:
+        return ""
+    # With OrderedReady the new pod may have waited for another one instead.
+    changes = (
+        instant((condition(p, "Ready") or {}).get("lastTransitionTime")) or 0 for p in workload.pods if p is not pod
+    )
+    if any(stopped + grace - SECOND <= at <= created for at in changes):
+        return ""
+    return f"the last stop of {meta['name']} took all of it, until the kill"
+
+
+def _few_seconds(workload: AuditedWorkload) -> Finding | None:
+    grace = _grace_of(workload)
+    if grace > FEW_SECONDS or declared_duration(workload, STOP_AFTER) or workload.application is None:
+        return None
+    message = f"{workload.application.software.name if workload.application.is_known else 'it'} has only {duration_text(grace)} to stop cleanly"
+    proof = Unknown(f"no stop was measured; annotate the pod template with {STOP_AFTER}")
+    return _short_grace(
+        workload,
+        message,
+        (f"terminationGracePeriodSeconds is {grace // SECOND}, and it keeps data in volumes",),
+        proof,
+        0,
+        "note",
+    )

@@ -1,0 +1,80 @@
+"""The resources that checks read, and the command that makes a dump of all of them."""
+
+from quorate.model.command import Command, Syntax
+from quorate.model.fix import Fix
+from quorate.simulator.apiserver.access.user import service_account_username
+from quorate.simulator.runtime.plan import Obj
+from quorate.sources.dump.reader import LISTED
+
+# The names of the resources that checks read.
+
+SETS, DEPLOYMENTS, PODS, SERVICES, NODES = "statefulsets.apps", "deployments.apps", "pods", "services", "nodes"
+BUDGETS = "poddisruptionbudgets.policy"
+CLAIMS, VOLUMES, CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses.storage.k8s.io"
+AUTOSCALERS = "horizontalpodautoscalers.autoscaling"
+CRON_JOBS = "cronjobs.batch"
+POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
+POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io"
+
+
+# The command that makes a dump of all that an audit reads.
+#
+# A list without objects does not say what was asked for. So the command notes that beside the objects, if kubectl has succeeded.
+
+RESOURCES = (
+    "statefulsets.apps",
+    "pods",
+    "deployments.apps",
+    "persistentvolumeclaims",
+    "persistentvolumes",
+    "services",
+    "configmaps",
+    "poddisruptionbudgets.policy",
+    "nodes",
+    "storageclasses.storage.k8s.io",
+    "horizontalpodautoscalers.autoscaling",
+    "cronjobs.batch",
+    "events",
+    "csidrivers.storage.k8s.io",
+    "csinodes.storage.k8s.io",
+    "volumesnapshots.snapshot.storage.k8s.io",
+    "volumesnapshotclasses.snapshot.storage.k8s.io",
+    "backups.velero.io",
+    "schedules.velero.io",
+    "prometheusrules.monitoring.coreos.com",
+    "rolebindings.rbac.authorization.k8s.io",
+    "clusterrolebindings.rbac.authorization.k8s.io",
+    "roles.rbac.authorization.k8s.io",
+    "clusterroles.rbac.authorization.k8s.io",
+    "validatingadmissionpolicybindings.admissionregistration.k8s.io",
+    "validatingadmissionpolicies.admissionregistration.k8s.io",
+)
+NOT_IN_DUMP = "not in the dump"
+DUMP_COMMAND = (
+    f"mkdir dump && R='{'|'.join(RESOURCES)}' && "
+    'kubectl get "$(kubectl api-resources -o name | grep -xE "$R" | paste -sd, -)" -A --show-managed-fields -o json '
+    f'> dump/objects.json && echo "{LISTED}$R" > dump/listed.yaml'
+)
+"""It leaves out what the server does not serve."""
+STATS_COMMAND = (
+    "kubectl get nodes -o name | cut -d/ -f2 | "
+    'while read -r n; do kubectl get --raw "/api/v1/nodes/$n/proxy/stats/summary" > "dump/stats-$n.json"; done'
+)
+"""Adds how full the volumes are."""
+
+
+DUMP_AGAIN, DUMP_STATS = (Fix("", (Command((Syntax(script),)),)) for script in (DUMP_COMMAND, STATS_COMMAND))
+
+
+# The pods that a CronJob makes.
+
+
+def pod_template(cron_job: Obj) -> Obj:
+    job = (cron_job.get("spec") or {}).get("jobTemplate") or {}
+    return (job.get("spec") or {}).get("template") or {}
+
+
+def username_of(cron_job: Obj) -> str:
+    """Return the user as which its pods reach the API server."""
+    account = (pod_template(cron_job).get("spec") or {}).get("serviceAccountName") or "default"
+    return service_account_username(cron_job["metadata"].get("namespace") or "", account)

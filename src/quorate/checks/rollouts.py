@@ -1,0 +1,509 @@
+"""Checks of the update strategy, and of the revisions of the pods."""
+
+import re
+from collections.abc import Iterator, Sequence
+from functools import partial
+
+from quorate.change import rollout_state
+from quorate.change.guards import last_applied
+from quorate.change.view import ordinals
+from quorate.checks.check import check
+from quorate.checks.resources import PODS, SETS
+from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
+from quorate.checks.trial import Trial, drill_runner, last_member
+from quorate.diagnose.managed_fields import spec_writes
+from quorate.diagnose.unfinished_change import change_of_set
+from quorate.drills.members import BAD, revision_hash, revision_of
+from quorate.drills.ports import RehearsalError
+from quorate.drills.steps import workload as steps
+from quorate.kube.ages import human_duration
+from quorate.kube.clock import HOUR, MINUTE, Duration
+from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.model.application import who_must_serve
+from quorate.model.command import Command, Option, quorate
+from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Wait, edit
+from quorate.model.leaders import has_leading_label
+from quorate.model.wording import join_words
+from quorate.simulator.controllers.statefulset.rolling import max_unavailable
+from quorate.simulator.runtime.plan import Obj
+
+# What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`.
+
+CONFIG_MAPS = "configmaps"
+"""One of them tells that a change by Quorate is under way."""
+
+
+def is_on_delete(workload: AuditedWorkload) -> bool:
+    return rollout_state.is_on_delete(workload.obj)
+
+
+def rolling_update(spec: Obj) -> Obj:
+    return (spec.get("updateStrategy") or {}).get("rollingUpdate") or {}
+
+
+def partition_of(workload: AuditedWorkload) -> int:
+    return 0 if is_on_delete(workload) else rollout_state.partition_of(workload.obj)
+
+
+def status_of(workload: AuditedWorkload) -> Obj:
+    return workload.obj.get("status") or {}
+
+
+def position_of(workload: AuditedWorkload, pod: Obj) -> int:
+    """Return the number that a partition compares: the ordinal, counted from ordinals.start."""
+    ordinal = pod["metadata"]["name"].rpartition("-")[2]
+    return int(ordinal) - ordinals(workload.obj).start if ordinal.isdecimal() else -1
+
+
+def member_pods(workload: AuditedWorkload) -> list[Obj]:
+    """Return the pods that the set wants and that are not being deleted, the lowest ordinal first."""
+    pods = (p for p in workload.pods if 0 <= position_of(workload, p) < workload.replicas and not is_terminating(p))
+    return sorted(pods, key=lambda p: position_of(workload, p))
+
+
+def outdated_pods(workload: AuditedWorkload) -> list[Obj]:
+    """Return the members without the newest revision. status.currentRevision cannot tell: it stays behind under OnDelete."""
+    newest = status_of(workload).get("updateRevision")
+    return [p for p in member_pods(workload) if newest and revision_hash(p) not in ("", newest)]
+
+
+def are_all_ready(workload: AuditedWorkload) -> bool:
+    return sum(map(is_ready, member_pods(workload))) == workload.replicas
+
+
+def least_age(workload: AuditedWorkload) -> Duration | None:
+    """Return for how long, at least, the update has not moved; None if nothing tells.
+
+    kubectl leaves managedFields out of a dump. Then the youngest pod of the newest revision tells.
+    """
+    writes = [
+        w.at
+        for w in spec_writes(workload.obj)
+        if w.at and any(f.startswith(("template", "updateStrategy")) for f in w.fields)
+    ]
+    updated = (p for p in workload.pods if revision_hash(p) == status_of(workload).get("updateRevision"))
+    times = writes or [at for p in updated if (at := instant(p["metadata"].get("creationTimestamp"))) is not None]
+    return max(0, workload.scope.now - max(times)) if times else None
+
+
+def is_being_changed(workload: AuditedWorkload) -> bool:
+    """Whether `quorate rollout` or `quorate resize` has begun and not ended."""
+    return change_of_set(workload.scope.evidence, workload.ref.namespace, workload.ref.name) is not None
+
+
+def pod_names(pods: list[Obj]) -> str:
+    return join_words(p["metadata"]["name"] for p in pods)
+
+
+def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
+    newest = status_of(workload)["updateRevision"]
+    return f"the newest revision is {newest}, which {pod_names(outdated)} lack{'s' * (len(outdated) == 1)}"
+
+
+def rollout_command(workload: AuditedWorkload, *verb: str, **options: Option) -> Command:
+    """Return `quorate rollout` for it; without a namespace if its manifest names none."""
+    is_implicit = workload.ref in workload.scope.evidence.implicit
+    return quorate("rollout", *verb, workload.ref.argument, n=not is_implicit and workload.ref.namespace, **options)
+
+
+def restart_caveat(workload: AuditedWorkload) -> str:
+    """Return what a change of the pod template costs, and the careful way."""
+    if workload.ref.kind != "StatefulSet" or workload.replicas < 2 or workload.operator:
+        return "the change restarts the pods"
+    return f"the change restarts the members; `{rollout_command(workload, f='FILE')}` judges each before the next"
+
+
+def container_field(container: Obj, field: str) -> str:
+    return f"spec.template.spec.containers[{container['name']}].{field}"
+
+
+# partition-forgotten
+
+PARTITION_FIELD = "spec.updateStrategy.rollingUpdate.partition"
+CANARY = 24 * HOUR
+"""For so long a partition may well be meant."""
+RELEASE = {"spec": {"updateStrategy": {"rollingUpdate": {"partition": 0}}}}
+
+
+@check(
+    "partition-forgotten",
+    "A partition keeps part of the set at an old revision",
+    severity="warning",
+    sources=("b6",),
+    reads="the partition, the revision hashes of the pods, and since when they differ",
+    proof="the hashes of the pods; without them, an update as in the drill forgotten-partition",
+    fix="lower the partition to 0; hold later canaries with quorate rollout --canary",
+    silent="a change by quorate rollout is under way; younger than a day; an operator sets the partition. Of unknown age: a note",
+)
+def partition_forgotten(scope: Scope) -> Iterator[Finding]:
+    """A partition that was set for a canary is still there. Every update stops at it, and nothing reminds of the
+    members that keep the old revision.
+    """
+    for workload in scope.stateful_sets:
+        if partition_of(workload) < 1 or not workload.replicas or workload.operator or is_being_changed(workload):
+            continue
+        age = least_age(workload)
+        if unread := [r for r in (PODS, CONFIG_MAPS) if not scope.was_read(r)]:
+            yield scope.unread(unread[0])
+        elif scope.is_live and _is_young(workload, age):
+            continue
+        elif held := [p for p in outdated_pods(workload) if position_of(workload, p) < partition_of(workload)]:
+            yield _holds_back(workload, held, age)
+        else:
+            yield _will_hold_back(workload)
+
+
+def _is_young(workload: AuditedWorkload, age: Duration | None) -> bool:
+    created = instant(workload.obj["metadata"].get("creationTimestamp")) or 0
+    return (workload.scope.now - created if age is None else age) < CANARY
+
+
+def _holds_back(workload: AuditedWorkload, held: list[Obj], age: Duration | None) -> Finding:
+    since = "since when is not known" if age is None else f"for {human_duration(age)} or more"
+    if are_all_ready(workload):
+        fix = Fix(
+            "finish the update if the new revision is good, else put the old template back first",
+            (Patch(workload.ref, RELEASE), Wait(workload.ref, "rolled-out")),
+            risk=f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too. {_next_time(workload)}",
+        )
+    else:
+        fix = Fix(
+            "leave the partition until all members are ready: it may keep the others from a bad revision",
+            (diagnose_command(workload.ref),),
+        )
+    return Finding(
+        subject=workload.ref,
+        field=PARTITION_FIELD,
+        message=f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
+        evidence=(revision_evidence(workload, held),),
+        proof=Observed(
+            f"{len(held)} of {workload.replicas} members {'is' if len(held) == 1 else 'are'} behind, {since}"
+        ),
+        fix=fix,
+        workload=workload.ref,
+        severity="note" if age is None else "warning",
+    )
+
+
+def _will_hold_back(workload: AuditedWorkload) -> Finding:
+    change = edit(workload.obj, RELEASE)
+    caveat = f"if a canary is under way, this updates all other members. {_next_time(workload)}"
+    return Finding(
+        subject=workload.ref,
+        field=PARTITION_FIELD,
+        message=f"every update stops at partition {partition_of(workload)}",
+        evidence=(
+            f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",
+        ),
+        simulation=_simulate_partition,
+        fix=Fix("set the partition to 0", (change,), risk=caveat, written="if named"),
+        workload=workload.ref,
+        severity="note",
+    )
+
+
+def _next_time(workload: AuditedWorkload) -> str:
+    return f"`{rollout_command(workload, f='FILE', canary=True)}` holds the next canary, and leaves no partition behind"
+
+
+def _simulate_partition(trial: Trial) -> Simulated:
+    """The drill itself skips a set of which an update changes nothing, which is the worst case here."""
+    before, after = (_left_behind(trial, objects) for objects in (trial.objects, trial.fixed))
+    if not before:
+        return refuted("an update has reached all members", "forgotten-partition")
+    text = f"an update leaves {pod_names(before)} at the old revision for good"
+    return Simulated(text, "forgotten-partition", f"{len(before)} old", f"{len(after)} old", fix_helps=not after)
+
+
+def _left_behind(trial: Trial, objects: tuple[Obj, ...]) -> list[Obj]:
+    run = drill_runner(trial, objects)
+    run.patch_revision("good")
+    if not run.wait(run.is_rolled_out, "30m"):
+        raise RehearsalError(f"an update of {trial.workload} does not complete within 30m")
+    return [pod for pod in run.application.pods(run.workload).values() if not revision_of(pod)]
+
+
+# on-delete-drift
+
+
+@check(
+    "on-delete-drift",
+    "Old pods wait to be deleted by hand",
+    severity="note",
+    sources=("b6",),
+    reads="the update strategy, and the revision hashes of the pods",
+    proof="the hashes of the pods",
+    fix="delete the old pods one by one, the leader last; later updates with quorate rollout",
+    silent="an operator replaces the pods; a change by quorate rollout is under way",
+    live=True,
+)
+def on_delete_drift(scope: Scope) -> Iterator[Finding]:
+    """With the strategy OnDelete a pod gets a new template only when it is deleted. Until then the manifest says what
+    does not run, and the next eviction is an update that nobody has planned.
+    """
+    for workload in scope.stateful_sets:
+        if not is_on_delete(workload) or not workload.replicas or workload.operator or is_being_changed(workload):
+            continue
+        old = outdated_pods(workload)
+        if not scope.was_read(PODS) or (old and not scope.was_read(CONFIG_MAPS)):
+            yield scope.unread(CONFIG_MAPS if scope.was_read(PODS) else PODS)
+        elif old:
+            age = least_age(workload)
+            since = "" if age is None else f", for {human_duration(age)} or more"
+            yield Finding(
+                subject=workload.ref,
+                field="spec.updateStrategy.type",
+                message=f"OnDelete leaves {pod_names(old)} at an old revision",
+                evidence=(revision_evidence(workload, old),),
+                proof=Observed(
+                    f"{len(old)} of {workload.replicas} members {'is' if len(old) == 1 else 'are'} behind{since}"
+                ),
+                fix=_fix(workload, old),
+                workload=workload.ref,
+            )
+
+
+def _fix(workload: AuditedWorkload, old: list[Obj]) -> Fix:
+    """Name one pod only: a list of deletions would go on after a bad member when it is pasted."""
+    application = workload.application
+    pod = min(reversed(old), key=lambda p: (is_ready(p), has_leading_label(p)))
+    name = pod["metadata"]["name"]
+    others_ready = sum(is_ready(p) for peer in workload.peers for p in member_pods(peer) if p is not pod)
+    if others_ready < sum(peer.replicas for peer in workload.peers) - 1:
+        return Fix("delete no pod until the other members are ready", (diagnose_command(workload.ref),))
+    cautions = ["a deletion ignores budgets: see first that the others are in sync"]
+    if application is not None and not application.are_enough_without([name]):
+        cautions = [f"nothing serves in place of {name} while it restarts"]
+    if application is not None and application.holds_data and not application.has_volumes:
+        cautions.append("it has no volume, so its data goes with it")
+    if application is not None and application.restart_needs_a_person:
+        cautions.append(f"after each restart, {application.manual_step('restart')}")
+    return Fix(
+        "delete the old pods one by one, each when all are ready again, the leader last",
+        (Delete(ObjectRef.of(pod)),),
+        risk=f"{'; '.join(cautions)}. `{rollout_command(workload, f='FILE')}` does that for later updates",
+    )
+
+
+# revert-blocked
+
+POLICY_FIELD = "spec.podManagementPolicy"
+DWELL = 5 * MINUTE
+"""A pod that is unready for a shorter time may still be starting."""
+
+
+@check(
+    "revert-blocked",
+    "A revert alone does not end a bad update",
+    severity="warning",
+    sources=("a4",),
+    reads="the update strategy and podManagementPolicy; who must serve; the revision hashes of pods that are not ready",
+    proof="the drill bad-update up to the revert, and whether writes come back; in a cluster, the pod that blocks",
+    fix="update with quorate rollout, whose abort replaces the bad pod; delete a pod that blocks now",
+    silent="unless a pod blocks now: the others have a quorum without the bad member; shards; one member; unknown software; Parallel; OnDelete; an operator",
+)
+def revert_blocked(scope: Scope) -> Iterator[Finding]:
+    """With OrderedReady, a pod of a bad revision that never gets ready blocks even the revert, until a person deletes
+    it (kubernetes/kubernetes#67250). That is so for every default StatefulSet; the check reports it where it has
+    happened, or where a group is down meanwhile.
+    """
+    for workload in scope.stateful_sets:
+        is_ordered = workload.obj["spec"].get("podManagementPolicy") != "Parallel"
+        if not is_ordered or is_on_delete(workload) or is_being_changed(workload):
+            continue
+        if (pod := _blocking_pod(workload)) is not None:
+            yield _blocked_now(workload, pod)
+        elif _needs_its_last_member(workload):
+            yield _would_be_down(workload)
+        elif not scope.was_read(PODS) and (status_of(workload).get("readyReplicas") or 0) < workload.replicas:
+            yield scope.unread(PODS)
+
+
+def _blocking_pod(workload: AuditedWorkload) -> Obj | None:
+    """Return the lowest pod that stays unready at a revision that was given up. One at the current revision has other troubles."""
+    current, partition = status_of(workload).get("currentRevision"), partition_of(workload)
+    pods = (p for p in outdated_pods(workload) if revision_hash(p) != current and position_of(workload, p) >= partition)
+    return next((p for p in pods if not is_ready(p) and _unready_for(workload, p) >= DWELL), None)
+
+
+def _unready_for(workload: AuditedWorkload, pod: Obj) -> Duration:
+    since = instant(
+        (condition(pod, "Ready") or {}).get("lastTransitionTime") or pod["metadata"].get("creationTimestamp")
+    )
+    return 0 if since is None else workload.scope.now - since
+
+
+def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
+    name = pod["metadata"]["name"]
+    return Finding(
+        subject=workload.ref,
+        field=POLICY_FIELD,
+        message=f"{name} blocks the way back from a bad update",
+        evidence=(
+            f"{name} has revision {revision_hash(pod)}, the template is {status_of(workload)['updateRevision']}",
+            "with OrderedReady the controller replaces no pod while one is not ready",
+        ),
+        proof=Observed(
+            f"it keeps a revision that was given up, and is not ready for {human_duration(_unready_for(workload, pod))}"
+        ),
+        fix=Fix(
+            f"delete {name}, so that it comes back with the present template",
+            (Delete(ObjectRef.of(pod)),),
+            risk="see first that this template is good, and that its version can read what the other one has written",
+        ),
+        workload=workload.ref,
+    )
+
+
+def _needs_its_last_member(workload: AuditedWorkload) -> bool:
+    """Whether a group has no quorum without the member that an update replaces first. Shards without copies are no such group."""
+    application, rehearsed = workload.application, workload.rehearsed
+    if application is None or rehearsed is None or workload.operator or not application.is_known:
+        return False
+    if workload.replicas < 2 or not rehearsed.has_readiness_probe or not rehearsed.updated_ordinals:
+        return False
+    last = [rehearsed.pod_name(rehearsed.ordinals[-1])]
+    lacks_quorum = bool(rehearsed.quorum) or (application.can_take_over and not application.can_decide_without(last))
+    return lacks_quorum and not application.are_enough_without(last)
+
+
+def _would_be_down(workload: AuditedWorkload) -> Finding:
+    assert workload.application is not None
+    update, abort = rollout_command(workload, f="FILE"), rollout_command(workload, "abort")
+    return Finding(
+        subject=workload.ref,
+        field=POLICY_FIELD,
+        message="a revert does not end the outage of a bad update",
+        evidence=(
+            who_must_serve(workload.application),
+            "with OrderedReady the controller replaces no pod while one is not ready",
+        ),
+        simulation=_simulate_revert,
+        fix=Fix(
+            f"update with `{update}`: `{abort}` replaces a bad member",
+            risk="writes still stop until the abort; only a group that can do without a member avoids that",
+        ),
+        workload=workload.ref,
+    )
+
+
+def _simulate_revert(trial: Trial) -> Simulated:
+    run = drill_runner(trial, trial.objects)
+    steps.update(run, BAD)
+    run.world.run_for(DWELL)
+    steps.revert(run)
+    run.world.run_for(DWELL)
+    if run.application.model.available or run.blocking_ordinal() is None:
+        return refuted("writes went on after the revert", "bad-update")
+    member = last_member(run)
+    run.delete_pod(member)
+    after = "serves again" if run.wait(run.application.all_serving, "10m") else "stays down"
+    text = f"5m after the revert it still takes no writes, as {member} waits to be deleted by hand"
+    return Simulated(text, "bad-update", "stays down", after)
+
+
+# max-unavailable-ignored
+
+UNAVAILABLE_FIELD = "spec.updateStrategy.rollingUpdate.maxUnavailable"
+TITLE_OF_FIX = "leave maxUnavailable out of the manifest, and plan for updates of one member at a time"
+CAVEAT = "if it stays, it takes effect with Kubernetes 1.37: then updates stop several members at once"
+
+
+@check(
+    "max-unavailable-ignored",
+    "The server drops maxUnavailable",
+    severity="warning",
+    reads="maxUnavailable of the update strategy, and the version of Kubernetes; in a cluster, what was applied last, by kubectl's annotation or by managedFields",
+    proof="the simulated API server stores the set without the field; in a cluster, the set lacks it",
+    fix="leave it out",
+    silent="the version is not known, or has the feature; a value that means one member; the server has kept the field",
+)
+def max_unavailable_ignored(scope: Scope) -> Iterator[Finding]:
+    """The API server drops maxUnavailable of a StatefulSet without a word while its feature is off, and updates replace
+    one member at a time. It is on in 1.35.0 to 1.35.3, and from 1.37.
+    """
+    for workload in (w for w in scope.stateful_sets if not is_on_delete(w)):
+        stored = rolling_update(workload.obj["spec"]).get("maxUnavailable")
+        if scope.is_live:
+            applied = rolling_update(last_applied(workload.obj)).get("maxUnavailable")
+            if stored is None and _means_several(applied, workload):
+                yield Finding(
+                    subject=workload.ref,
+                    field=UNAVAILABLE_FIELD,
+                    message=f"the server has dropped maxUnavailable: {applied}",
+                    evidence=(f"the configuration that was applied last has maxUnavailable: {applied}",),
+                    proof=Observed("it was applied, and the set does not have it"),
+                    fix=Fix(TITLE_OF_FIX, risk=CAVEAT),
+                    workload=workload.ref,
+                )
+            elif stored is None and applied is None and workload.replicas > 1 and (manager := _applier(workload)):
+                yield Finding(
+                    subject=workload.ref,
+                    field=UNAVAILABLE_FIELD,
+                    message="the server has dropped maxUnavailable",
+                    evidence=(
+                        f"by managedFields, {manager} has applied it; they do not tell its value, and 1 changes nothing",
+                    ),
+                    proof=Observed(f"{manager} has applied it, and the set does not have it"),
+                    fix=Fix(TITLE_OF_FIX, risk=CAVEAT),
+                    workload=workload.ref,
+                    severity="note",
+                )
+        elif _means_several(stored, workload) and (versions := _dropped_by(scope.evidence.version)):
+            change = edit(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": None}}}})
+            yield Finding(
+                subject=workload.ref,
+                field=UNAVAILABLE_FIELD,
+                message=f"Kubernetes {versions} drops maxUnavailable: {stored}",
+                evidence=(
+                    "the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",
+                ),
+                simulation=partial(_simulate_creation, workload.ref),
+                fix=Fix(TITLE_OF_FIX, (change,), risk=CAVEAT),
+                workload=workload.ref,
+            )
+
+
+def _applier(workload: AuditedWorkload) -> str:
+    """Return who has applied the field on the server's side; "" if nobody has.
+
+    The server notes the fields before it drops any. Each Apply renews its entry; that of an Update may be long out of date.
+    """
+    writes = (w for w in spec_writes(workload.obj) if w.operation == "Apply")
+    return next((w.manager for w in writes if UNAVAILABLE_FIELD.removeprefix("spec.") in w.fields), "")
+
+
+def _means_several(value: object, workload: AuditedWorkload) -> bool:
+    """The check "schema" reports invalid values."""
+    if isinstance(value, int) or (isinstance(value, str) and re.fullmatch(r"\d+%", value)):
+        return min(max_unavailable(value, workload.replicas), workload.replicas) > 1
+    return False
+
+
+def _dropped_by(version: str) -> str:
+    """Return the version in words if its feature gate is off by default; "" if it is on, or the version is not known."""
+    found = re.match(r"v?1\.(\d+)(?:\.(\d+))?", version)
+    if found is None or int(found[1]) >= 37:
+        return ""
+    if found[1] != "35":
+        return f"1.{found[1]}"
+    return "1.35, from 1.35.4 on," if found[2] is None else f"1.35.{found[2]}" if int(found[2]) >= 4 else ""
+
+
+def _simulate_creation(ref: ObjectRef, trial: Trial) -> Simulated:
+    before, after = (_stored(ref, trial, objects) for objects in (trial.objects, trial.fixed))
+    if "maxUnavailable" in before:
+        return refuted("the API server has kept the field", "create")
+    text = "the API server stores the set without it, and says nothing"
+    return Simulated(text, "create", "dropped", "stored as written", fix_helps=before == after)
+
+
+def _stored(ref: ObjectRef, trial: Trial, objects: Sequence[Obj]) -> Obj:
+    """Return the rolling update of the set as the simulated API server stores it. Raises StatusError."""
+    obj = next(o for o in objects if ObjectRef.of(o) == ref)
+    created = (
+        trial.simulator.empty().client().create(SETS, {**obj, "metadata": {"name": ref.name, "namespace": "default"}})
+    )
+    return rolling_update(created["spec"])

@@ -1,0 +1,187 @@
+"""What a check sees: one namespace with its stateful workloads, and the objects of the cluster."""
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property, partial
+from typing import TypeVar, cast
+
+from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP, VOLUMES
+from quorate.diagnose.external_owners import Owner, owner_of_object
+from quorate.diagnose.managed_fields import spec_writes
+from quorate.kube import Obj
+from quorate.kube.clock import Instant
+from quorate.kube.owners import controller_of
+from quorate.model.application import Application, applications_of
+from quorate.model.command import Command, kubectl, quorate
+from quorate.model.discovery import Namespace, namespace_in
+from quorate.model.evidence import Evidence, is_namespaced
+from quorate.model.finding import Finding, undecided
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.workload import Workload
+
+# A stateful workload with what belongs to it: its application, pods, budgets, Services and configuration.
+
+
+class AuditedWorkload(Workload):
+    """A workload in the scope of an audit. `obj` has a selector and containers.
+
+    application   the group to which its pods belong; None at 0 replicas, and if `problem` says why not
+    peers         the workloads of that application, with this one
+    """
+
+    def __init__(self, scope: "Scope", obj: Obj) -> None:
+        super().__init__(obj)
+        self.scope, self.ref = scope, ObjectRef.of(obj)
+        self.application: Application | None = None
+        self.peers: tuple[AuditedWorkload, ...] = (self,)
+
+    @property
+    def keeps_data(self) -> bool:
+        """Whether its application has members with volumes whose data matter; a cache has none."""
+        return self.application is not None and self.application.holds_data and self.application.has_volumes
+
+    @property
+    def rehearsed(self) -> Workload | None:
+        """Itself, if it belongs to an application."""
+        return None if self.application is None else self
+
+    @cached_property
+    def operator(self) -> str:
+        """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if people write it."""
+        if self.owner is not None and self.owner.label:
+            return self.owner.label
+        return "its custom resource" if self.is_equivalent or _has_operator_as_manager(self.obj) else ""
+
+    @cached_property
+    def owner(self) -> Owner | None:
+        """The operator or GitOps tool that its references and marks name."""
+        obj = self.pods[0] if self.is_equivalent and self.pods else self.obj
+        return owner_of_object(_owned_by_strimzi_cluster(obj), self.scope.evidence)
+
+
+def _has_operator_as_manager(obj: Obj) -> bool:
+    """Some operators set no ownerReferences, such as Zalando's for PostgreSQL."""
+    label = (obj["metadata"].get("labels") or {}).get("app.kubernetes.io/managed-by") or ""
+    managers = (w.manager for w in spec_writes(obj) if any(f.startswith("selector") for f in w.fields))
+    return any(str(name).endswith("-operator") and "helm" not in name for name in (label, *managers))
+
+
+def _owned_by_strimzi_cluster(obj: Obj) -> Obj:
+    """People write the Kafka. Its operator overwrites the StrimziPodSet, which owns the pods and is seldom read."""
+    labels, owner = obj["metadata"].get("labels") or {}, controller_of(obj) or {}
+    kind, name = labels.get("strimzi.io/kind"), labels.get("strimzi.io/cluster")
+    if owner.get("kind") != "StrimziPodSet" or not (kind and name):
+        return obj
+    cluster = {"apiVersion": "kafka.strimzi.io/v1", "kind": kind, "name": name, "controller": True}
+    return {**obj, "metadata": {**obj["metadata"], "ownerReferences": [cluster]}}
+
+
+def audited_workloads(scope: "Scope") -> list[AuditedWorkload]:
+    """Return the stateful workloads of a namespace, each with its application."""
+    workloads = scope.model.workloads(partial(AuditedWorkload, scope))
+    for application in applications_of([w for w in workloads if not w.problem]):
+        peers = cast(tuple[AuditedWorkload, ...], application.workloads)
+        for workload in peers:
+            workload.application, workload.peers = application, peers
+    return workloads
+
+
+T = TypeVar("T")
+
+
+class Scope:
+    """One namespace. Each audit also has the scope "", without workloads, for objects that belong to no namespace."""
+
+    def __init__(self, evidence: Evidence, namespace: str) -> None:
+        self.evidence, self.namespace = evidence, namespace
+
+    @property
+    def is_live(self) -> bool:
+        return self.evidence.is_live
+
+    @property
+    def now(self) -> Instant:
+        """When the objects were read; 0 for manifests."""
+        return self.evidence.now
+
+    def list(self, resource: str) -> Sequence[Obj]:
+        """Return the objects in this namespace; all if the resource is cluster-scoped. Never change them."""
+        return self.evidence.objects.list(resource, self._namespace_of(resource))
+
+    def get(self, resource: str, name: str) -> Obj | None:
+        return self.evidence.get(resource, self._namespace_of(resource), name)
+
+    def volume_of(self, claim: Obj | None) -> Obj | None:
+        """Return the PersistentVolume that the claim names; None if it names none, or that was not read."""
+        return self.get(VOLUMES, ((claim or {}).get("spec") or {}).get("volumeName") or "")
+
+    def was_read(self, resource: str) -> bool:
+        """Whether an object that is not listed does not exist. Manifests are complete only for their namespaced objects."""
+        if not self.is_live:
+            return is_namespaced(resource)
+        return self.evidence.was_read(resource, self._namespace_of(resource) or None)
+
+    def unread(self, resource: str) -> Finding:
+        """Return that a check could not tell, as this resource was not read: why not, and what to do."""
+        if self.evidence.kind == "dump":
+            return undecided(self.namespace, f"{resource}: {NOT_IN_DUMP}", DUMP_AGAIN)
+        message = self.evidence.why_unread(resource) or "not read"
+        can_i = kubectl("auth", "can-i", "list", resource, n=self._namespace_of(resource))
+        return undecided(self.namespace, f"{resource}: {message}", Fix("", (can_i,) if message == "forbidden" else ()))
+
+    def cached(self, key: str, compute: Callable[[], T]) -> T:
+        """Return what `compute` returns. It runs once for a key in the whole audit, whichever namespace asks."""
+        if key not in self.evidence.cache:
+            self.evidence.cache[key] = compute()
+        value: T = self.evidence.cache[key]
+        return value
+
+    def _namespace_of(self, resource: str) -> str:
+        return self.namespace if is_namespaced(resource) else ""
+
+    @cached_property
+    def workloads(self) -> tuple[AuditedWorkload, ...]:
+        """The StatefulSets, also those at 0 replicas; what stands for an operator's pods; the Deployments that hold data."""
+        return tuple(audited_workloads(self)) if self.namespace else ()
+
+    @property
+    def stateful_sets(self) -> Iterator[AuditedWorkload]:
+        """The workloads that are StatefulSet objects."""
+        return (w for w in self.workloads if w.is_stateful_set)
+
+    @property
+    def applications(self) -> Iterator[AuditedWorkload]:
+        """The first workload of each application that has members."""
+        return (w for w in self.workloads if w.application is not None and w.application.title == w.title)
+
+    def workload(self, ref: ObjectRef | None) -> AuditedWorkload | None:
+        return self._by_ref.get(ref)
+
+    @cached_property
+    def _by_ref(self) -> dict[ObjectRef | None, AuditedWorkload]:
+        return {w.ref: w for w in self.workloads}
+
+    @cached_property
+    def model(self) -> Namespace:
+        return namespace_in(self.evidence, self.namespace)
+
+
+def scopes_of(given: Evidence) -> list[Scope]:
+    """Return a scope for each namespace that is audited, then the one for the cluster."""
+    objects = given.objects
+    present = {o["metadata"].get("namespace") or "" for resource in objects.resources() for o in objects.list(resource)}
+    return [Scope(given, namespace) for namespace in (*(given.namespaces or sorted(present - {""})), "")]
+
+
+def diagnose_command(ref: ObjectRef) -> Command:
+    return quorate("diagnose", ref.argument, n=ref.namespace)
+
+
+def sources_of(given: Evidence) -> list[str]:
+    """Return the paths of manifests, as they were given; none for a cluster or a dump."""
+    return [] if given.is_live else given.source.split(" ")
+
+
+def rehearse_command(scope: Scope, *options: str) -> Command:
+    """Return the command that rehearses what the scope was read from."""
+    command = quorate("rehearse", from_cluster=scope.is_live, n=scope.is_live and scope.namespace)
+    return command.followed_by(*sources_of(scope.evidence), *options)

@@ -1,0 +1,1 @@
+"""Checks of PVCs, volumes and StorageClasses."""

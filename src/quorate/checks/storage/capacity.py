@@ -1,0 +1,462 @@
+"""Checks of the size of volumes, and of how many a node can attach."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from math import ceil
+
+from quorate.change.view import record_ref
+from quorate.checks.check import check
+from quorate.checks.placement.rules import REQUIRED
+from quorate.checks.resources import CLAIMS, DUMP_STATS, NODES, NOT_IN_DUMP, PODS, SETS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import (
+    ClaimSource,
+    claim_sources,
+    claims_of_members,
+    class_of,
+    names_in,
+    resize,
+    size_text,
+)
+from quorate.checks.storage.simulations import (
+    CONTAINERS,
+    NAMESPACE,
+    new_class,
+    plain_claim,
+    plain_set,
+    scheduler_message,
+    started,
+    waiting_pod,
+    with_classes,
+    with_nodes,
+)
+from quorate.checks.trial import Trial
+from quorate.diagnose.case import plural
+from quorate.diagnose.placement import matches_affinity, matches_selector, required_affinity
+from quorate.drills.ports import RehearsalError, World
+from quorate.kube import quantity
+from quorate.kube.ages import human_duration
+from quorate.kube.attachments import driver_of, unique_volume_name
+from quorate.kube.claims import requested_storage, storage_class_name, volume_mode
+from quorate.kube.clock import DAY, SECOND
+from quorate.kube.errors import StatusError
+from quorate.kube.pod import claim_names, is_finished, is_ready, phase
+from quorate.kube.selectors import node_selector_matches
+from quorate.kube.taints import untolerated
+from quorate.model.command import describe, get
+from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted, undecided
+from quorate.model.fix import Fix, ObjectRef, Patch
+from quorate.model.measurements import VolumeStats
+from quorate.model.wording import join_words
+from quorate.simulator.controllers.statefulset.names import claim_name
+from quorate.simulator.nodes.csi.driver import DRIVER
+from quorate.simulator.runtime.plan import Obj
+from quorate.simulator.scheduler.reasons import TOO_MANY_VOLUMES
+
+# How many more volumes the nodes of a cluster can attach, and the loss of a node as a play.
+
+CSI_NODES = "csinodes.storage.k8s.io"
+
+
+class Attachments:
+    """`limits` and `used` are numbers of volumes by (node, driver)."""
+
+    def __init__(self, scope: Scope) -> None:
+        self.scope = scope
+        self.limits = {
+            (n["metadata"]["name"], d["name"]): int(count)
+            for n in scope.list(CSI_NODES)
+            for d in (n.get("spec") or {}).get("drivers") or ()
+            if (count := (d.get("allocatable") or {}).get("count")) is not None
+        }
+        self._limited = {driver for _, driver in self.limits}
+        # The status of a node also has the volumes of namespaces that were not read.
+        attached = {
+            (n["metadata"]["name"], v["name"])
+            for n in scope.list(NODES)
+            for v in (n.get("status") or {}).get("volumesAttached") or ()
+        }
+        pods = (
+            p for p in scope.evidence.list(PODS) if self.limits and p["spec"].get("nodeName") and not is_finished(p)
+        )
+        attached |= {
+            (p["spec"]["nodeName"], unique_volume_name(v)) for p in pods for v in self._volumes(p) if driver_of(v)
+        }
+        self.used = Counter(
+            (node, name.removeprefix("kubernetes.io/csi/").partition("^")[0]) for node, name in attached
+        )
+
+    @classmethod
+    def of(cls, scope: Scope) -> "Attachments":
+        """Return those of the cluster, which are counted once."""
+        return scope.cached("attachments", lambda: cls(scope))
+
+    def _volumes(self, pod: Obj) -> list[Obj]:
+        claims = (self.scope.evidence.get(CLAIMS, pod["metadata"]["namespace"], name) for name in claim_names(pod))
+        volumes = map(self.scope.volume_of, claims)
+        return [v for v in volumes if v is not None]
+
+    def volumes(self, pod: Obj, driver: str) -> list[Obj]:
+        return [v for v in self._volumes(pod) if driver_of(v) == driver]
+
+    def drivers(self, pod: Obj) -> list[str]:
+        """Return the drivers of the pod's volumes that have a limit."""
+        return sorted(self._limited.intersection(map(driver_of, self._volumes(pod))))
+
+    def free(self, node: str, driver: str) -> int | None:
+        """Return how many more volumes the node can attach; None if it has no limit."""
+        limit = self.limits.get((node, driver))
+        return None if limit is None else max(0, limit - self.used[node, driver])
+
+    def nodes_for(self, pod: Obj) -> Iterator[Obj]:
+        """Yield the other nodes that the pod and its volumes allow, and that accept new pods."""
+        rules = [r for v in self._volumes(pod) if (r := (v["spec"].get("nodeAffinity") or {}).get("required"))]
+        for node in self.scope.list(NODES):
+            spec = node.get("spec") or {}
+            if (
+                node["metadata"]["name"] != pod["spec"].get("nodeName")
+                and not spec.get("unschedulable")
+                and is_ready(node)
+                and all(node_selector_matches(r, node) for r in rules)
+                and matches_selector(pod, node)
+                and matches_affinity(pod, node)
+                and not untolerated(spec.get("taints") or (), pod["spec"].get("tolerations"))
+            ):
+                yield node
+
+
+@dataclass(frozen=True, slots=True)
+class NodeLoss:
+    """A Simulation: the pods of a lost node look for another one, the member last. Only their volumes take room.
+
+    node    the lost node; "" if the member has none
+    pods    (pod, its volumes of the driver)
+    nodes   (a node that the member may use, how many more volumes it can attach)
+    """
+
+    member: str
+    node: str
+    driver: str
+    pods: tuple[tuple[Obj, tuple[Obj, ...]], ...]
+    nodes: tuple[tuple[Obj, int], ...]
+
+    def __call__(self, trial: Trial) -> Simulated:
+        # Nodes without room are all alike.
+        nodes = [*(n for n in self.nodes if n[1]), *[n for n in self.nodes if not n[1]][:3]]
+        world = with_classes(with_nodes(trial, (node for node, _ in nodes)), [new_class("disks", as_default=True)])
+        for node, free in nodes:
+            name = node["metadata"]["name"]
+            with suppress(StatusError):  # its kubelet has registered none
+                world.client().delete(CSI_NODES, "", name)
+            world.client().create(CSI_NODES, _csi_node(name, free))
+        for number, (pod, volumes) in enumerate(self.pods):
+            _create(world, f"pod-{number}", pod, len(volumes))
+        member = world.client().get(PODS, NAMESPACE, f"pod-{len(self.pods) - 1}")
+        if member["spec"].get("nodeName"):
+            return refuted(f"{self.member} finds another node", "node-crash", "pass", "pass")
+        if TOO_MANY_VOLUMES not in scheduler_message(member):
+            raise RehearsalError(f"{self.member} finds no node for another reason: {scheduler_message(member)}")
+        text = f"{f'after the loss of {self.node}' if self.node else 'on these nodes'} it stays Pending"
+        return Simulated(text, "node-crash", "fail", detail=scheduler_message(member))
+
+
+def _csi_node(name: str, free: int) -> Obj:
+    spec = {"drivers": [{"name": DRIVER, "nodeID": name, "allocatable": {"count": free}}]}
+    return {"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": name}, "spec": spec}
+
+
+def _create(world: World, name: str, like: Obj, volumes: int) -> None:
+    """Create a pod with so many volumes that may run where `like` may, and let the scheduler try it."""
+    client, claims = world.client(), [f"{name}-{i}" for i in range(volumes)]
+    for claim in claims:
+        client.create(CLAIMS, plain_claim(claim))
+    spec = {
+        "containers": CONTAINERS,
+        "volumes": [{"name": c, "persistentVolumeClaim": {"claimName": c}} for c in claims],
+        **{k: like["spec"][k] for k in ("nodeSelector", "tolerations") if like["spec"].get(k)},
+    }
+    if (required := required_affinity(like)) is not None:
+        spec["affinity"] = {"nodeAffinity": {REQUIRED: required}}
+    world.run_for(SECOND)
+    client.create(
+        PODS, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": NAMESPACE}, "spec": spec}
+    )
+    world.run_for(SECOND)
+
+
+# volume-limit
+
+
+@check(
+    "volume-limit",
+    "The other nodes cannot attach the volumes of a lost one",
+    severity="warning",
+    sources=("a6", "a18"),
+    reads="allocatable.count of the CSINodes, the volumes that the nodes have attached, the nodes that a member may use",
+    proof="the scheduler places the pods of the member's node on copies of the other nodes, with the attachments that they have left",
+    fix="more nodes, or types of nodes that attach more volumes",
+    silent="drivers without a limit; members that no other node may run for another reason, such as a local volume",
+    needs=(PODS, CLAIMS, VOLUMES, NODES, CSI_NODES),
+    live=True,
+)
+def volume_limit(scope: Scope) -> Iterator[Finding]:
+    """A node attaches only so many volumes. If the others are at their limit, the members of a lost node can run
+    nowhere.
+    """
+    for workload in scope.workloads:
+        attachments = Attachments.of(scope)
+        pods = (p for p in workload.pods if not is_finished(p))
+        losses = (_loss(attachments, p, driver) for p in pods for driver in attachments.drivers(p))
+        if (loss := next(filter(None, losses), None)) is not None:
+            free = sum(count for _, count in loss.nodes)
+            yield Finding(
+                subject=workload.ref,
+                field="spec.template.spec.volumes",
+                message=f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
+                evidence=(
+                    f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
+                ),
+                simulation=loss,
+                fix=Fix(
+                    "add a node where its volumes are, or use types of nodes that attach more volumes",
+                    (get("csinodes", o="custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count"),),
+                    risk="a cluster autoscaler may add one, but only after the loss",
+                ),
+                workload=workload.ref,
+            )
+
+
+def _loss(attachments: Attachments, pod: Obj, driver: str) -> NodeLoss | None:
+    """Return the loss of the pod's node if the others may be too full; for a pod without a node, if all may be."""
+    node, own = pod["spec"].get("nodeName") or "", len(attachments.volumes(pod, driver))
+    needed, room = attachments.used[node, driver] if node else own, 0
+    nodes: list[tuple[Obj, int]] = []
+    for other in attachments.nodes_for(pod):
+        free = attachments.free(other["metadata"]["name"], driver)
+        if free is None or (room := room + free // own * own) >= needed:
+            return None
+        nodes.append((other, free))
+    if not nodes:
+        return None
+    pods = [*_competing(attachments, pod, driver, [n for n, _ in nodes]), pod]
+    moved = tuple((p, tuple(attachments.volumes(p, driver))) for p in pods)
+    return NodeLoss(pod["metadata"]["name"], node, driver, moved, tuple(nodes))
+
+
+def _competing(attachments: Attachments, pod: Obj, driver: str, nodes: Sequence[Obj]) -> Iterator[Obj]:
+    """Yield the other pods of its node that have such volumes, and can go nowhere else than to these nodes."""
+    node, ids = pod["spec"].get("nodeName"), set(map(id, nodes))
+    for other in attachments.scope.evidence.objects.indexed(PODS, "node", node) if node else ():
+        is_moved = other is not pod and not is_finished(other) and attachments.volumes(other, driver)
+        if is_moved and all(id(n) in ids for n in attachments.nodes_for(other)):
+            yield other
+
+
+# volume-full
+
+FULL, CRITICAL, DAYS_AHEAD = 0.85, 0.97, 4
+"""As in KubePersistentVolumeFillingUp of the kubernetes-mixin."""
+
+
+@check(
+    "volume-full",
+    "A volume has little room left",
+    severity="warning",
+    sources=("a21",),
+    reads="the bytes and inodes of the volumes, from the kubelets' /stats/summary or from Prometheus",
+    proof="what the kubelet reports; with Prometheus also the growth over the last day",
+    fix="quorate resize",
+    silent="less than 85% used, unless it is half full and its growth fills it within 4 days; block devices. If it has not grown for a day "
+    "and has 3% left, it is a note. Where nothing is reported: could not tell",
+    needs=(SETS, PODS, CLAIMS),
+    live=True,
+)
+def volume_full(scope: Scope) -> Iterator[Finding]:
+    """A volume has little room left, or will be full within days. Most databases stop accepting writes then, and some
+    do not start again.
+    """
+    unknown: dict[str, str] = {}
+    for workload in scope.workloads:
+        nodes = {c: p["spec"].get("nodeName") for p in workload.pods if phase(p) == "Running" for c in claim_names(p)}
+        full = []
+        for claim in claims_of_members(workload):
+            name = claim["metadata"]["name"]
+            stats = scope.evidence.volume_stats.get((scope.namespace, name))
+            if stats is not None and _is_full(stats):
+                full.append((claim, stats))
+            elif stats is None and name in nodes and volume_mode(claim) == "Filesystem":
+                unknown[name] = nodes[name]
+        if full:
+            yield _full(workload, sorted(full, key=lambda f: -max(f[1].share, f[1].inode_share)))
+    if unknown:
+        yield _undecided(scope, unknown)
+
+
+def _is_full(stats: VolumeStats) -> bool:
+    is_filling = stats.share >= 0.5 and (stats.growth or 0) * DAYS_AHEAD > stats.available
+    return is_filling or max(stats.share, stats.inode_share) >= FULL
+
+
+def _undecided(scope: Scope, nodes: dict[str, str]) -> Finding:
+    node = next(iter(nodes.values()))
+    why = scope.evidence.unread_stats.get(node) or "their driver reports nothing"
+    advice = Fix("", (get().followed_by("--raw", f"/api/v1/nodes/{node}/proxy/stats/summary"),))
+    if scope.evidence.kind == "dump" and not scope.evidence.volume_stats:
+        why, advice = NOT_IN_DUMP, DUMP_STATS
+    return undecided(scope.namespace, f"the usage of volumes is unknown: {why}", advice)
+
+
+def _full(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> Finding:
+    claim, stats = full[0]
+    source = next(s for s in claim_sources(workload) if claim in s.claims)
+    share = f"{int(stats.share * 100)}% full"
+    if stats.inode_share > stats.share:
+        share = f"at {int(stats.inode_share * 100)}% of its inodes"
+    is_steady = all(
+        s.growth is not None and s.growth <= 0 and s.share < CRITICAL and s.inode_share < FULL for _, s in full
+    )
+    return Finding(
+        subject=workload.ref,
+        field=source.field("resources.requests.storage") if source.is_template else "spec.template.spec.volumes",
+        message=f"{claim['metadata']['name']} is {share}{f' ({len(full) - 1} more nearly full)' if len(full) > 1 else ''}",
+        evidence=tuple(
+            f"{c['metadata']['name']}: {size_text(s.used)} of {size_text(s.capacity)} used" for c, s in full[:10]
+        ),
+        proof=Observed(_outlook(stats)),
+        fix=_expansion_fix(workload, source, claim, stats),
+        workload=workload.ref,
+        severity="note" if is_steady else "warning",
+    )
+
+
+def _outlook(stats: VolumeStats) -> str:
+    left = f"{size_text(stats.available)} left"
+    if stats.growth is None:
+        return left
+    if stats.growth <= 0:
+        return f"{left}, and no less than a day ago"
+    until = human_duration(int(stats.available / stats.growth * DAY))
+    return f"{left}; at {size_text(stats.growth)} a day it is full in {until}"
+
+
+def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, stats: VolumeStats) -> Fix:
+    """Propose half as much again, or room for a month of growth."""
+    largest = max(quantity.value(requested_storage(c)) for c in (source.obj, *source.claims))
+    size = quantity.value(((claim.get("status") or {}).get("capacity") or {}).get("storage") or largest)
+    storage_class, name = class_of(workload.scope, claim), claim["metadata"]["name"]
+    if stats.capacity > 1.5 * size:
+        return Fix(
+            f"free space on the disk or share that holds {name}",
+            risk="it is larger than the claim: a larger claim gains nothing",
+        )
+    if quantity.value(requested_storage(claim)) > size:
+        return Fix(f"see why {name} has not grown yet", (describe("pvc", name, n=workload.ref.namespace),))
+    wanted = f"{ceil(max(1.5 * size, largest, min(stats.used + 30 * (stats.growth or 0), 4 * size)) / 2**30)}Gi"
+    title, caveat = f"enlarge {join_words(names_in(source.claims))} to {wanted}", "a volume never shrinks again"
+    if storage_class is not None and not storage_class.get("allowVolumeExpansion"):
+        return Fix(
+            title, risk=f"class {storage_class['metadata']['name']} has to allow that first; else the data has to move"
+        )
+    if workload.operator:
+        return Fix(title, risk=f"an operator writes this workload: change the size in {workload.operator}")
+    if source.is_template:
+        caveat += ". If a member is down already, add --claims-only"
+        return Fix(title, (resize(workload.ref, [(source.name, wanted)]),), risk=caveat)
+    larger = Patch(ObjectRef.of(claim), {"spec": {"resources": {"requests": {"storage": wanted}}}}, "strategic")
+    return Fix(title, (larger,), risk=caveat)
+
+
+# template-differs-from-claims
+
+
+@check(
+    "template-differs-from-claims",
+    "The claim template has another size than the claims",
+    severity="warning",
+    sources=("a15",),
+    reads="the storage that the claim templates request, and that the claims of the members request",
+    proof="a set whose claim was enlarged gets a further member",
+    fix="quorate resize, which gives the template and the claims one size without restarting a pod",
+    silent="volumes that are larger than their claim's request, as drivers round up; while quorate resize runs; claims of members that are "
+    "scaled away. For a set of an operator, which may enlarge new claims itself, it is a note",
+    needs=(SETS, CLAIMS),
+    live=True,
+)
+def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
+    """The claims of a set have another size than its claim template. A new member, or one whose claim is replaced, gets
+    the template's.
+    """
+    for workload in scope.stateful_sets:
+        sources = [s for s in claim_sources(workload) if s.is_template and _smaller(s)]
+        if not sources or scope.get("configmaps", record_ref(scope.namespace, workload.ref.name).name) is not None:
+            continue
+        source = sources[0]
+        size, largest = requested_storage(source.obj), _largest(source)
+        sizes = join_words(dict.fromkeys(map(requested_storage, source.claims)))
+        small = names_in(c for c in _smaller(source) if c is not source.obj)
+        is_behind = quantity.compare(size, largest) < 0
+        yield Finding(
+            subject=workload.ref,
+            field=source.field("resources.requests.storage"),
+            message=f"claim template {source.name} says {size}, its claims {sizes}",
+            evidence=tuple(
+                f"{c['metadata']['name']} requests {requested_storage(c)}" for s in sources for c in s.claims[:5]
+            ),
+            simulation=partial(_simulate_scale_up, plain_set(workload, source), largest) if is_behind else None,
+            proof=NOT_SIMULATED
+            if is_behind
+            else Observed(f"a template enlarges no claim that exists, so {small[0]} has less room than it says"),
+            fix=_same_size_fix(workload, sources),
+            workload=workload.ref,
+            severity="note" if workload.operator else "warning",
+        )
+
+
+def _largest(source: ClaimSource) -> str:
+    return max(map(requested_storage, (source.obj, *source.claims)), key=quantity.parse)
+
+
+def _smaller(source: ClaimSource) -> list[Obj]:
+    """Return those of the template and its claims that request less than another one."""
+    largest = _largest(source)
+    return [c for c in (source.obj, *source.claims) if quantity.compare(requested_storage(c), largest) < 0]
+
+
+def _same_size_fix(workload: AuditedWorkload, sources: list[ClaimSource]) -> Fix:
+    sizes = [(s.name, _largest(s)) for s in sources]
+    title = f"give the template and all claims {join_words(dict.fromkeys(size for _, size in sizes))}"
+    if workload.operator:
+        return Fix(title, risk=f"an operator writes this set: change the size in {workload.operator}")
+    growing = [c for s in sources for c in _smaller(s) if c is not s.obj]
+    classes = (c for claim in growing if (c := class_of(workload.scope, claim)) is not None)
+    if fixed := next((c for c in classes if not c.get("allowVolumeExpansion")), None):
+        return Fix(title, risk=f"class {fixed['metadata']['name']} does not allow the smaller claims to grow")
+    grows = f"{join_words(names_in(growing))} would grow, and can never shrink again. " if growing else ""
+    return Fix(
+        title,
+        (resize(workload.ref, sizes),),
+        risk=f"{grows}Its manifest needs the same size afterwards",
+        immutable="spec.volumeClaimTemplates",
+    )
+
+
+def _simulate_scale_up(stateful_set: Obj, largest: str, trial: Trial) -> Simulated:
+    name, template = stateful_set["metadata"]["name"], stateful_set["spec"]["volumeClaimTemplates"][0]
+    storage_class = new_class(storage_class_name(template) or "default", as_default=True, allowVolumeExpansion=True)
+    template = {**template, "spec": {**template["spec"], "storageClassName": storage_class["metadata"]["name"]}}
+    world = started(
+        trial, {**stateful_set, "spec": {**stateful_set["spec"], "volumeClaimTemplates": [template]}}, [storage_class]
+    )
+    client = world.client()
+    client.patch(
+        CLAIMS, NAMESPACE, claim_name("data", name, 0), {"spec": {"resources": {"requests": {"storage": largest}}}}
+    )
+    client.patch(SETS, NAMESPACE, name, {"spec": {"replicas": 2}})
+    waiting_pod(world, 2)
+    size = requested_storage(client.get(CLAIMS, NAMESPACE, claim_name("data", name, 1)))
+    if quantity.compare(size, largest) >= 0:
+        return refuted(f"a further member gets {size}, too", "scale-up", size, size)
+    return Simulated(f"a further member gets {size} beside one with {largest}", "scale-up", size)

@@ -1,0 +1,532 @@
+"""Checks of StorageClasses."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from quorate.checks.check import check
+from quorate.checks.placement.nodes import label_of, usable_nodes
+from quorate.checks.placement.rules import REQUIRED
+from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
+from quorate.checks.storage.capacity import CSI_NODES
+from quorate.checks.storage.claims import (
+    EXPANDING,
+    ClaimSource,
+    audited_sources,
+    claim_sources,
+    class_of,
+    has_own_size,
+    is_zonal,
+    names_in,
+    volumes_of_claims,
+)
+from quorate.checks.storage.simulations import (
+    FIRST_START,
+    NAMESPACE,
+    NeverBound,
+    bound_claim,
+    first_start,
+    new_class,
+    plain_set,
+    scheduler_message,
+    simulated_class,
+    with_classes,
+    with_nodes,
+)
+from quorate.checks.trial import Trial
+from quorate.drills.ports import RehearsalError
+from quorate.kube.attachments import CSI_DRIVERS
+from quorate.kube.claims import (
+    BETA_DEFAULT_CLASS,
+    DEFAULT_CLASS,
+    PROVISIONED_BY,
+    STORAGE_PROVISIONER,
+    annotation,
+    default_class,
+    has_class,
+    is_default,
+    storage_class_name,
+    waits_for_consumer,
+)
+from quorate.kube.clock import MINUTE
+from quorate.kube.errors import StatusError
+from quorate.kube.node_labels import ZONE
+from quorate.kube.suggestions import nearest
+from quorate.model.command import Command, get
+from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Fix, ObjectRef, edit, set_annotations
+from quorate.model.wording import join_words
+from quorate.simulator.runtime.plan import Obj
+
+# storage-class-missing
+
+PROVISIONING_TIME = 5 * MINUTE
+
+
+@check(
+    "storage-class-missing",
+    "The storage class, or its driver, does not exist",
+    severity="error",
+    sources=("a1", "p1"),
+    reads="the claim templates and claims, the storage classes, volumes made by hand, CSIDrivers and CSINodes",
+    proof="a first start with the classes of the cluster",
+    fix="create the class or install its driver; or name a class that exists",
+    silent="manifests, as the class may be in the cluster; a claim of a WaitForFirstConsumer class that has no pod yet; a name that only "
+    "pairs claims with volumes made by hand. While all members have their volumes it is a warning",
+    needs=(SETS, CLAIMS, CLASSES),
+    live=True,
+)
+def storage_class_missing(scope: Scope) -> Iterator[Finding]:
+    """Claims name a storage class that does not exist, or whose driver is not installed. They never get a volume."""
+    for workload in scope.workloads:
+        findings = (_no_class(workload, s) or _no_driver(workload, s) for s in claim_sources(workload))
+        if finding := next(filter(None, findings), None):
+            yield finding
+
+
+def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
+    scope, name = workload.scope, storage_class_name(source.obj)
+    if not name or class_of(scope, source.obj) is not None or (source.is_bound and not source.is_template):
+        return None
+    is_bound_by_hand = any(
+        c["spec"].get("volumeName") and not annotation(c, STORAGE_PROVISIONER) for c in source.claims
+    )
+    if scope.was_read(VOLUMES):
+        is_bound_by_hand = any(
+            storage_class_name(v) == name and not annotation(v, PROVISIONED_BY) for v in scope.list(VOLUMES)
+        )
+    if is_bound_by_hand:
+        return None
+    known = names_in(scope.list(CLASSES))
+    meant = [] if any(c["spec"].get("volumeName") for c in source.claims) else nearest(name, known, 1)
+    classes = tuple(map(simulated_class, scope.list(CLASSES)))
+    return Finding(
+        subject=ObjectRef.of(source.holder),
+        field=source.field("storageClassName"),
+        message=f"storage class {name} does not exist{f' (is {meant[0]} meant?)' if meant else ''}",
+        evidence=(f"the cluster has {join_words(known) or 'no storage class'}", _state(source)),
+        simulation=NeverBound(plain_set(workload, source), classes, (*classes, new_class(name))),
+        fix=Fix(
+            f"create the class {name}, or name {meant[0] if meant else 'one that exists'}",
+            _commands(workload, source),
+            risk="the class of a claim and of a claim template is immutable; a claim that was never bound holds no data",
+        ),
+        workload=workload.ref,
+        severity="warning" if source.is_bound else "error",
+    )
+
+
+def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
+    """Provisioners need neither a CSIDriver nor a CSINode, so only a claim that waits for one shows that it is missing."""
+    scope = workload.scope
+    claim = next((c for c in source.claims if _waits_for_provisioner(scope, c)), None)
+    storage_class = class_of(scope, claim) if claim is not None else None
+    if claim is None or storage_class is None or not (scope.was_read(CSI_DRIVERS) and scope.was_read(CSI_NODES)):
+        return None
+    driver, name = annotation(claim, STORAGE_PROVISIONER) or "", storage_class["metadata"]["name"]
+    on_nodes = (d["name"] for n in scope.list(CSI_NODES) for d in (n.get("spec") or {}).get("drivers") or ())
+    if "/" in driver or "." not in driver or scope.get(CSI_DRIVERS, driver) is not None or driver in on_nodes:
+        return None
+    stateful_set = plain_set(workload, ClaimSource(claim, claim, (claim,), 1))
+    return Finding(
+        subject=ObjectRef.of(source.holder),
+        field=source.field("storageClassName"),
+        message=f"the driver {driver} of storage class {name} is not installed",
+        evidence=(f"no CSIDriver and no CSINode has {driver}", _state(source)),
+        simulation=NeverBound(
+            stateful_set, (simulated_class(storage_class, provisioner=driver),), (simulated_class(storage_class),)
+        ),
+        fix=Fix(f"install the CSI driver {driver}: the claims then get their volumes", (get("csidrivers"),)),
+        workload=workload.ref,
+    )
+
+
+def _waits_for_provisioner(scope: Scope, claim: Obj) -> bool:
+    age = scope.now - (instant(claim["metadata"].get("creationTimestamp")) or 0)
+    return (
+        not claim["spec"].get("volumeName") and bool(annotation(claim, STORAGE_PROVISIONER)) and age > PROVISIONING_TIME
+    )
+
+
+def _state(source: ClaimSource) -> str:
+    waiting = names_in(c for c in source.claims if not c["spec"].get("volumeName"))
+    return (
+        f"without a volume: {join_words(waiting)}"
+        if waiting
+        else "no claim waits now, but that of the next member will"
+    )
+
+
+def _commands(workload: AuditedWorkload, source: ClaimSource) -> tuple[Command, ...]:
+    """The diagnosis has the commands that replace claims which were never bound."""
+    diagnose = diagnose_command(workload.ref)
+    return (get("storageclass"), *(() if source.is_bound or workload.is_equivalent else (diagnose,)))
+
+
+# storage-class-unset
+
+FIELD = f"metadata.annotations[{DEFAULT_CLASS}]"
+
+
+@check(
+    "storage-class-unset",
+    "Claims get whichever storage class is the default",
+    severity="error",
+    sources=("a22",),
+    reads="claim templates and claims without storageClassName; the default classes of the cluster",
+    proof="without a default class, a first start with the classes of the cluster; else the objects",
+    fix="name the class; have exactly one default",
+    silent="manifests, which leave the class to their users; a cluster with only one class; volumes made by hand. "
+    "With one default it is one note for all workloads, with several a warning",
+    needs=(SETS, CLAIMS, CLASSES),
+    live=True,
+)
+def storage_class_unset(scope: Scope) -> Iterator[Finding]:
+    """Claims name no storage class, so they get whichever is the default on the day on which they are created. Without
+    one they get no volume.
+    """
+    unset = [(w, s) for w in scope.workloads if (s := next(filter(_is_unset, claim_sources(w)), None)) is not None]
+    default = default_class(scope.list(CLASSES))
+    if default is None:
+        yield from (_no_default(w, s) for w, s in unset if not _has_volumes_made_by_hand(scope, s))
+    elif unset and len(scope.list(CLASSES)) > 1:
+        others = [c for c in scope.list(CLASSES) if is_default(c) and c is not default]
+        sources = [(title, s) for title, s in audited_sources(scope) if _is_unset(s)] or [
+            (w.title, s) for w, s in unset
+        ]
+        yield _several_defaults(default, others, sources) if others else _one_default(default, sources)
+
+
+def _is_unset(source: ClaimSource) -> bool:
+    return not has_class(source.obj) and not source.obj["spec"].get("volumeName")
+
+
+def _has_volumes_made_by_hand(scope: Scope, source: ClaimSource) -> bool:
+    is_free = (not storage_class_name(v) and not v["spec"].get("claimRef") for v in scope.list(VOLUMES))
+    return any(c["spec"].get("volumeName") and not storage_class_name(c) for c in source.claims) or any(is_free)
+
+
+def _no_default(workload: AuditedWorkload, source: ClaimSource) -> Finding:
+    classes = tuple(map(simulated_class, workload.scope.list(CLASSES)))
+    known = names_in(classes)
+    used = [name for c in source.claims if (name := storage_class_name(c)) in known] or known
+    mark = (
+        (set_annotations(ObjectRef("StorageClass", "", used[0]), {DEFAULT_CLASS: "true"}),)
+        if len(set(used)) == 1
+        else ()
+    )
+    return Finding(
+        subject=ObjectRef.of(source.holder),
+        field=source.field("storageClassName"),
+        message="it names no storage class, and the cluster has no default",
+        evidence=(
+            f"{source.name} has no storageClassName",
+            f"the cluster has {join_words(known) or 'no storage class'}",
+        ),
+        simulation=NeverBound(plain_set(workload, source), classes, (new_class("default", as_default=True),)),
+        fix=Fix(
+            "mark a class as the default, or name one"
+            if known
+            else "install a CSI driver, and create a default class for it",
+            mark or (get("storageclass"),),
+            risk="all claims of the cluster that wait without a class then get the default (from Kubernetes 1.28 on)",
+        ),
+        workload=workload.ref,
+        severity="warning" if source.is_bound else "error",
+    )
+
+
+def _several_defaults(default: Obj, others: list[Obj], sources: list[tuple[str, ClaimSource]]) -> Finding:
+    name = default["metadata"]["name"]
+    unmark = (
+        set_annotations(ObjectRef.of(c), {key: "false"})
+        for c in others
+        for key in (DEFAULT_CLASS, BETA_DEFAULT_CLASS)
+        if annotation(c, key) == "true"
+    )
+    return Finding(
+        subject=ObjectRef.of(default),
+        field=FIELD,
+        message=f"it is marked as the default, and so is {join_words(names_in(others))}",
+        evidence=(
+            *_evidence(name, sources),
+            "before Kubernetes 1.26 the API server refuses claims without a class instead",
+        ),
+        proof=Observed(f"new claims without a class get {name}, the newest of them"),
+        fix=Fix(
+            "leave one default", tuple(unmark), risk=f"that keeps {name}, which new claims get now; no volume changes"
+        ),
+        severity="warning",
+    )
+
+
+def _one_default(default: Obj, sources: list[tuple[str, ClaimSource]]) -> Finding:
+    name, titles = default["metadata"]["name"], list(dict.fromkeys(title for title, _ in sources))
+    who = f"{titles[0]} names" if len(titles) == 1 else f"{len(titles)} workloads name"
+    return Finding(
+        subject=ObjectRef.of(default),
+        field=FIELD,
+        message=f"{who} no storage class",
+        evidence=tuple(_evidence(name, sources)),
+        proof=Observed(f"new members get {name} today, and another class if the default changes"),
+        fix=Fix(
+            "write storageClassName into the claim templates of new sets",
+            risk="the templates of a running set are immutable, and its claims keep their class",
+        ),
+        severity="note",
+    )
+
+
+def _evidence(default: str, sources: list[tuple[str, ClaimSource]]) -> Iterator[str]:
+    yield f"without storageClassName: {join_words(dict.fromkeys(title for title, _ in sources))}"
+    former = dict.fromkeys(
+        f"{title} ({name})"
+        for title, s in sources
+        for c in s.claims
+        if (name := storage_class_name(c)) not in ("", default)
+    )
+    if former:
+        yield f"present members have another class than the next one would get: {join_words(former)}"
+
+
+# class-cannot-grow
+
+
+@check(
+    "class-cannot-grow",
+    "Volumes of the class cannot be expanded",
+    severity="warning",
+    sources=("a15", "p2"),
+    reads="allowVolumeExpansion of the classes that hold data, and their provisioners",
+    proof="a larger request for a bound claim, in the simulated API server",
+    fix="allowVolumeExpansion: true if the driver can expand volumes; else a new class, to which the data is moved",
+    silent="caches; folders, file shares and disks of nodes, whose size a claim does not decide; a class that is not among the manifests. "
+    "That a class allows expansion does not prove that its driver can do it",
+    needs=(SETS, CLASSES),
+)
+def class_cannot_grow(scope: Scope) -> Iterator[Finding]:
+    """The storage class does not allow volumes to be expanded, so there is no quick way out when one is full."""
+    found: dict[str, tuple[Obj, str]] = {}
+    for workload in (w for w in scope.workloads if w.keeps_data):
+        for claim in (c for source in claim_sources(workload) for c in source.claims or (source.obj,)):
+            storage_class = class_of(scope, claim)
+            if (
+                storage_class is not None
+                and not storage_class.get("allowVolumeExpansion")
+                and has_own_size(storage_class)
+            ):
+                found.setdefault(storage_class["metadata"]["name"], (storage_class, workload.title))
+    for storage_class, title in found.values():
+        users = (t for t, s in audited_sources(scope) if class_of(scope, (*s.claims, s.obj)[0]) is storage_class)
+        yield Finding(
+            subject=ObjectRef.of(storage_class),
+            field="allowVolumeExpansion",
+            message="it does not allow volumes to be expanded",
+            evidence=(
+                f"allowVolumeExpansion is not true; it has the volumes of {join_words(dict.fromkeys((title, *users)))}",
+            ),
+            simulation=partial(_simulate_expansion, storage_class),
+            fix=_expansion_fix(scope, storage_class),
+        )
+
+
+def _expansion_fix(scope: Scope, storage_class: Obj) -> Fix:
+    provisioner = storage_class.get("provisioner")
+    others = (c for c in scope.list(CLASSES) if c.get("provisioner") == provisioner)
+    if provisioner not in EXPANDING and not any(c.get("allowVolumeExpansion") for c in others):
+        return Fix(
+            f"set allowVolumeExpansion: true if {provisioner} can expand volumes; else move the data to a class whose driver can",
+            risk="with a driver that cannot, the larger request is accepted and never fulfilled",
+        )
+    return Fix(
+        "set allowVolumeExpansion: true",
+        (edit(storage_class, {"allowVolumeExpansion": True}),),
+        risk="it also applies to the volumes that exist; the driver has to run with its resizer",
+    )
+
+
+def _simulate_expansion(storage_class: Obj, trial: Trial) -> Simulated:
+    client = bound_claim(trial, storage_class)[0].client()
+    larger = partial(client.patch, CLAIMS, NAMESPACE, "data", {"spec": {"resources": {"requests": {"storage": "2Gi"}}}})
+    try:
+        larger()
+    except StatusError as refusal:
+        for change in trial.changes:
+            client.patch(CLASSES, "", storage_class["metadata"]["name"], change.body)
+            larger()
+        return Simulated(
+            f"the API server refuses a larger size for a claim ({refusal.code})",
+            "expansion",
+            "refused",
+            "accepted" if trial.changes else "",
+            refusal.message,
+            fix_helps=bool(trial.changes),
+        )
+    return refuted("the API server accepts a larger size for a claim", "expansion", "accepted", "accepted")
+
+
+# volume-zone
+
+MAX_MEMBERS = 12
+MODE = "WaitForFirstConsumer"
+
+
+@check(
+    "volume-zone",
+    "Volumes get their zone before the pods are placed",
+    severity="error",
+    sources=("a5",),
+    reads="volumeBindingMode, the provisioner or the zones of its volumes, the rules of the pods, the zones of the nodes",
+    proof="a first start in which the driver takes the zones in turn, as the CSI provisioner does for the claims of a set",
+    fix="volumeBindingMode: WaitForFirstConsumer",
+    silent="one zone; storage that every zone can reach; a class that is not among the manifests. "
+    "If the members start in whichever zones they get, it is one note for the class in a namespace",
+    needs=(SETS, CLASSES, NODES),
+)
+def volume_zone(scope: Scope) -> Iterator[Finding]:
+    """The class creates a zonal volume before the pod is placed. The driver chooses the zone without knowing where the
+    pod may run.
+    """
+    users: dict[str, dict[AuditedWorkload, ClaimSource]] = {}
+    for workload in (w for w in scope.workloads if w.replicas):
+        for source in claim_sources(workload):
+            storage_class = class_of(scope, source.obj)
+            if storage_class is not None and _binds_early(scope, storage_class, source):
+                users.setdefault(storage_class["metadata"]["name"], {}).setdefault(workload, source)
+    for sources in users.values():
+        with_rules = [w for w in sources if _placement(w.pod_spec)] or [next(iter(sources))]
+        findings = [_early_binding(w, sources[w]) for w in with_rules]
+        yield from (replace(findings[0], if_refuted="note"), *findings[1:])
+
+
+def _binds_early(scope: Scope, storage_class: Obj, source: ClaimSource) -> bool:
+    """Whether further claims get a volume in one of several zones before their pod has a node."""
+    if waits_for_consumer(storage_class) or len(_zones(scope, storage_class)) == 1:
+        return False
+    volumes = volumes_of_claims(scope, source.claims)
+    if (scope.is_live and not _zones(scope, storage_class)) or (source.is_bound and not source.is_template):
+        return False
+    return any(map(_is_in_one_zone, volumes)) if volumes else is_zonal(storage_class)
+
+
+def _zones(scope: Scope, storage_class: Obj) -> list[str]:
+    """Return the zones among which the driver chooses; none if neither the class nor nodes tell."""
+    rules = (e for t in storage_class.get("allowedTopologies") or () for e in t.get("matchLabelExpressions") or ())
+    allowed = {zone for e in rules if e["key"].endswith("/zone") for zone in e.get("values") or ()}
+    return sorted(allowed or {zone for node in scope.list(NODES) if (zone := _zone_of(node))})
+
+
+def _zone_of(node: Obj) -> str:
+    return label_of(node, ZONE)
+
+
+def _is_in_one_zone(volume: Obj) -> bool:
+    terms = ((volume["spec"].get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms") or ()
+    rules = (e for term in terms for e in term.get("matchExpressions") or () if e["key"].endswith("/zone"))
+    return len({zone for e in rules for zone in e.get("values") or ()}) == 1
+
+
+def _placement(pod_spec: Obj) -> Obj:
+    """Return the fields of a pod's spec that keep it from nodes."""
+    given = pod_spec.get("affinity") or {}
+    kinds = ("nodeAffinity", "podAntiAffinity")
+    spread = pod_spec.get("topologySpreadConstraints") or ()
+    fields = {
+        "nodeSelector": pod_spec.get("nodeSelector"),
+        "affinity": {k: {REQUIRED: rules} for k in kinds if (rules := (given.get(k) or {}).get(REQUIRED))},
+        "topologySpreadConstraints": [c for c in spread if c.get("whenUnsatisfiable") == "DoNotSchedule"],
+    }
+    return {name: value for name, value in fields.items() if value}
+
+
+def _early_binding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
+    scope = workload.scope
+    storage_class = class_of(scope, source.obj)
+    assert storage_class is not None
+    name = storage_class["metadata"]["name"]
+    members = min(workload.replicas, MAX_MEMBERS) if source.is_template else 1
+    fields = _placement(workload.pod_spec) | {"tolerations": workload.pod_spec.get("tolerations") or []}
+    play = EarlyBinding(
+        plain_set(workload, source, members, fields),
+        storage_class,
+        tuple(_zones(scope, storage_class)),
+        tuple(_some_nodes(scope, fields, members)),
+    )
+    waits = any(not p["spec"].get("nodeName") for p in workload.pods)
+    caveat = "the class has to be deleted and created again. Its volumes stay, each in the zone in which it is"
+    if waits:
+        caveat += f", so a member that is Pending stays so: {diagnose_command(workload.ref)}"
+    runs = source.is_bound and bool(workload.pods) and not waits
+    return Finding(
+        subject=ObjectRef.of(source.holder),
+        field=source.field("storageClassName"),
+        message=f"class {name} picks a zone before the pod is placed",
+        evidence=(
+            f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",
+        ),
+        simulation=play,
+        fix=Fix(
+            f"give class {name} volumeBindingMode: {MODE}",
+            (replace(edit(storage_class, {"volumeBindingMode": MODE}), recreate="cascade"),),
+            risk=caveat,
+            immutable="volumeBindingMode",
+        ),
+        workload=workload.ref,
+        severity="warning" if runs else "error",
+    )
+
+
+def _some_nodes(scope: Scope, pod_spec: Obj, members: int) -> Iterator[Obj]:
+    """Yield of each zone as many nodes that the pods may use as there are members, and one that they may not use."""
+    usable = set(map(id, usable_nodes(scope, pod_spec)))
+    taken: dict[tuple[str, bool], int] = {}
+    for node in scope.list(NODES):
+        key = _zone_of(node), id(node) in usable
+        taken[key] = taken.get(key, 0) + 1
+        if taken[key] <= (members if key[1] else 1):
+            yield node
+
+
+@dataclass(frozen=True, slots=True)
+class EarlyBinding:
+    """A Play. Without `nodes` the cluster has those that the set needs; without `zones` the driver uses all of theirs."""
+
+    stateful_set: Obj
+    storage_class: Obj
+    zones: tuple[str, ...]
+    nodes: tuple[Obj, ...]
+
+    def __call__(self, trial: Trial) -> Simulated:
+        members, nodes = self.stateful_set["spec"]["replicas"], self.nodes or self._assumed_nodes(trial)
+        zones = list(self.zones) or sorted(set(map(_zone_of, nodes)))
+        # The zone of the first member follows from a hash of the set's name.
+        for first in range(0, len(zones), members):
+            chosen = (zones * 2)[first : first + min(members, len(zones))]
+            if (pod := self._first_start(trial, nodes, "Immediate", chosen)) is not None:
+                break
+        else:
+            text = "it starts while each zone has room for it: a full zone would keep a member Pending"
+            return refuted(text, FIRST_START, "pass", "pass")
+        if self._first_start(trial, nodes, MODE, zones) is not None:
+            raise RehearsalError(f"its members do not all start with {MODE} either")
+        name = pod["metadata"]["name"]
+        zone = (
+            sorted(chosen)[int(name.rpartition("-")[2]) % len(chosen)] if self.nodes or self.zones else "another zone"
+        )
+        text = f"a member whose volume lands in {zone} may run on no node there, and stays Pending"
+        return Simulated(text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)
+
+    def _assumed_nodes(self, trial: Trial) -> Sequence[Obj]:
+        storage_class = simulated_class(self.storage_class, allowedTopologies=_in_zones(self.zones))
+        return list(trial.simulator.prepared([self.stateful_set, storage_class])[0].reader.list(NODES))
+
+    def _first_start(self, trial: Trial, nodes: Sequence[Obj], mode: str, zones: Sequence[str]) -> Obj | None:
+        world = with_nodes(trial, nodes)
+        storage_class = simulated_class(self.storage_class, volumeBindingMode=mode, allowedTopologies=_in_zones(zones))
+        return first_start(with_classes(world, [storage_class]), self.stateful_set)
+
+
+def _in_zones(zones: Sequence[str]) -> list[Obj]:
+    return [{"matchLabelExpressions": [{"key": ZONE, "values": list(zones)}]}] if zones else []

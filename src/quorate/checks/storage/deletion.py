@@ -1,0 +1,498 @@
+"""Checks of what a deletion destroys, leaves behind or waits for."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+
+from quorate.change.claims import (
+    DELETE_AFTER,
+    DELETED,
+    EVENTS,
+    VELERO,
+    WORKLOADS,
+    Claim,
+    Inventory,
+    claims_of,
+    marked_until,
+    released_volumes,
+)
+from quorate.checks.backups.status import newest_backup
+from quorate.checks.check import check
+from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import (
+    RETENTION,
+    claim_sources,
+    claims_of_members,
+    class_of,
+    deleting_rules,
+    names_in,
+    retain_volume,
+    retains_volumes,
+    size_text,
+    volumes_of_claims,
+)
+from quorate.checks.storage.simulations import NAMESPACE, bound_claim, new_class, plain_claim, plain_set, started
+from quorate.checks.trial import Trial, built_in_drill, consequence
+from quorate.diagnose.case import plural, verb
+from quorate.diagnose.finalizers import BUILT_IN, advice_for, keeper_of
+from quorate.drills.pod_data import NO_PROVISIONER
+from quorate.drills.ports import RehearsalError
+from quorate.kube import quantity
+from quorate.kube.ages import human_duration
+from quorate.kube.claims import CLAIM_PROTECTION, capacity, storage_class_name
+from quorate.kube.clock import DAY, HOUR, MINUTE, Duration, Instant
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.kube.pod import is_terminating
+from quorate.model.command import quorate
+from quorate.model.events import instant
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Fix, Manual, ObjectRef, edit
+from quorate.model.wording import join_words
+from quorate.simulator.nodes.csi.snapshotter.names import SNAPSHOTS
+from quorate.simulator.runtime.plan import Obj
+
+# reclaim-deletes
+
+POLICY = "persistentVolumeReclaimPolicy"
+THROWN_AWAY = lazy_regex(
+    r"(?:^|-)(?:ci|dev|e2e|ephemeral|[mp]r-?\d+|preview|sandbox|scratch|temp|test|testing|tmp)(?:-|$)"
+)
+LEFT_OVER = (
+    "the volume of a deleted claim then stays, and costs money until it is deleted: quorate claims lists such volumes"
+)
+
+
+@check(
+    "reclaim-deletes",
+    "Deleting a claim deletes the data",
+    severity="warning",
+    sources=("a2", "r2"),
+    reads="the reclaim policy of the volumes, for manifests that of the class; the newest backup",
+    proof="a claim is deleted in a simulated cluster",
+    fix="Retain on the volumes, or a backup",
+    silent="a recent or scheduled backup; caches; namespaces whose name tells that they are thrown away, such as ci, preview or pr-123; "
+    "a class that is not among the manifests. Where backups cannot be seen in a cluster it is a note",
+    needs=(SETS, CLAIMS, VOLUMES),
+)
+def reclaim_deletes(scope: Scope) -> Iterator[Finding]:
+    """The reclaim policy is Delete and there is no recent backup: deleting a claim, or its namespace, destroys the data
+    for good.
+    """
+    if THROWN_AWAY.search(scope.namespace):
+        return
+    for workload in (w for w in scope.applications if w.keeps_data):
+        if any(map(deleting_rules, workload.peers)):
+            continue  # retention-deletes says more
+        finding = _of_volumes(workload) if scope.is_live else _of_class(workload)
+        if finding is not None and newest_backup(workload).state not in ("fresh", "scheduled"):
+            yield finding
+
+
+def _of_volumes(workload: AuditedWorkload) -> Finding | None:
+    volumes = volumes_of_claims(workload.scope, (c for peer in workload.peers for c in claims_of_members(peer)))
+    names = {v["metadata"]["name"]: v for v in volumes if v["spec"].get(POLICY) == "Delete"}
+    if not names:
+        return None
+    backup = newest_backup(workload)
+    is_unknown = backup.state == "unknown"
+    return Finding(
+        subject=workload.ref,
+        field="spec.volumeClaimTemplates" if workload.ref.kind == "StatefulSet" else "spec.template.spec.volumes",
+        message=f"reclaim policy Delete on {plural(len(names), 'volume')}, and no recent backup{' is seen' if is_unknown else ''}",
+        evidence=(f"{POLICY} is Delete: {join_words(names)}", f"newest backup: {backup.text}"),
+        simulation=partial(_simulate_claim_deletion, new_class("default")),
+        fix=Fix(
+            "let the volumes outlive their claims, or back them up",
+            tuple(map(retain_volume, names.values())),
+            risk=f"{LEFT_OVER}. Further members get the policy of the class",
+        ),
+        workload=workload.ref,
+        severity="note" if is_unknown else "warning",
+    )
+
+
+def _of_class(workload: AuditedWorkload) -> Finding | None:
+    sources = (s for peer in workload.peers for s in claim_sources(peer) if not s.obj["spec"].get("volumeName"))
+    classes = (c for s in sources if (c := class_of(workload.scope, s.obj)) and c.get("provisioner") != NO_PROVISIONER)
+    storage_class = next((c for c in classes if c.get("reclaimPolicy") != "Retain"), None)
+    if storage_class is None:
+        return None
+    written = "Delete" if storage_class.get("reclaimPolicy") else "absent, which means Delete"
+    return Finding(
+        subject=ObjectRef.of(storage_class),
+        field="reclaimPolicy",
+        message=f"its reclaim policy is Delete, and the manifests have no backup of {workload.title}",
+        evidence=(f"reclaimPolicy is {written}",),
+        simulation=partial(_simulate_claim_deletion, storage_class),
+        fix=Fix(
+            "set reclaimPolicy: Retain, or schedule a backup",
+            (edit(storage_class, {"reclaimPolicy": "Retain"}),),
+            risk=f"{LEFT_OVER}. Volumes that exist keep their policy",
+            immutable="reclaimPolicy",
+        ),
+    )
+
+
+def _simulate_claim_deletion(storage_class: Obj, trial: Trial) -> Simulated:
+    if _keeps_volume(trial, storage_class):
+        return refuted("the volume of a deleted claim stays", "claim-deletion", "kept", "kept")
+    is_kept = _keeps_volume(trial, {**storage_class, "reclaimPolicy": "Retain"})
+    text = "deleting a claim deletes its volume with the data"
+    return Simulated(text, "claim-deletion", "lost", "kept" if is_kept else "lost", fix_helps=is_kept)
+
+
+def _keeps_volume(trial: Trial, storage_class: Obj) -> bool:
+    world, claim = bound_claim(trial, storage_class)
+    world.client().delete(CLAIMS, NAMESPACE, claim["metadata"]["name"])
+    world.run_for(MINUTE)
+    return world.reader.get(VOLUMES, "", claim["spec"]["volumeName"]) is not None
+
+
+# retention-deletes
+
+
+@check(
+    "retention-deletes",
+    "Scaling down or deleting the set deletes its data",
+    severity="error",
+    sources=("a2", "a17"),
+    reads="persistentVolumeClaimRetentionPolicy, the reclaim policy of the volumes, autoscalers",
+    proof="the drill scale-down-up; a single member is scaled to 0. If that loses nothing, as the others have copies, the set is scaled to 0 or deleted: "
+    "that is a warning",
+    fix="Retain for whenScaled and whenDeleted",
+    silent="caches, and other software whose volumes hold nothing of its own; volumes with the reclaim policy Retain",
+)
+def retention_deletes(scope: Scope) -> Iterator[Finding]:
+    """The retention policy of the set deletes the claims of its members when it is scaled down or deleted, and with
+    them the data.
+    """
+    for workload in (w for w in scope.stateful_sets if w.keeps_data):
+        rules = deleting_rules(workload)
+        if not rules or retains_volumes(workload):
+            continue
+        change = edit(workload.obj, {"spec": {RETENTION: dict.fromkeys(rules, "Retain")}})
+        autoscaler = _autoscaler(workload) if "whenScaled" in rules else ""
+        yield Finding(
+            subject=workload.ref,
+            field=f"spec.{RETENTION}",
+            message=f"{' and '.join(rules)} {'is' if len(rules) == 1 else 'are'} Delete{', and an autoscaler scales it' if autoscaler else ''}",
+            evidence=(
+                f"{RETENTION} deletes its claims; nothing tells that their volumes are retained",
+                *filter(None, [autoscaler]),
+            ),
+            simulation=ClaimsDeleted(
+                plain_set(workload, claim_sources(workload)[0]), tuple(rules), _is_alone(workload)
+            ),
+            fix=Fix(
+                f"set {' and '.join(rules)} to Retain",
+                (change,),
+                risk="no pod restarts. Claims that are left over then cost money until they are deleted: quorate claims lists them",
+            ),
+            workload=workload.ref,
+        )
+
+
+def _is_alone(workload: AuditedWorkload) -> bool:
+    return workload.application is not None and workload.application.is_single and workload.application.is_known
+
+
+def _autoscaler(workload: AuditedWorkload) -> str:
+    for autoscaler in workload.scope.list(AUTOSCALERS):
+        target = (autoscaler.get("spec") or {}).get("scaleTargetRef") or {}
+        if (target.get("kind"), target.get("name")) == ("StatefulSet", workload.ref.name):
+            return f"HorizontalPodAutoscaler {autoscaler['metadata']['name']} may scale it down at any time"
+    return ""
+
+
+def _scale_down_up(trial: Trial) -> Simulated | None:
+    """Compare the lost writes, not the verdicts: a server that is scaled away may be missed with any policy."""
+    drill = built_in_drill("scale-down-up")
+    before = trial.simulator.outcome(trial.objects, trial.workload, drill)
+    if not before.lost_writes:
+        return None
+    after, application = trial.simulator.outcome(trial.fixed, trial.workload, drill), trial.application(trial.objects)
+    if after.lost_writes >= before.lost_writes:
+        return None
+    return Simulated(
+        f"scaling down by one and up again {consequence(before, application)}",
+        drill.name,
+        "lost",
+        "kept",
+        before.why,
+        fix_helps=True,
+        at_most="error" if application.is_known else "warning",
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class ClaimsDeleted:
+    """A Play.
+
+    rules      those of the retention policy that say Delete
+    is_alone   whether it is known software with one member: the drill scales no set to 0, but any scale-down of this one does
+    """
+
+    stateful_set: Obj
+    rules: tuple[str, ...]
+    is_alone: bool
+
+    def __call__(self, trial: Trial) -> Simulated:
+        if "whenScaled" in self.rules and not self.is_alone:
+            with suppress(RehearsalError):  # what follows needs no more than the claim template
+                if (proof := _scale_down_up(trial)) is not None:
+                    return proof
+        action = "scaling it to 0" if "whenScaled" in self.rules else "deleting the set"
+        if self._keeps_volume(trial, "Delete"):
+            return refuted(f"{action} leaves the volumes", "set-removal", "kept", "kept")
+        is_kept = self._keeps_volume(trial, "Retain")
+        return Simulated(
+            f"{action} deletes the volumes with all data",
+            "set-removal",
+            "lost",
+            "kept" if is_kept else "lost",
+            fix_helps=is_kept,
+            at_most="error" if self.is_alone and "whenScaled" in self.rules else "warning",
+        )
+
+    def _keeps_volume(self, trial: Trial, policy: str) -> bool:
+        fields = {RETENTION: dict.fromkeys(self.rules, policy), "volumeClaimTemplates": [plain_claim("data")]}
+        world = started(
+            trial, apply_merge_patch(self.stateful_set, {"spec": fields}), [new_class("default", as_default=True)]
+        )
+        name = self.stateful_set["metadata"]["name"]
+        if "whenScaled" in self.rules:
+            world.client().patch(SETS, NAMESPACE, name, {"spec": {"replicas": 0}})
+        else:
+            world.client().delete(SETS, NAMESPACE, name)
+        world.run_for(2 * MINUTE)
+        return bool(list(world.reader.list(VOLUMES)))
+
+
+# claim-unused
+
+UNUSED_FOR = DAY
+REASONS = {
+    "scaled down": "{owner} was scaled down",
+    DELETED: "{owner} was deleted",
+    "template gone": "{owner} has no such template any more",
+}
+
+
+@check(
+    "claim-unused",
+    "Claims are paid for and not used",
+    severity="note",
+    sources=("b4",),
+    reads="claims of a template with an ordinal beyond replicas, claims of a set that is gone, the condition Unused",
+    proof="the objects",
+    fix="quorate claims: mark them, and delete them later with a backup",
+    silent="a set at 0 replicas; autoscaled sets; claims that a CronJob names; unused for less than a day; marked to be kept; "
+    "other claims without the condition Unused, as its absence is no evidence",
+    needs=(SETS, PODS, CLAIMS),
+    live=True,
+)
+def claim_unused(scope: Scope) -> Iterator[Finding]:
+    """A claim is left over from a member that was scaled away, or from a set that was deleted. Its volume costs money."""
+    if not scope.namespace or not scope.list(CLAIMS):
+        return
+    resources = (CLAIMS, PODS, *WORKLOADS, VOLUMES, SNAPSHOTS, *VELERO, EVENTS)
+    targets = ((a.get("spec") or {}).get("scaleTargetRef") or {} for a in scope.list(AUTOSCALERS))
+    autoscaled = {f"{t.get('kind')}/{t.get('name')}" for t in targets}
+    by_owner: dict[str, list[Claim]] = {}
+    for claim in claims_of(Inventory({r: list(scope.list(r)) for r in resources}, (), scope.now)):
+        if _is_left_over(scope, claim) and claim.owner not in autoscaled:
+            by_owner.setdefault(claim.owner, []).append(claim)
+    for claims in by_owner.values():
+        yield _unused(scope, sorted(claims, key=lambda c: c.obj["metadata"]["name"]))
+
+
+def _is_left_over(scope: Scope, claim: Claim) -> bool:
+    if claim.users or is_terminating(claim.obj) or not claim.obj["spec"].get("volumeName"):
+        return False
+    if (claim.delete_after or 0) > scope.now or (claim.since is not None and scope.now - claim.since < UNUSED_FOR):
+        return False
+    return claim.idle in REASONS or (claim.exact and not claim.owner)
+
+
+def _unused(scope: Scope, claims: list[Claim]) -> Finding:
+    names, (kind, _, name) = names_in(c.obj for c in claims), claims[0].owner.partition("/")
+    workload = scope.workload(ObjectRef(kind, scope.namespace, name))
+    size = size_text(sum(quantity.value(c.size) for c in claims))
+    reason = REASONS.get(claims[0].idle, "Kubernetes reports the condition Unused").format(owner=f"{kind} {name}")
+    is_in_doubt = claims[0].idle == "scaled down" and not scope.was_read(AUTOSCALERS)
+    doubt = ("the autoscalers were not read: one of them may add these members again",) if is_in_doubt else ()
+    unmarked = names_in(c.obj for c in claims if c.delete_after is None)
+    mark = Manual(quorate("claims", "mark", *unmarked, n=scope.namespace).followed_by("--after", "30d"))
+    return Finding(
+        subject=workload.ref if workload is not None else ObjectRef.of(claims[0].obj),
+        field="spec.replicas" if workload is not None else "spec",
+        message=f"{plural(len(claims), 'claim')} with {size} {verb(len(claims), 'is')} not used: {join_words(names)}",
+        evidence=(*(_state(scope, c) for c in claims[:10]), *doubt),
+        proof=Observed(reason),
+        fix=Fix(
+            "if the data is not needed, mark the claims; after that time quorate claims delete backs them up and deletes them",
+            (quorate("claims", *names, n=scope.namespace), *([mark] if unmarked else [])),
+            risk="a member that is added again gets its old data back only while its claim exists"
+            if claims[0].member
+            else "",
+        ),
+        workload=workload.ref if workload is not None else None,
+    )
+
+
+def _state(scope: Scope, claim: Claim) -> str:
+    since = (
+        ""
+        if claim.since is None
+        else f" for {'' if claim.exact else 'at least '}{human_duration(scope.now - claim.since)}"
+    )
+    return f"{claim.obj['metadata']['name']}: {claim.size}, unused{since}"
+
+
+# volume-released
+
+KEPT_FOR = 30 * DAY
+"""As long as quorate claims mark keeps a claim."""
+
+
+@check(
+    "volume-released",
+    "Retained volumes have no claim",
+    severity="note",
+    sources=("b4",),
+    reads="PersistentVolumes in the phase Released, and since when",
+    proof="the objects",
+    fix="quorate claims lists them with their cost; their owner decides",
+    silent=f"released for less than 30 days, or before the date in the volume's annotation {DELETE_AFTER}",
+    needs=(VOLUMES,),
+    live=True,
+)
+def volume_released(scope: Scope) -> Iterator[Finding]:
+    """A retained volume has outlived its claim. No claim can get it by itself, and it costs money until a person
+    decides.
+    """
+    if scope.namespace:
+        return  # The namespace of a volume's claim may be gone.
+    inventory = Inventory({VOLUMES: list(scope.list(VOLUMES))}, (), scope.now)
+    by_class: dict[str, list[Obj]] = {}
+    for volume in (v for n in scope.evidence.namespaces or ("",) for v in released_volumes(inventory, n)):
+        is_retained = volume["spec"].get("persistentVolumeReclaimPolicy") == "Retain" and not is_terminating(volume)
+        if is_retained and _kept_until(volume) <= scope.now:
+            by_class.setdefault(storage_class_name(volume), []).append(volume)
+    for name, volumes in by_class.items():
+        yield _released(scope, name, sorted(volumes, key=lambda v: _released_at(v) or 0))
+
+
+def _released_at(volume: Obj) -> Instant | None:
+    """Kubernetes records it from 1.29 on."""
+    return instant(volume["status"].get("lastPhaseTransitionTime"))
+
+
+def _kept_until(volume: Obj) -> Instant:
+    since = _released_at(volume) or instant(volume["metadata"].get("creationTimestamp")) or 0
+    return marked_until(volume) or since + KEPT_FOR
+
+
+def _released(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:
+    count, size = len(volumes), size_text(sum(quantity.value(capacity(v)) for v in volumes))
+    namespaces = scope.evidence.namespaces or ()
+    return Finding(
+        subject=ObjectRef.of(volumes[0]),
+        field="status.phase",
+        message=f"{plural(count, 'retained volume')}{f' of class {storage_class}' if storage_class else ''} with {size} {verb(count, 'has')} no claim",
+        evidence=tuple(f"{v['metadata']['name']}: {capacity(v)}, {_history(scope, v)}" for v in volumes[:10]),
+        proof=Observed(f"{'it' if count == 1 else 'the oldest'} {_history(scope, volumes[0])}"),
+        fix=Fix(
+            "ask the owner of the former claim whether the data is still needed",
+            (quorate("claims", n=namespaces[0]) if len(namespaces) == 1 else quorate("claims", A=True),),
+            risk="such a volume may be the last copy of its data. Deleting the PersistentVolume leaves the disk, and its cost",
+        ),
+    )
+
+
+def _history(scope: Scope, volume: Obj) -> str:
+    claim, since = volume["spec"].get("claimRef") or {}, _released_at(volume)
+    ago = "" if since is None else f" {human_duration(scope.now - since)} ago"
+    return f"was released by {claim.get('namespace')}/{claim.get('name')}{ago}"
+
+
+# finalizer-stuck
+
+STUCK_FOR = HOUR
+RISK = "do not remove the finalizer by hand: that skips the clean-up, and leaves behind what it guards, such as a disk"
+
+
+@check(
+    "finalizer-stuck",
+    "A deletion waits for a controller",
+    severity="warning",
+    sources=("a23",),
+    reads="StatefulSets, their pods, claims, volumes and VolumeSnapshots that are being deleted; the controllers of their finalizers",
+    proof="the objects",
+    fix="bring the controller back; never remove the finalizer",
+    silent="a claim that a pod still uses; a volume that is still bound; deletions that began less than an hour ago",
+    needs=(SETS, PODS, CLAIMS),
+    live=True,
+)
+def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
+    """A deletion waits for a finalizer that its controller does not remove. A member whose pod or claim is kept so is
+    not replaced.
+    """
+    by_finalizer: dict[str, list[Obj]] = {}
+    for obj in _objects(scope):
+        if _age(scope, obj) >= STUCK_FOR and not _is_in_use(scope, obj):
+            # The others of Kubernetes wait for dependents, or for another finalizer.
+            finalizers = obj["metadata"].get("finalizers") or ()
+            own = [f for f in finalizers if f not in BUILT_IN] or [f for f in finalizers if f == CLAIM_PROTECTION]
+            if own:
+                by_finalizer.setdefault(own[0], []).append(obj)
+    for finalizer, objects in by_finalizer.items():
+        yield _stuck(scope, finalizer, sorted(objects, key=lambda o: -_age(scope, o)))
+
+
+def _objects(scope: Scope) -> Iterator[Obj]:
+    if scope.namespace:
+        yield from (*scope.list(SETS), *scope.list(CLAIMS), *scope.list(SNAPSHOTS))
+        yield from (pod for workload in scope.workloads for pod in workload.pods)
+        return
+    namespaces = scope.evidence.namespaces
+    for volume in scope.list(VOLUMES):
+        if namespaces is None or (volume["spec"].get("claimRef") or {}).get("namespace") in namespaces:
+            yield volume
+
+
+def _age(scope: Scope, obj: Obj) -> Duration:
+    return scope.now - (instant(obj["metadata"].get("deletionTimestamp")) or scope.now)
+
+
+def _is_in_use(scope: Scope, obj: Obj) -> bool:
+    """A finished pod keeps its claim, too."""
+    if obj["kind"] == "PersistentVolumeClaim":
+        return bool(scope.evidence.objects.indexed(PODS, "claim", f"{scope.namespace}/{obj['metadata']['name']}"))
+    return bool(obj["kind"] == "PersistentVolume" and (obj.get("status") or {}).get("phase") == "Bound")
+
+
+def _stuck(scope: Scope, finalizer: str, objects: list[Obj]) -> Finding:
+    refs, keeper = [ObjectRef.of(o) for o in objects], keeper_of(scope.evidence, finalizer)
+    state, title, commands = keeper.text, *advice_for(finalizer, keeper)
+    if finalizer in BUILT_IN:
+        state, title = (
+            "no pod uses the claim",
+            "see whether kube-controller-manager works: it has to remove this finalizer",
+        )
+    elif keeper.controller is None:
+        title = (
+            f"find the controller behind {finalizer}, and bring it back: it cleans up, and then lets the deletion end"
+        )
+    more = f", and that of {len(refs) - 1} more" if len(refs) > 1 else ""
+    return Finding(
+        subject=refs[0],
+        field="metadata.finalizers",
+        message=f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
+        evidence=(f"being deleted: {join_words(ref.argument for ref in refs)}",),
+        proof=Observed(state),
+        fix=Fix(title[0].lower() + title[1:], commands, risk=RISK),
+    )

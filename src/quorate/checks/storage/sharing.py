@@ -1,0 +1,415 @@
+"""Checks of PVCs that several pods share, but that only one node can attach."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+
+from quorate.checks.check import check
+from quorate.checks.clusters import NewCluster
+from quorate.checks.placement.nodes import has_nodes, surges, usable_nodes
+from quorate.checks.placement.rules import REQUIRED
+from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.trial import Trial, built_in_drill, consequence, trial_objects
+from quorate.drills.drill import drill_named
+from quorate.drills.pod_data import hosts_of_volume
+from quorate.drills.severity import verdict_texts
+from quorate.drills.verdict import Outcome
+from quorate.kube.attachments import CSI_DRIVERS, driver_of
+from quorate.kube.claims import storage_class_name
+from quorate.kube.lazy_regex import lazy_regex
+from quorate.kube.node_labels import HOSTNAME
+from quorate.kube.pod import is_ready
+from quorate.kube.selectors import matches
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit
+from quorate.model.workload import named_claims
+from quorate.simulator.runtime.plan import Obj
+
+# Claims that a pod template names, so that all its pods share them, but that only one node can attach.
+
+TEMPLATE_FIELDS = ("accessModes", "storageClassName", "volumeMode", "resources")
+SEVERAL_NODES = frozenset({"ReadWriteMany", "ReadOnlyMany"})
+
+
+def one_node_claims(workload: AuditedWorkload) -> dict[str, Obj]:
+    """Return them by the names of their volumes; none if ready pods on several nodes show that the storage allows it."""
+    if len({p["spec"].get("nodeName") for p in workload.pods if is_ready(p)}) > 1:
+        return {}
+    # A claim template takes the place of a volume with its name.
+    replaced = {t["metadata"]["name"] for t in workload.obj["spec"].get("volumeClaimTemplates") or ()}
+    found = {}
+    for volume in (v for v in workload.pod_spec.get("volumes") or () if v["name"] not in replaced):
+        claim = workload.scope.get(CLAIMS, (volume.get("persistentVolumeClaim") or {}).get("claimName") or "")
+        modes = (claim or {}).get("spec", {}).get("accessModes")
+        if claim is None or not modes or not SEVERAL_NODES.isdisjoint(modes):
+            continue
+        if is_for_one_pod(claim) or not _is_file_share(workload, claim):
+            found[volume["name"]] = claim
+    return found
+
+
+def unread_claims(workload: AuditedWorkload) -> Iterator[Finding]:
+    scope = workload.scope
+    if any(named_claims(workload.obj)) and not scope.was_read(CLAIMS):
+        yield replace(scope.unread(CLAIMS), subject=workload.ref)
+
+
+def access_mode(claim: Obj) -> str:
+    return str(claim["spec"]["accessModes"][0])
+
+
+def is_for_one_pod(claim: Obj) -> bool:
+    return access_mode(claim) == "ReadWriteOncePod"
+
+
+def _is_file_share(workload: AuditedWorkload, claim: Obj) -> bool:
+    """Whether its volume is not attached. Nothing then enforces ReadWriteOnce."""
+    scope, volume = workload.scope, workload.scope.volume_of(claim)
+    if volume is not None and ("nfs" in volume["spec"] or "cephfs" in volume["spec"]):
+        return True
+    provisioner = (scope.get(CLASSES, storage_class_name(claim)) or {}).get("provisioner") or ""
+    driver = scope.get(CSI_DRIVERS, driver_of(volume) if volume is not None else provisioner)
+    return driver is not None and (driver.get("spec") or {}).get("attachRequired") is False
+
+
+def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
+    """Whether all its pods must run on one node, where they can share the claim."""
+    spec, volume = workload.pod_spec, workload.scope.volume_of(claim)
+    if is_for_one_pod(claim):
+        return False
+    if spec.get("nodeName") or HOSTNAME in (spec.get("nodeSelector") or {}):
+        return True
+    if volume is not None and len(hosts_of_volume(volume)) == 1:
+        return True
+    affinity = spec.get("affinity") or {}
+    nodes = {"spec": {"nodeAffinity": {"required": (affinity.get("nodeAffinity") or {}).get(REQUIRED)}}}
+    together = (t for t in (affinity.get("podAffinity") or {}).get(REQUIRED) or () if t.get("topologyKey") == HOSTNAME)
+    return len(hosts_of_volume(nodes)) == 1 or any(
+        matches(t.get("labelSelector"), workload.pod_labels) for t in together
+    )
+
+
+def other_users(workload: AuditedWorkload, claim: Obj) -> list[AuditedWorkload]:
+    """Return the other workloads that mount the claim, unless something may keep them on one node with this one."""
+    scope, name = workload.scope, claim["metadata"]["name"]
+    others = [w for w in scope.workloads if w is not workload and w.replicas and name in named_claims(w.obj)]
+    if not others or (has_nodes(scope) and len(usable_nodes(scope, workload.pod_spec)) < 2):
+        return []
+    users = (workload, *others)
+    has_affinity = any(((w.pod_spec.get("affinity") or {}).get("podAffinity") or {}).get(REQUIRED) for w in users)
+    nodes = {p["spec"].get("nodeName") for w in users for p in w.pods if is_ready(p)}
+    return [] if has_affinity or len(nodes) > 1 or all(is_pinned(w, claim) for w in users) else others
+
+
+def with_claim_templates(stateful_set: Obj, claims: Mapping[str, Obj]) -> Obj:
+    """Return the StatefulSet with templates like these claims in place of the volumes with these names."""
+    spec = stateful_set["spec"]
+    volumes = [v for v in spec["template"]["spec"].get("volumes") or () if v["name"] not in claims]
+    pod_spec = {k: v for k, v in {**spec["template"]["spec"], "volumes": volumes}.items() if k != "volumes" or v}
+    added = (
+        {"metadata": {"name": name}, "spec": {k: v for k, v in claim["spec"].items() if k in TEMPLATE_FIELDS}}
+        for name, claim in claims.items()
+    )
+    fields = {
+        "template": {**spec["template"], "spec": pod_spec},
+        "volumeClaimTemplates": [*(spec.get("volumeClaimTemplates") or ()), *added],
+    }
+    return {**stateful_set, "spec": {**spec, **fields}}
+
+
+def replaced_objects(trial: Trial, change: Edit) -> tuple[Obj, ...]:
+    """Return the objects with a change that may put a StatefulSet in the place of a Deployment."""
+    assert change.old is not None
+    return tuple(change.new if ObjectRef.of(o) == ObjectRef.of(change.old) else o for o in trial.objects)
+
+
+def play_first_start(change: Edit, trial: Trial) -> Simulated:
+    """Start the pods on volumes that one node attaches at a time; then with the change, which gives each a volume of its own."""
+    before = NewCluster(trial, trial.objects, attaches=True)
+    waiting = {p["metadata"]["name"] for p in before.pods if not is_ready(p)}
+    if before.ready == before.replicas:
+        return refuted("all members start", "first-start", "pass", "pass")
+    events = before.world.reader.list("events", before.namespace)
+    warnings = (e["message"] for e in events if e["type"] == "Warning" and e["involvedObject"]["name"] in waiting)
+    reason = next((m for m in warnings if "Multi-Attach" in m or "ReadWriteOncePod" in m), "")
+    after = NewCluster(trial, replaced_objects(trial, change), attaches=True)
+    if not reason:
+        after.require_ready()
+    helps = after.ready == after.replicas
+    text = f"{before.ready} of {before.replicas} start: the next cannot attach the volume"
+    return Simulated(text, "first-start", "never ends", "pass" if helps else "never ends", reason, helps)
+
+
+# shared-claim
+
+
+@check(
+    "shared-claim",
+    "All members share one ReadWriteOnce claim",
+    severity="error",
+    sources=("a6",),
+    reads="the volumes of the pod template, and the access modes of their claims",
+    proof="the first start: the second member never attaches the volume; for several workloads the drill rolling-update",
+    fix="a claim template, so that each member has a volume of its own; the owner moves the data. For several workloads a ReadWriteMany claim, or pod affinity",
+    silent="one member; ReadWriteMany; all members are pinned to one node; workloads with a required pod affinity; volumes that are not attached, such as NFS; a claim that is not "
+    "in the manifests",
+)
+def shared_claim(scope: Scope) -> Iterator[Finding]:
+    """All members of a StatefulSet mount the same ReadWriteOnce claim. Only one node can attach it, so members on other
+    nodes never start.
+
+    The same holds for several workloads that mount one claim: an update may start the new pod of one on another node.
+    """
+    for workload in (w for w in scope.stateful_sets if w.replicas > 1):
+        yield from unread_claims(workload)
+        claims = one_node_claims(workload)
+        if not claims or all(is_pinned(workload, c) for c in claims.values()):
+            continue
+        volume, claim = next(iter(claims.items()))
+        name, change = (
+            claim["metadata"]["name"],
+            Patch.between(workload.obj, with_claim_templates(workload.obj, claims)),
+        )
+        yield Finding(
+            subject=workload.ref,
+            field=f"spec.template.spec.volumes[{volume}]",
+            message=f"its {workload.replicas} members share claim {name}, which is {access_mode(claim)}",
+            evidence=(
+                f"volume {volume} names the claim {name}; it is no claim template",
+                "nothing keeps the members on one node",
+            ),
+            simulation=partial(play_first_start, change),
+            fix=_fix(workload, claim, change),
+            workload=workload.ref,
+        )
+    yield from _of_several_workloads(scope)
+
+
+def _of_several_workloads(scope: Scope) -> Iterator[Finding]:
+    reported: set[AuditedWorkload] = set()
+    for workload in (w for w in scope.workloads if w.replicas == 1 and w.application is not None and not w.operator):
+        claims = {v: c for v, c in one_node_claims(workload).items() if other_users(workload, c)}
+        if not claims or workload in reported:
+            continue
+        volume, claim = next(iter(claims.items()))
+        others = other_users(workload, claim)
+        reported.update(others)
+        names = ", ".join(w.ref.argument for w in others)
+        objects = tuple(o for w in others for o in trial_objects(w))
+        shared = frozenset(map(ObjectRef.of, claims.values()))
+        fix = Fix(
+            "move the files to a ReadWriteMany claim, or keep all that mount it on one node by a required pod affinity",
+            risk="the strategy Recreate does not help: the old pod is gone, and the new one still waits for the volume",
+        )
+        yield Finding(
+            subject=workload.ref,
+            field=f"spec.template.spec.volumes[{volume}]",
+            message=f"it shares claim {claim['metadata']['name']}, which is {access_mode(claim)}, with {names}",
+            evidence=("nothing keeps their pods on one node",),
+            simulation=partial(_play_update, objects, shared),
+            fix=fix,
+            workload=workload.ref,
+        )
+
+
+def _play_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Trial) -> Simulated:
+    """Update the workload while the others run; then with claims that several nodes can attach."""
+    objects = list({ObjectRef.of(o): o for o in (*trial.objects, *others)}.values())
+    drill = built_in_drill("rolling-update")
+    before = trial.simulator.outcome(objects, trial.workload, drill)
+    if before.verdict == "fail":
+        for_many = [edit(o, {"spec": {"accessModes": ["ReadWriteMany"]}}) for o in objects if ObjectRef.of(o) in claims]
+        after = trial.simulator.outcome(apply_actions(objects, for_many), trial.workload, drill)
+        if after.verdict != "fail":
+            text = "an update that starts its pod on another node never ends"
+            return Simulated(text, drill.name, *verdict_texts(before, after), before.why)
+    return refuted("the new pod got the volume", drill.name)
+
+
+def _fix(workload: AuditedWorkload, claim: Obj, change: Edit) -> Fix:
+    """The change is shown only where no data is known. It is never written: manifests do not tell whether members run."""
+    name, title = claim["metadata"]["name"], "give each member a volume of its own, by volumeClaimTemplates"
+    caveat = f"the members then begin with empty volumes: keep claim {name} until its data is copied"
+    if workload.obj["spec"].get("volumeClaimTemplates"):
+        return Fix(f"use a ReadWriteMany claim for files that all share, or {title}", risk=caveat)
+    has_data = workload.scope.is_live or not claim["spec"].keys().isdisjoint(
+        ("volumeName", "dataSource", "dataSourceRef", "selector")
+    )
+    return Fix(
+        title, () if has_data else (change,), risk=caveat, immutable="spec.volumeClaimTemplates", written="never"
+    )
+
+
+# set-as-deployment
+
+DRILLS = ("rolling-update", "pod-delete")
+DATA = lazy_regex(r"data|/var/lib/|stor(?:e|age)")
+"""In the name or the path of a mount."""
+NEW_CLAIM = {"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}
+RECREATE = {"spec": {"strategy": {"type": "Recreate", "rollingUpdate": None}}}
+EXPLAINS = (
+    "readiness-probe-missing",
+    "spread-missing",
+    "zones-missing",
+    "members-together-now",
+    "members-even",
+    "budget-missing",
+    "budget-too-loose",
+)
+"""Their drills replace pods, and a replaced pod does harm here whatever the probes, the placement and the budgets are."""
+MIGRATION = "a new StatefulSet begins with empty volumes: move the data with the software's own tools, and keep the Deployment until then"
+
+
+@check(
+    "set-as-deployment",
+    "Members without identity",
+    severity="error",
+    sources=("b1", "a12"),
+    reads="Deployments that hold data: their replicas, strategy, claims and software",
+    proof="the first start, or the drill rolling-update: the new pod cannot attach the volume, or the members lose their data; compared with a StatefulSet",
+    fix="a StatefulSet, to which the owner moves the data; for one replica the strategy Recreate",
+    silent="one replica with Recreate, or without a surge; ReadWriteMany; software that takes members under any name; gateways beside a "
+    "StatefulSet of the same software; Deployments of an operator; a claim that other workloads mount, too (shared-claim)",
+    needs=(DEPLOYMENTS,),
+)
+def set_as_deployment(scope: Scope) -> Iterator[Finding]:
+    """A Deployment runs what needs an identity: its pods share one volume, and get new names whenever they are
+    replaced.
+
+    An update starts the new pod beside the old one, which still has the volume. Members of a group come back as
+    strangers, without their data.
+    """
+    for workload in scope.workloads:
+        if workload.ref.kind != "Deployment" or workload.application is None or workload.operator:
+            continue
+        yield from unread_claims(workload)
+        claims = one_node_claims(workload)
+        claim = next(iter(claims.values()), None)
+        if claim is not None and workload.replicas == 1:
+            # While another workload holds the volume, Recreate would turn a rollout that waits into an outage.
+            if surges(workload.obj) and not any(other_users(workload, c) for c in claims.values()):
+                yield _two_pods_in_update(workload, claim)
+        elif claim is not None and (workload.application.software.second_server or not is_pinned(workload, claim)):
+            name = claim["metadata"]["name"]
+            yield _needs_set(
+                workload,
+                f"its {workload.replicas} pods share claim {name}, which is {access_mode(claim)}",
+                "all pods of a Deployment have the same volumes",
+                claims,
+                _start_then_replace,
+            )
+        elif _is_group(workload):
+            yield _needs_set(
+                workload,
+                f"its {workload.replicas} members of {workload.application.software.name} get new names with each new pod",
+                "each new pod of a Deployment has another name",
+                {_data_mount(workload) or "data": NEW_CLAIM},
+                _replace_pods,
+            )
+
+
+def _data_mount(workload: AuditedWorkload) -> str:
+    """Return the name of the volume that seems to have its data; "" if there is none."""
+    volumes = workload.pod_spec.get("volumes") or ()
+    writable = {v["name"] for v in volumes if v.keys().isdisjoint(("configMap", "secret", "projected", "downwardAPI"))}
+    mounts = (m for c in workload.pod_spec["containers"] for m in c.get("volumeMounts") or () if m["name"] in writable)
+    return next((m["name"] for m in mounts if DATA.search(f"{m['name']} {m.get('mountPath')}")), "")
+
+
+def _is_group(workload: AuditedWorkload) -> bool:
+    """Whether its pods are members with data of their own. Gateways and injectors often have the image of a server, too."""
+    application = workload.application
+    assert application is not None
+    software = application.software
+    if workload.replicas < 2 or not application.holds_data or software.leadership not in ("elected", "shared"):
+        return False
+    if any(
+        w.application is not None and w.application.software.id == software.id for w in workload.scope.stateful_sets
+    ):
+        return False
+    if software.any_name:
+        return bool(software.second_server) and application.needed_for_writes > 1 and not application.has_volumes
+    return bool(software.second_server or application.rules.shards or _data_mount(workload))
+
+
+def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:
+    name, change = claim["metadata"]["name"], edit(workload.obj, RECREATE)
+    return Finding(
+        subject=workload.ref,
+        field="spec.strategy",
+        message=f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
+        evidence=(
+            "the strategy RollingUpdate starts the new pod before it stops the old one",
+            f"both mount the claim {name}",
+        ),
+        simulation=partial(_replace_pods, change),
+        fix=Fix(
+            "use the strategy Recreate",
+            (change,),
+            risk="each update is then a short outage, and a bad one lasts until it is reverted",
+        ),
+        workload=workload.ref,
+    )
+
+
+def _needs_set(
+    workload: AuditedWorkload, message: str, fact: str, claims: dict[str, Obj], play: Callable[[Edit, Trial], Simulated]
+) -> Finding:
+    """The StatefulSet is only played: the owner has to write it, as it needs a Service, settings for each member, and the data."""
+    assert workload.application is not None
+    spec = {k: workload.obj["spec"][k] for k in ("replicas", "selector", "template")}
+    meta = {
+        "name": workload.ref.name,
+        "namespace": workload.ref.namespace,
+        "annotations": workload.obj["metadata"].get("annotations") or {},
+    }
+    stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec}
+    change = Patch.between(workload.obj, with_claim_templates(stateful_set, claims))
+    title = "run it as a StatefulSet with a headless Service and volumeClaimTemplates"
+    if not workload.application.can_take_over and play is _start_then_replace:
+        title = "run one replica with the strategy Recreate; for more, a StatefulSet with volumeClaimTemplates and replication"
+    return Finding(
+        subject=workload.ref,
+        field="kind",
+        message=message,
+        evidence=(fact, f"its software is {workload.application.software.name}"),
+        simulation=partial(play, change),
+        fix=Fix(title, risk=MIGRATION),
+        workload=workload.ref,
+        explains=EXPLAINS,
+    )
+
+
+def _start_then_replace(change: Edit, trial: Trial) -> Simulated:
+    proof = play_first_start(change, trial)
+    return proof if not proof.is_harmless else _replace_pods(change, trial)
+
+
+def _replace_pods(change: Edit, trial: Trial) -> Simulated:
+    fixed = replaced_objects(trial, change)
+    for drill in filter(None, map(drill_named, DRILLS)):
+        before = trial.simulator.outcome(trial.objects, trial.workload, drill)
+        if not (harm := _harm(before, trial)):
+            continue
+        after = trial.simulator.outcome(fixed, trial.workload, drill)
+        if not _harm(after, trial):
+            situation = "a rolling update" if drill.name == "rolling-update" else "the deletion of one pod"
+            return Simulated(f"{situation} {harm}", drill.name, *verdict_texts(before, after), before.why, True)
+    return refuted("new pods take the place of the old ones", DRILLS[0])
+
+
+def _harm(outcome: Outcome, trial: Trial) -> str:
+    """Return what a missing identity has caused, as a predicate; "" for nothing worse than an outage that ends."""
+    if outcome.verdict != "fail":
+        return ""
+    if outcome.lost_writes:
+        return consequence(outcome, trial.application(trial.objects))
+    text = " ".join((outcome.why, *outcome.facts))
+    if "Multi-Attach" in text or "ReadWriteOncePod" in text:
+        return "never ends: the new pod cannot attach the volume"
+    if "still runs on the data" in text:
+        return "never ends: the old pod has locked the data"
+    if "another server wrote" in text:
+        return "lets two servers write to the same files"
+    return "leaves a member that cannot join" if outcome.recovery is None else ""

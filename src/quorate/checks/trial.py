@@ -1,0 +1,334 @@
+"""Simulating a finding: the objects of its application, with and without its fix, in simulated clusters."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Protocol
+
+from quorate.checks.resources import CLAIMS, CLASSES, VOLUMES
+from quorate.checks.scope import AuditedWorkload
+from quorate.drills.deploy import DeployedWorld
+from quorate.drills.drill import Drill, drill_named
+from quorate.drills.drill_runner import DrillRunner
+from quorate.drills.live_objects import without_server_fields
+from quorate.drills.ports import RehearsalError, World
+from quorate.drills.severity import severity, verdict_texts
+from quorate.drills.verdict import Outcome
+from quorate.kube.claims import storage_class_name
+from quorate.kube.clock import Instant
+from quorate.kube.patch.merge import apply_merge_patch
+from quorate.model.application import Application
+from quorate.model.finding import Proof, Severity, Simulated, refuted
+from quorate.model.fix import Create, Edit, ObjectRef, Patch, apply_actions, edit, edit_pod_spec
+from quorate.model.manifests import Manifest
+from quorate.model.wording import short_duration
+from quorate.model.workload import SETTINGS, as_rehearsed, named_claims
+from quorate.rehearse.alerts.report import Alert
+from quorate.rehearse.fixes import Fix as RehearsedFix
+from quorate.simulator.nodes.simulated.images import name_error
+from quorate.simulator.runtime.plan import Obj
+
+# Playing a finding: the objects of its application, with and without its fix, in simulated clusters.
+
+
+class Simulator(Protocol):
+    """Makes simulated clusters. `quorate.assemble` provides it. It deploys and plays nothing twice."""
+
+    def deploy(self, objects: Sequence[Obj]) -> DeployedWorld:
+        """Deploy as `quorate rehearse` does: what is missing is assumed, the placement is the worst. Raises RehearsalError."""
+        ...
+
+    def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
+        """Play a drill against the application of the workload with this title. Raises RehearsalError."""
+        ...
+
+    def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
+        """Play a drill, and return the alerts of these rule groups that fire. Raises RehearsalError, also without promtool."""
+        ...
+
+    def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
+        """Return (a world with the nodes that the objects need, the objects to create in it with what they refer to).
+
+        `observed`: it has endpoints and all events. Raises RehearsalError.
+        """
+        ...
+
+    def empty(self, nodes: int = 0, volume_snapshots: bool = False) -> World:
+        """Return a new cluster with three zones. Its storage classes are standard (the default), topology-aware and retained."""
+        ...
+
+    def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
+        """Return a world with these objects of a cluster, by resource, as they are: nodes, pods, claims, volumes."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """What a Simulation gets.
+
+    objects         the workloads of the application with their budgets, Services, configuration, claims and classes, as manifests.
+                    Empty if the finding has no workload
+    workload        the title of the finding's workload
+    changes         those of the finding's fix
+    other_changes   those of the application's other findings
+    """
+
+    simulator: Simulator
+    objects: tuple[Obj, ...]
+    workload: str
+    changes: tuple[Edit, ...]
+    other_changes: tuple[Edit, ...] = ()
+
+    @property
+    def fixed(self) -> tuple[Obj, ...]:
+        return apply_actions(self.objects, self.changes)
+
+    def application(self, objects: Sequence[Obj]) -> Application:
+        """Return the workload's application as it is deployed. Raises RehearsalError."""
+        specs = self.simulator.deploy(objects).workloads
+        return next(s for s in specs if any(w.title == self.workload for w in s.workloads))
+
+
+Simulation = Callable[[Trial], Proof]
+"""Proves a finding. It runs in another process, so it must be picklable: a module's function, a partial of one, or a
+dataclass. Raises RehearsalError if it cannot be simulated."""
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """A Simulation: the finding matters if one of these drills has a worse verdict without the fix than with it.
+
+    drills   (drill or its name, what happens in it: "a drain of two nodes at once"), the most telling first
+    setup    changes for both sides, such as a slow start
+    """
+
+    drills: tuple[tuple[Drill | str, str], ...]
+    setup: tuple[Edit, ...] = ()
+
+    def __call__(self, trial: Trial) -> Simulated:
+        objects = apply_actions(trial.objects, self.setup)
+        try:
+            return again_with_others_fixed(self._compare, trial, objects)
+        except RehearsalError:
+            with suppress(RehearsalError):  # if only the other fixes keep it from starting, the first proof stands
+                return self._compare(trial, objects)
+            raise
+
+    def _compare(self, trial: Trial, objects: Sequence[Obj]) -> Simulated:
+        fixed, worst = apply_actions(objects, trial.changes), "pass"
+        for given, situation in self.drills:
+            drill = built_in_drill(given) if isinstance(given, str) else given
+            before = trial.simulator.outcome(objects, trial.workload, drill)
+            if not severity(before):
+                continue
+            worst = before.verdict
+            after = trial.simulator.outcome(fixed, trial.workload, drill)
+            if severity(after) < severity(before):
+                application = trial.application(objects)
+                return Simulated(
+                    f"{situation} {consequence(before, application)}",
+                    drill.name,
+                    *verdict_texts(before, after),
+                    before.why,
+                    fix_helps=True,
+                    at_most=supported_severity(before, application),
+                )
+        names = [d if isinstance(d, str) else d.name for d, _ in self.drills]
+        drills = " and ".join(names)
+        text = (
+            f"no harm shows in {drills}"
+            if worst == "pass"
+            else f"it matters little, as the fix is not enough for {drills}"
+        )
+        return refuted(text, names[0], worst, worst)
+
+
+def again_with_others_fixed(
+    compare: Callable[[Trial, Sequence[Obj]], Simulated], trial: Trial, objects: Sequence[Obj]
+) -> Simulated:
+    """Compare these objects; if they do not start, or the fix does not end the harm, again with the other findings fixed.
+
+    One mistake can hide another. A proof whose `before` is "pass" shows no harm to hide. Raises RehearsalError.
+    """
+    others_fixed = apply_actions(objects, trial.other_changes)
+    if others_fixed == tuple(objects):
+        return compare(trial, objects)
+    with suppress(RehearsalError):
+        proof = compare(trial, objects)
+        if not proof.is_harmless or proof.before == "pass":
+            return proof
+    proof = compare(trial, others_fixed)
+    return replace(proof, text=f"with the other findings fixed, {proof.text}") if not proof.is_harmless else proof
+
+
+def built_in_drill(name: str) -> Drill:
+    drill = drill_named(name)
+    assert drill is not None, name
+    return drill
+
+
+def supported_severity(outcome: Outcome, application: Application) -> Severity:
+    """Of software that is not known, only a failed drill proves an error."""
+    return "error" if application.is_known or outcome.verdict == "fail" else "warning"
+
+
+def consequence(outcome: Outcome, application: Application) -> str:
+    """Return the harm of a drill as a predicate: "stops writes for 16s"."""
+    duration = short_duration(outcome.longest_outage)
+    if outcome.lost_writes:
+        return "destroys acknowledged writes" if application.is_known else "destroys data"
+    if outcome.longest_outage and outcome.recovery is not None:
+        if not application.is_known:
+            return f"leaves no member running for {duration}"
+        return f"stops {'writes' if application.holds_data else 'the service'} for {duration}"
+    return f'ends in "{outcome.verdict}": {outcome.why}'
+
+
+# The objects with which a finding is played: its application, and no more, so that the effort does not grow with the namespace.
+
+Proposer = Callable[[tuple[Manifest, ...], int], RehearsedFix | None]
+
+
+def trial_objects(workload: AuditedWorkload, changes: Iterable[Edit] = ()) -> tuple[Obj, ...]:
+    """Return the application of a workload as manifests, with all objects that these changes concern."""
+    workloads = _sharing_a_budget(workload)
+    objects = [
+        *(o for w in workloads for o in _parts(w, _with_settings_of_others(w))),
+        *(c.old for c in changes if c.old is not None),
+    ]
+    by_ref: dict[ObjectRef, Obj] = {}
+    for obj in objects:
+        by_ref.setdefault(ObjectRef.of(obj), obj)
+    return tuple(_as_manifest(o) if "uid" in o["metadata"] else o for o in by_ref.values())
+
+
+def _as_manifest(obj: Obj) -> Obj:
+    """Evidence gives every object a spec, which the API server refuses in a ConfigMap or a StorageClass."""
+    return {k: v for k, v in without_server_fields(obj).items() if k != "spec" or v}
+
+
+def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:
+    """Return the peers, and the workloads whose pods their budgets count, too."""
+    budgets = {id(b) for peer in workload.peers for b in peer.budgets}
+    others = (w for w in workload.scope.workloads if budgets and w not in workload.peers)
+    return [*workload.peers, *(w for w in others if not budgets.isdisjoint(map(id, w.budgets)))]
+
+
+def _parts(workload: AuditedWorkload, obj: Obj) -> Iterator[Obj]:
+    scope = workload.scope
+    yield obj if scope.is_live else _with_valid_images(obj)
+    yield from (*workload.budgets, *workload.context)
+    claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
+    yield from claims
+    names = {storage_class_name(c) for c in (*claims, *(workload.obj["spec"].get("volumeClaimTemplates") or ()))}
+    yield from (c for c in scope.list(CLASSES) if c["metadata"]["name"] in names)
+    if names and not scope.is_live:
+        yield from (v for v in scope.list(VOLUMES) if storage_class_name(v) in names)
+
+
+def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
+    """Some settings stand with the software on which it depends, such as the number of copies. That is not in the trial."""
+    obj, application = as_rehearsed(workload.obj), workload.application
+    if application is None or not application.software.depends_on:
+        return obj
+    own = workload.own
+    if own.software.id != application.software.id:
+        return obj
+    settings = [
+        f"{name}={value.number:g}{'s' if own.software.settings[name].unit else ''}"
+        for name, value in application.recognised.settings.items()
+        if value.number != own.settings[name].number and not own.settings[name].where
+    ]
+    if not settings:
+        return obj
+    given = (obj["metadata"].get("annotations") or {}).get(SETTINGS, "")
+    return apply_merge_patch(obj, {"metadata": {"annotations": {SETTINGS: ",".join([*settings, given]).rstrip(",")}}})
+
+
+def _with_valid_images(obj: Obj) -> Obj:
+    """A pipeline fills in such images as ${REGISTRY}/postgres:${TAG}. As they are, no pod would start and nothing be played."""
+    spec = obj["spec"]["template"]["spec"]
+    fields = [f for f in ("containers", "initContainers") if any(map(_has_invalid_image, spec.get(f) or ()))]
+    if not fields:
+        return obj
+    return edit_pod_spec(obj, {f: list(map(_with_valid_image, spec[f])) for f in fields}).new
+
+
+def _has_invalid_image(container: Obj) -> bool:
+    return bool(container.get("image") and name_error(container["image"]))
+
+
+def _with_valid_image(container: Obj) -> Obj:
+    if not _has_invalid_image(container):
+        return container
+    return {**container, "image": re.sub(r"[^a-z0-9./:-]+", "x", container["image"].partition("@")[0].lower())}
+
+
+def proposed_changes(propose: Proposer, workload: AuditedWorkload) -> tuple[Edit, ...]:
+    """Return the changes that a module of quorate.rehearse.fixes proposes; none if it has no fix. It sees only the application."""
+    own = {ObjectRef.of(o): o for peer in workload.peers for o in _parts(peer, as_rehearsed(peer.obj))}
+    objects = list(own.values())
+    fix = propose(tuple(Manifest("", o) for o in objects), list(own).index(workload.ref))
+    changes = fix.changes if fix is not None else ()
+    return tuple(Create.of(c.new) if c.position is None else Patch.between(objects[c.position], c.new) for c in changes)
+
+
+# What a play takes for granted, so that its proof can say it.
+
+THIRD_VOTER = "if a third voter is added"
+
+
+@dataclass(frozen=True, slots=True)
+class Assuming:
+    """A Play whose harm shows only under a condition, such as "if all are on these two"; "" for none."""
+
+    condition: str
+    play: Simulation
+
+    def __call__(self, trial: Trial) -> Proof:
+        proof = self.play(trial)
+        is_said = self.condition and proof.kind == "played"
+        return replace(proof, text=f"{proof.text} ({self.condition})") if is_said else proof
+
+
+def third_voter(peers: Sequence[AuditedWorkload], application: Application) -> tuple[Edit, ...]:
+    """Return a change for a set of two members that only vote and must both serve. As it is, they fail every drill,
+    which hides what happens to the members with data. The check members-even reports them.
+    """
+    voters = [m for i, m in enumerate(application.members) if i not in application.rules.no_vote]
+    titles = {m.workload.title for m in voters}
+    if (len(voters), application.rules.votes, len(titles)) != (2, 2, 1) or not all(m.arbiter for m in voters):
+        return ()
+    return tuple(edit(w.obj, {"spec": {"replicas": 3}}) for w in peers if w.title in titles)
+
+
+def separate_servers(application: Application) -> str:
+    """Return the first half of a sentence. Several pods of a web application may well be a cluster."""
+    if application.software.web_application:
+        return "if they are separate servers, not copies (no cluster is recognised)"
+    return "they are separate servers, not copies"
+
+
+# Plays that look at single pods, for which the verdict on a drill is too coarse.
+
+
+def drill_runner(trial: Trial, objects: Sequence[Obj]) -> DrillRunner:
+    """Return a runner for the trial's workload, in a world of its own in which the objects serve. Raises RehearsalError."""
+    world, applications = trial.simulator.deploy(objects).checkpoint.load()
+    for application in applications:
+        for workload in (w for w in application.spec.workloads if w.title == trial.workload):
+            run = DrillRunner(world, application)
+            run.workload = workload
+            return run
+    raise RehearsalError(f"{trial.workload} has no members")
+
+
+def last_member(run: DrillRunner) -> str:
+    """Return the member that an update replaces first."""
+    return run.workload.pod_name(run.workload.ordinals[-1])
+
+
+def restarts(run: DrillRunner, member: str) -> int:
+    status = (run.member_pods().get(member) or {}).get("status") or {}
+    return max((int(c.get("restartCount") or 0) for c in status.get("containerStatuses") or ()), default=0)
